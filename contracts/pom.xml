@@ -69,8 +69,11 @@
         <directory>${project.basedir}</directory>
         <includes>
           <include>asyncapi.yaml</include>
-          <include>access.yaml</include>
         </includes>
+        <targetPath>io/yike/contracts</targetPath>
+      </resource>
+      <resource>
+        <directory>${project.build.directory}/generated-resources/access</directory>
         <targetPath>io/yike/contracts</targetPath>
       </resource>
     </resources>
@@ -128,7 +131,7 @@
                   <srcfiles refid="how"/>
                 </uptodate>
                 <uptodate property="unchanged.bundles" targetfile="${project.build.directory}/generated-resources/bundled/yike.yaml">
-                  <srcfiles dir="${project.basedir}" includes="openapi/*.yaml access.yaml events/* src/build/**"/>
+                  <srcfiles dir="${project.basedir}" includes="openapi/*.yaml access/*.yaml events/* src/build/**"/>
                   <srcfiles refid="how"/>
                 </uptodate>
                 <uptodate property="unchanged.operations" targetfile="${generated}/operations-server/.openapi-generator/operations.yaml-operations-server.sha256">
@@ -167,11 +170,15 @@
             </goals>
             <configuration>
               <target unless="unchanged.bundles">
+                <concat destfile="${project.build.directory}/generated-resources/access/access.yaml" binary="true">
+                  <fileset dir="${project.basedir}/access" includes="*.yaml"/>
+                </concat>
                 <java classname="io.yike.contracts.build.Bundles" fork="true" failonerror="true">
                   <classpath path="${project.build.directory}/build-classes"/>
                   <classpath refid="maven.compile.classpath"/>
                   <arg file="${project.basedir}"/>
                   <arg file="${project.build.directory}/generated-resources/bundled"/>
+                  <arg file="${project.build.directory}/generated-resources/access/access.yaml"/>
                 </java>
               </target>
             </configuration>

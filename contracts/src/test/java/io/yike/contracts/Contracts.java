@@ -45,9 +45,12 @@ final class Contracts {
                 files.put(folder.relativize(path).toString(), JSON.readTree(Files.readString(path)));
             }
         }
-        for (String name : List.of("asyncapi.yaml", "access.yaml")) {
-            files.put(name, YAML.readTree(Files.readString(folder.resolve(name))));
-        }
+        files.put("asyncapi.yaml", YAML.readTree(Files.readString(folder.resolve("asyncapi.yaml"))));
+        // Released contracts have one file of access rules; today's build joins it from access/*.yaml.
+        Path released = folder.resolve("access.yaml");
+        Path access =
+                Files.exists(released) ? released : folder.resolve("target/classes/io/yike/contracts/access.yaml");
+        files.put("access.yaml", YAML.readTree(Files.readString(access)));
         Map<String, String> schemas = files.entrySet().stream()
                 .collect(Collectors.toMap(
                         file -> BASE + file.getKey(),

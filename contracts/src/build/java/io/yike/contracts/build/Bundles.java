@@ -100,8 +100,7 @@ public final class Bundles {
                 Files.delete(file);
             }
         }
-        var bundles =
-                new Bundles(files.remove("common"), YAML.readTree(Files.readString(contracts.resolve("access.yaml"))));
+        var bundles = new Bundles(files.remove("common"), YAML.readTree(Files.readString(Path.of(arguments[2]))));
         for (Map.Entry<String, ObjectNode> file : files.entrySet()) {
             bundles.bundle(file.getValue());
             Files.writeString(target.resolve(file.getKey() + ".yaml"), YAML.writeValueAsString(file.getValue()));

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/// Who may do what, as `contracts/access.yaml` says it.
+/// Who may do what, as `contracts/access` says it.
 public final class AccessTable {
 
     private final Map<String, Row> rows = new TreeMap<>();
@@ -29,7 +29,7 @@ public final class AccessTable {
     public Row get(String operationId) {
         return Optional.ofNullable(rows.get(operationId))
                 .orElseThrow(() -> new AssertionError(
-                        operationId + " has no row in contracts/access.yaml: nobody has said who may do it"));
+                        operationId + " has no row in contracts/access: nobody has said who may do it"));
     }
 
     /// One operation's row.

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 
 /// Tries every operation of a contract as everybody who must not get in, with ids that exist, and then as its
-/// owner, for whom the same call must succeed. Who is who comes from `contracts/access.yaml`; a service says
+/// owner, for whom the same call must succeed. Who is who comes from `contracts/access`; a service says
 /// only how an owner comes to a thing of its own:
 ///
 /// ```java

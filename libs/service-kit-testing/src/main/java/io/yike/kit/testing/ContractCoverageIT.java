@@ -26,7 +26,7 @@ class ContractCoverageIT {
         ContractCoverage.services().stream()
                 .filter(service -> !service.equals(OPERATIONS))
                 .forEach(service -> assertThat(AccessWalk.unseen(service))
-                        .as("permissions in contracts/access.yaml that no AccessWalk has seen to work in %s", service)
+                        .as("permissions in contracts/access that no AccessWalk has seen to work in %s", service)
                         .isEmpty());
     }
 }
