@@ -26,6 +26,8 @@
   <modules>
     <module>contracts</module>
     <module>libs/tcp-proxy</module>
+    <module>libs/city-facts</module>
+    <module>libs/osm</module>
     <module>libs/service-kit</module>
     <module>libs/service-kit-testing</module>
     <module>libs/travel-time</module>
@@ -79,6 +81,8 @@
     <leaflet.version>1.9.4</leaflet.version>
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.10.2</axe.version>
+    <libphonenumber.version>9.0.43</libphonenumber.version>
+    <greenmail.version>2.1.13</greenmail.version>
     <ical4j.version>4.4.0</ical4j.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
@@ -154,6 +158,26 @@
         <groupId>io.yike</groupId>
         <artifactId>tables</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.yike</groupId>
+        <artifactId>city-facts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.yike</groupId>
+        <artifactId>osm</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.googlecode.libphonenumber</groupId>
+        <artifactId>libphonenumber</artifactId>
+        <version>${libphonenumber.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.icegreen</groupId>
+        <artifactId>greenmail</artifactId>
+        <version>${greenmail.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.resilience4j</groupId>

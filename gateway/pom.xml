@@ -20,6 +20,14 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>city-facts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>osm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>contracts</artifactId>
       <exclusions>
         <exclusion>

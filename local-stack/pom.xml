@@ -24,6 +24,14 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>city-facts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>osm</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -19,6 +19,10 @@
       <artifactId>contracts</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>city-facts</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -39,7 +39,7 @@ yike:
     overdue-for: 1h
     next-free: 3
     next-free-within: 14d
-    currency: CNY
+    currency: ${yike.city.currency}
     deposit-for: 72h
     keeps-hand-overs: 180d
     wrong-codes: 5

@@ -28,6 +28,5 @@ yike:
       "[/v1/population-imports]": 32MB
       "[/v1/space-imports]": 32MB
   city:
-    zone: Asia/Shanghai
     # A file with streets, an OpenStreetMap extract (.osm.pbf) or lines (.geojson), or a folder with one of them.
     streets: ${YIKE_CITY_STREETS:}

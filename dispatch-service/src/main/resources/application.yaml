@@ -46,8 +46,8 @@ yike:
     kind: ${YIKE_ROUTING_ENGINE:built-in}
     url: ${YIKE_ROUTING_ENGINE_URL:}
   dispatch:
-    zone: Asia/Shanghai
-    currency: CNY
+    zone: ${yike.city.zone}
+    currency: ${yike.city.currency}
     # How long a courier waits at a door before the recipient counts as unreachable.
     unreachable-after: ${YIKE_UNREACHABLE_AFTER:5m}
     # Where a delivery went, its photos and the notes of its incidents, after it ended; personal data.

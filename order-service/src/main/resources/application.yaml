@@ -74,8 +74,8 @@ yike:
     platforms: ${YIKE_SANDBOX_PLATFORMS:}
     every: 3s
   order:
-    zone: Asia/Shanghai
-    currency: CNY
+    zone: ${yike.city.zone}
+    currency: ${yike.city.currency}
     quote-holds: 10m
     # Of whoever received or paid; personal data.
     keeps-contacts: 30d

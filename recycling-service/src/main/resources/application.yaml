@@ -43,8 +43,8 @@ yike:
     lease: 30s
     at-once: 8
   recycling:
-    zone: Asia/Shanghai
-    currency: CNY
+    zone: ${yike.city.zone}
+    currency: ${yike.city.currency}
     # Without it, the rate of those who take part is not told.
     households: ${YIKE_RECYCLING_HOUSEHOLDS:}
     telemetry:

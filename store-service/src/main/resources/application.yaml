@@ -16,6 +16,8 @@ yike:
     body-limits:
       "[/v1/stores/*/imports]": 64MB
       "[/v1/stores/*/import-trials]": 64MB
+  store:
+    currency: ${yike.city.currency}
   routing-engine:
     kind: ${YIKE_ROUTING_ENGINE:built-in}
     url: ${YIKE_ROUTING_ENGINE_URL:}

@@ -160,6 +160,15 @@ yike:
     "[YIKE_DB_PASSWORD]": ${spring.datasource.password}
     "[YIKE_AMQP_PASSWORD]": ${spring.rabbitmq.password}
     "[YIKE_CLIENT_SECRET]": ${yike.services.client-secret}
+  city:
+    name: ${YIKE_CITY_NAME:}
+    country: ${YIKE_COUNTRY:CN}
+    currency: ${YIKE_CURRENCY:CNY}
+    zone: ${YIKE_ZONE:Asia/Shanghai}
+    languages: ${YIKE_LANGUAGES:zh,en}
+    centre: ${YIKE_CENTRE:}
+    bounds: ${YIKE_BOUNDS:}
+    datum: ${YIKE_DATUM:wgs84}
   log-format: ${YIKE_LOG_FORMAT:text}
   otlp-endpoint: ${YIKE_OTLP_ENDPOINT:}
   events:

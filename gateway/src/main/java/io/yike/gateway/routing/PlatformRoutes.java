@@ -106,6 +106,10 @@ class PlatformRoutes {
                                 "/v1/users/**",
                                 "/v1/memberships/**",
                                 "/v1/residents",
+                                "/v1/invitations/**",
+                                "/v1/applications/**",
+                                "/v1/message-channels/**",
+                                "/v1/help-contact/**",
                                 "/v1/mandates/**")));
 
         add(routes, stream("order-events", ORDERS, "/v1/orders/*/events"));
@@ -122,6 +126,8 @@ class PlatformRoutes {
                                         "/v1/quotes/**",
                                         "/v1/orders/**",
                                         "/v1/settlements/**",
+                                        "/v1/order-tariff/**",
+                                        "/v1/payment-methods/**",
                                         "/v1/erasures/**",
                                         "/v1/residents/*/export",
                                         "/v1/recipient-readings/**",
@@ -142,6 +148,8 @@ class PlatformRoutes {
                         paths(
                                 "/v1/stores/**",
                                 "/v1/assortment",
+                                "/v1/trusted-chains/**",
+                                "/v1/restricted-categories/**",
                                 "/v1/offers/**",
                                 "/v1/routings/**",
                                 "/v1/unmet-demand/**")));
@@ -171,6 +179,7 @@ class PlatformRoutes {
                                 "/v1/deliveries/**",
                                 "/v1/photos/**",
                                 "/v1/incidents/**",
+                                "/v1/courier-tariff/**",
                                 "/v1/supply/**")));
 
         // What every service answers to its operator, under its own name.
@@ -199,6 +208,7 @@ class PlatformRoutes {
                                 "/v1/crews/**",
                                 "/v1/plants/**",
                                 "/v1/route-plans",
+                                "/v1/recycling-services",
                                 "/v1/stops/**",
                                 "/v1/pickup-items/**",
                                 "/v1/pickup-slots/**",

@@ -1,16 +1,19 @@
 package io.yike.kit;
 
 import com.github.f4b6a3.uuid.factory.standard.TimeOrderedEpochFactory;
+import io.yike.facts.CityFacts;
 import io.yike.kit.id.Ids;
 import io.yike.kit.json.StrictJson;
 import java.time.Clock;
 import java.time.Duration;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
-/// Time, identifiers and JSON, the same in every service.
+/// Time, identifiers, JSON and the city's facts, the same in every service.
 @AutoConfiguration(beforeName = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration")
 public class KitAutoConfiguration {
 
@@ -34,6 +37,13 @@ public class KitAutoConfiguration {
                 .withIncrementPlus1()
                 .build();
         return factory::create;
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    CityFacts cityFacts(Environment environment) {
+        Binder binder = Binder.get(environment);
+        return CityFacts.read(key -> binder.bind("yike.city." + key, String.class).orElse(""));
     }
 
     @Bean

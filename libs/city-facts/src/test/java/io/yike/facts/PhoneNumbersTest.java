@@ -1,0 +1,40 @@
+package io.yike.facts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PhoneNumbersTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "CN, 13800000012, +8613800000012",
+        "CN, １３８ ００００ ００１２, +8613800000012",
+        "CN, 0086 138-0000-0012, +8613800000012",
+        "CN, (021) 6234 5678, +862162345678",
+        "CN, 400-820-8820, +864008208820",
+        "CN, +351 912 000 001, +351912000001",
+        "PT, 912 345 678, +351912345678",
+        "JP, 090-1234-5678, +819012345678"
+    })
+    void parsesNumbersAsPeopleTypeThem(String country, String typed, String e164) {
+        assertThat(new PhoneNumbers(country).toE164(typed)).contains(e164);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "12", "912 345 678", "138000000123456", "lin13800000012", "+86"})
+    void rejectsTextThatIsNoNumberInTheCountry(String typed) {
+        assertThat(new PhoneNumbers("CN").toE164(typed)).isEmpty();
+    }
+
+    @Test
+    void showsTheCountryCodeOfForeignNumbersOnly() {
+        var porto = new PhoneNumbers("PT");
+
+        assertThat(porto.forDisplay("+351912345678")).isEqualTo("912 345 678");
+        assertThat(porto.forDisplay("+8613800000012")).isEqualTo("+86 138 0000 0012");
+    }
+}

@@ -1,0 +1,5 @@
+/// Reads OpenStreetMap extracts (`.osm.pbf`).
+@NullMarked
+package io.yike.osm;
+
+import org.jspecify.annotations.NullMarked;
