@@ -16,6 +16,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>city-facts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>test</scope>

@@ -219,7 +219,6 @@ export async function who() {
     person = null;
   }
   if (!person) return null;
-  if (person.timeZone) localStorage.setItem('cityZone', person.timeZone);
   await sendBegun(person.subject);
   return person;
 }

@@ -1,12 +1,12 @@
 /// What somebody does: once, however often it is tapped; and what must be known for it, asked above the page.
 import { draw, html, icon, nothing, sheet, tell } from './draw.js';
-import { reason, say } from './words.js';
+import { currencySign, reason, say, toMajor } from './words.js';
 
 /** @typedef {import('./draw.js').Part} Part */
 /**
- * @typedef {{name: string, label: string, kind?: 'text' | 'long' | 'number' | 'tel' | 'date' | 'time' | 'choice' | 'tick' | 'password', value?: string | number | boolean,
- *   options?: readonly (readonly [string, string])[], isOptional?: boolean, min?: number, max?: number, step?: number, hint?: string}} Field
- * @typedef {Record<string, string>} Answers without spaces around them; '' where nothing was said, 'yes' for a tick
+ * @typedef {{name: string, label: string, kind?: 'text' | 'long' | 'number' | 'money' | 'tel' | 'date' | 'time' | 'choice' | 'tick' | 'password', value?: string | number | boolean,
+ *   options?: readonly (readonly [string, string])[], isOptional?: boolean, min?: number, max?: number, step?: number, hint?: string, currency?: string}} Field
+ * @typedef {Record<string, string>} Answers without spaces around them; '' where nothing was said, 'yes' for a tick, E.164 for 'tel', minor units for 'money'
  * @typedef {{title: string, text?: () => Part, fields?: Field[], button: string, isHot?: boolean, run: (answers: Answers) => Promise<unknown>, done?: string}} Question
  */
 
@@ -36,12 +36,13 @@ export async function once(key, work, done) {
 /** @param {Field} field */
 export function fieldPart(field) {
   const { name, label, kind = 'text', value = '', isOptional, hint } = field;
-  const more = html`${label}${hint ? html`<small>${hint}</small>` : nothing}`;
+  const more = html`${label}${kind === 'money' ? ` (${currencySign(field.currency)})` : ''}${hint ? html`<small>${hint}</small>` : nothing}`;
   if (kind === 'tick') return html`<label class="tick"><input type="checkbox" name=${name} value="yes" ?checked=${Boolean(value)}><span>${more}</span></label>`;
   if (kind === 'choice') {
     return html`<label class="field">${more}<select name=${name} ?required=${!isOptional}>${(field.options ?? []).map(([key, text]) => html`<option value=${key} ?selected=${key === value}>${text}</option>`)}</select></label>`;
   }
   if (kind === 'long') return html`<label class="field">${more}<textarea name=${name} rows="3" ?required=${!isOptional} minlength=${field.min ?? nothing} maxlength=${field.max ?? nothing} .value=${String(value)}></textarea></label>`;
+  if (kind === 'money') return html`<label class="field">${more}<input name=${name} inputmode="decimal" value=${value === '' ? '' : toMajor(Number(value), field.currency)} ?required=${!isOptional} autocomplete="off"></label>`;
   const isNumber = kind === 'number';
   return html`<label class="field">${more}<input name=${name} type=${kind} value=${String(value)} ?required=${!isOptional} autocomplete=${kind === 'password' ? 'new-password' : 'off'} spellcheck="false"
     min=${isNumber ? field.min ?? nothing : nothing} max=${isNumber ? field.max ?? nothing : nothing} step=${isNumber ? field.step ?? nothing : nothing}
@@ -53,6 +54,9 @@ export function answersOf(event) {
   event.preventDefault();
   return Object.fromEntries(Array.from(new FormData(/** @type {HTMLFormElement} */ (event.target)), ([name, value]) => [name, String(value).trim()]));
 }
+
+/** Converts phone numbers and amounts, or throws a Sentence. @param {Field[]} fields @param {Answers} answers */
+export const readAnswers = async (fields, answers) => (fields.some(({ kind }) => kind === 'tel' || kind === 'money') ? import('./typed.js').then(({ convert }) => convert(fields, answers)) : answers);
 
 /** @type {Question | null} */
 let asked = null;
@@ -80,7 +84,7 @@ function answer(event) {
   once('question', async () => {
     wrong = '';
     try {
-      await question.run(answers);
+      await question.run(await readAnswers(question.fields ?? [], answers));
       if (asked === question) asked = null;
       if (question.done) tell(question.done);
     } catch (failure) {

@@ -10,6 +10,16 @@ const ghosts = () => html`<main><div class="card"><p class="ghost"></p><p class=
 /** For what is a part of a page. @returns {any} */
 export const aLine = () => html`<p class="ghost"></p>`;
 
+/** @type {Promise<unknown>} */
+let queue = Promise.resolve();
+/**
+ * Runs late imports one at a time: Safari before 27 fails on a module whose top-level `await` is pending.
+ * @template M
+ * @param {() => Promise<M>} load
+ * @returns {Promise<M>}
+ */
+export const inTurn = load => (queue = queue.then(load, load));
+
 /**
  * @template M
  * @template [R=import('./draw.js').Part]
@@ -25,7 +35,7 @@ export function later(load, meanwhile = ghosts) {
     if (module) return view(module);
     if (!isAsked) {
       isAsked = true;
-      load().then(found => { module = found; draw(); }, () => setTimeout(() => { isAsked = false; draw(); }, AGAIN));
+      inTurn(load).then(found => { module = found; draw(); }, () => setTimeout(() => { isAsked = false; draw(); }, AGAIN));
     }
     return meanwhile();
   };

@@ -1,4 +1,5 @@
 /// Pages kept for where there is no connection, or a slow one. Fetched once a page is there.
+import { city } from './city.js';
 
 /** What a page or module loads, now or later. */
 const PART = /(?:from ?|import ?\(?|href=|src=|new URL\()["']([^"':]+\.(?:js|css|svg))["']/g;
@@ -26,7 +27,8 @@ export async function keepPages(name, pages) {
 }
 
 /** @param {string} path @param {string} text @returns {string[]} what it loads, but types, which browsers never see */
-const partsOf = (path, text) => [...text.matchAll(PART)].map(([, part = '']) => new URL(part, location.origin + path).pathname).filter(part => !part.endsWith('/types.js'));
+const partsOf = (path, text) => [...text.matchAll(PART)].map(([, part = '']) => new URL(part, location.origin + path).pathname).filter(part => !/\/(types|facts)\.js$/.test(part))
+  .flatMap(part => (part.endsWith('/en.js') ? [part, ...city.languages.map(code => part.replace(/en\.js$/, `${code}.js`))] : part));
 
 /** @param {string} path @returns {Promise<Response | null>} null: there is none, with a connection either */
 async function read(path) {
@@ -51,8 +53,8 @@ async function keepWhole(shelf, path, kept) {
       if (kept.has(part)) continue;
       kept.add(part);
       const known = await shelf.match(part);
-      const answer = known ?? await read(part);
-      if (!answer) continue;
+      // A missing translation is stored as a 404, so that a page on a dead line does not wait for it.
+      const answer = known ?? await read(part) ?? new Response('', { status: 404 });
       due.push(...partsOf(part, await answer.clone().text()));
       if (!known) await shelf.put(part, answer);
     }

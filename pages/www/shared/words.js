@@ -1,18 +1,31 @@
 /// What the pages say, in the language of whoever reads, and how they write numbers and times.
 import { Away, Refused } from './api.js';
+import { city } from './city.js';
 
 /** For the login pages, too. @param {string} name @param {string} value */
 const keepForAll = (name, value) => { document.cookie = `${name}=${value}; path=/; max-age=31536000; samesite=lax`; };
 
-export const isChinese = (/YIKE_LANG=(\w+)/.exec(document.cookie)?.[1] ?? localStorage.getItem('language') ?? navigator.language).startsWith('zh');
+const preferred = [/YIKE_LANG=(\w+)/.exec(document.cookie)?.[1], localStorage.getItem('language'), ...navigator.languages];
+/** One of the city's languages, such as `zh`. */
+export const language = preferred.map(tag => tag?.split('-')[0] ?? '').find(code => city.languages.includes(code)) ?? city.languages[0] ?? 'en';
+export const isChinese = language === 'zh';
+
+/** @param {any} english @param {any} own @returns {any} */
+const merge = (english, own) => (english?.constructor === Object ? Object.fromEntries(Object.keys({ ...english, ...own }).map(key => [key, merge(english[key], own?.[key])])) : own ?? english);
+
+/** Loads a folder's texts. English fills the gaps of a translation. @param {URL} english its `en.js` @returns {Promise<any>} */
+export async function wordsOf(english) {
+  const own = await import(new URL(`${language}.js`, english).href).catch(() => null);
+  return own && (own.isComplete || isChinese) ? own.default : merge((await import(english.href)).default, own?.default);
+}
 
 /** @type {typeof import('./words/zh.js').default} */
-export const say = (isChinese ? await import('./words/zh.js') : await import('./words/en.js')).default;
+export const say = await wordsOf(new URL('words/en.js', import.meta.url));
 
 /** Without a connection they are asked for again after so long, in ms. */
 const AGAIN = 5000;
 /** The other problems, once the page is there. */
-const learnProblems = () => (isChinese ? import('./problems/zh.js') : import('./problems/en.js')).then(({ default: more }) => { Object.assign(say.problems, more); }, () => { setTimeout(learnProblems, AGAIN); });
+const learnProblems = () => wordsOf(new URL('problems/en.js', import.meta.url)).then(more => { Object.assign(say.problems, more); }, () => { setTimeout(learnProblems, AGAIN); });
 if (document.readyState === 'complete') learnProblems(); else addEventListener('load', learnProblems, { once: true });
 
 const root = document.documentElement;
@@ -35,10 +48,9 @@ dress();
 export function chooseSize(next) { localStorage.setItem('size', next); dress(); }
 /** @param {string} next */
 export function chooseLight(next) { localStorage.setItem('light', next); dress(); }
-export function switchLanguage() {
-  keepForAll('YIKE_LANG', isChinese ? 'en' : 'zh');
-  location.reload();
-}
+/** @param {string} next */
+export function chooseLanguage(next) { keepForAll('YIKE_LANG', next); location.reload(); }
+export const switchLanguage = () => chooseLanguage(isChinese ? 'en' : 'zh');
 
 /** A failure that says what is wrong in the words of whoever reads it. */
 export class Sentence extends Error {}
@@ -62,11 +74,20 @@ export function reason(failure) {
 
 /** @typedef {{amount: number, currency: string}} Money */
 
-/** @param {Money} price @returns {string} */
-export const money = ({ amount, currency }) => `${currency === 'CNY' ? '¥' : `${currency} `}${(amount / 100).toFixed(2)}`;
+/** @type {Record<string, Intl.NumberFormat>} */
+const moneyFormats = {};
+/** Browsers round some currencies to fewer digits than ISO 4217 has. @param {string} currency */
+const moneyFormat = currency => (moneyFormats[currency] ??= new Intl.NumberFormat(say.language, { style: 'currency', currency,
+  ...(currency === city.currency && { currencyDisplay: 'narrowSymbol', minimumFractionDigits: city.currencyDigits, maximumFractionDigits: city.currencyDigits }) }));
 
-/** The city's time zone, as the platform said last. @returns {string | undefined} */
-export const cityZone = () => localStorage.getItem('cityZone') ?? undefined;
+export const digitsOf = (currency = city.currency) => moneyFormat(currency).resolvedOptions().maximumFractionDigits ?? 2;
+export const currencySign = (currency = city.currency) => moneyFormat(currency).formatToParts(0).find(part => part.type === 'currency')?.value ?? currency;
+/** Text for an input. @param {number} amount @param {string} [currency] */
+export const toMajor = (amount, currency) => (amount / 10 ** digitsOf(currency)).toFixed(digitsOf(currency));
+/** @param {Money} price */
+export const money = ({ amount, currency }) => moneyFormat(currency).format(amount / 10 ** digitsOf(currency));
+
+export const cityZone = () => city.timeZone;
 /** Of the place that the page is about. @type {string | undefined} */
 let ownZone;
 /** @param {string} zone */
@@ -77,10 +98,10 @@ const zone = () => ownZone ?? cityZone();
 /** Making one takes longer than using it a hundred times. @type {Map<string, Intl.DateTimeFormat>} */
 const formats = new Map();
 
-/** @param {string} language @param {Intl.DateTimeFormatOptions} options */
-function format(language, options) {
-  const name = `${language} ${options.timeZone} ${Object.keys(options).length}`;
-  const known = formats.get(name) ?? new Intl.DateTimeFormat(language, options);
+/** @param {string} locale @param {Intl.DateTimeFormatOptions} options */
+function format(locale, options) {
+  const name = `${locale} ${options.timeZone} ${Object.keys(options).length}`;
+  const known = formats.get(name) ?? new Intl.DateTimeFormat(locale, options);
   formats.set(name, known);
   return known;
 }

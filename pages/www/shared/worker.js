@@ -1,5 +1,5 @@
 /// A page without a connection, as it was last; on a slow one, too. Never the API.
-const ASKED = /^\/(v1|session|oauth2|login|logout|connect)(\/|$)/;
+const ASKED = /^\/(v1|session|oauth2|login|logout|connect|city\.json)(\/|$)/;
 const KEPT_FOR_GOOD = /^\/[0-9a-f]{16}\//;
 /** What is kept is shown if the platform takes longer, in ms. */
 const PATIENCE = 300;

@@ -43,6 +43,11 @@ export default {
 
   price: 'Price',
   name: 'Name',
+  inField: (label, error) => `${label}: ${error}`,
+  notAPhone: example => `This is not a phone number. Example: ${example}`,
+  notAnAmount: example => `Enter an amount such as ${example}`,
+  atLeast: sum => `At least ${sum}`,
+  atMost: sum => `At most ${sum}`,
 
   days: ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'],
   today: 'Today',

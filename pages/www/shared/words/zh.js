@@ -38,8 +38,13 @@ export default {
   pieces: (/** @type {number} */ count) => `${count} 件`,
   seen: '知道了',
 
-  price: '价格，元',
+  price: '价格',
   name: '名称',
+  inField: (/** @type {string} */ label, /** @type {string} */ error) => `${label}：${error}`,
+  notAPhone: (/** @type {string} */ example) => `电话号码不对，例如 ${example}`,
+  notAnAmount: (/** @type {string} */ example) => `请输入金额，例如 ${example}`,
+  atLeast: (/** @type {string} */ sum) => `至少 ${sum}`,
+  atMost: (/** @type {string} */ sum) => `最多 ${sum}`,
 
   days: ['周一', '周二', '周三', '周四', '周五', '周六', '周日'],
   today: '今天',

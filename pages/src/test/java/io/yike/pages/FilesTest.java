@@ -42,7 +42,8 @@ class FilesTest {
     private static final Pattern PATH = Pattern.compile("(?m)^  (/v1/\\S+):$|^    (get|put|post|delete|patch):$");
     /// What a page waits for. A module that few visits need is imported without `await`, when it is needed.
     private static final Pattern PART =
-            Pattern.compile("(?:await import\\(|from |href=|src=)[\"']([./][^\"']+\\.(?:js|css|svg))[\"']");
+            Pattern.compile("(?:await import\\(|from |href=|src=)[\"']([./][^\"']+\\.(?:js|css|svg))[\"']"
+                    + "|await wordsOf\\(new URL\\('([^']*)en\\.js'");
 
     @Test
     void sayEverythingInBothLanguages() {
@@ -151,7 +152,7 @@ class FilesTest {
                 continue;
             }
             for (MatchResult part : PART.matcher(read(file)).results().toList()) {
-                String name = part.group(1);
+                String name = part.group(1) == null ? part.group(2) + "zh.js" : part.group(1);
                 Path folder = Path.of("/", file).getParent();
                 next.add((name.startsWith("/")
                                 ? name.replaceFirst("^/0/", "/")

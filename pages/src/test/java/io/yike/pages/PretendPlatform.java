@@ -43,6 +43,8 @@ final class PretendPlatform implements AutoCloseable {
     private static final String POLICY = "default-src 'self'; img-src 'self' data: blob:; object-src 'none'; "
             + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
+    final PretendCity city = new PretendCity();
+
     final PretendStore store = new PretendStore(Clock.systemUTC());
 
     final PretendCourier courier = new PretendCourier(Clock.systemUTC());
@@ -154,6 +156,9 @@ final class PretendPlatform implements AutoCloseable {
                 if (isLetIn(exchange, path)) {
                     api(exchange, path);
                 }
+            } else if (PretendCity.serves(path)) {
+                PretendCity.Reply reply = city.reply(path, body(exchange));
+                send(exchange, reply.status(), JSON.writeValueAsBytes(reply.body()));
             } else {
                 file(exchange, path.replaceFirst("^/(0|[0-9a-f]{16})/", "/"));
             }

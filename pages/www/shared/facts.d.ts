@@ -1,0 +1,14 @@
+/** The response of `GET /city.json`. Coordinates are in WGS 84. */
+export type Facts = {
+  name: string;
+  country: string;
+  currency: string;
+  currencyDigits: number;
+  timeZone: string;
+  languages: string[];
+  centre?: { lat: number; lng: number };
+  bounds?: { south: number; west: number; north: number; east: number };
+  datum: string;
+  phoneExample: string;
+  helpPhone?: string;
+};
