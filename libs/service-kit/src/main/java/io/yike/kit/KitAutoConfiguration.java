@@ -43,7 +43,8 @@ public class KitAutoConfiguration {
     @ConditionalOnMissingBean
     CityFacts cityFacts(Environment environment) {
         Binder binder = Binder.get(environment);
-        return CityFacts.read(key -> binder.bind("yike.city." + key, String.class).orElse(""));
+        return CityFacts.read(
+                key -> binder.bind("yike.city." + key, String.class).orElse(""));
     }
 
     @Bean

@@ -225,6 +225,27 @@ class InboxTest {
         assertThat(deadLetters.find(undecided)).isPresent();
     }
 
+    @Test
+    void remembersOldEventsForAnotherRetentionPeriodAfterARestore() {
+        UUID old = UUID.randomUUID();
+        // The restore and the event appear together, so that the hourly pruning cannot come between them.
+        transactions.executeWithoutResult(_ -> {
+            jdbc.sql("INSERT INTO inbox_event VALUES (?, 'thing.changed.v1', '/sample', 'old', 1, 'applied', ?)")
+                    .params(old, Row.utc(clock.instant().minus(Duration.ofDays(40))))
+                    .update();
+            jdbc.sql("SELECT after_restore()").query(Long.class).single();
+        });
+
+        inbox.forget();
+        inbox.forget();
+        assertThat(outcome(old)).isEqualTo("applied");
+
+        jdbc.sql("UPDATE database_restore SET resumed_at = resumed_at - interval '15 days'")
+                .update();
+        inbox.forget();
+        assertThat(outcome(old)).isEqualTo("unseen");
+    }
+
     /// @param ago when it was discarded, null for one that is open
     private UUID plantDeadLetter(@Nullable Duration ago) {
         UUID id = UUID.randomUUID();

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -27,6 +28,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 class OutboxRelayTest {
 
     private record Counted(int count) {}
+
+    private record Located(UUID person, double lat, double lng) {}
 
     /// Says of each event what the test wants, and remembers what it was given.
     private static final class ScriptedBus implements EventBus {
@@ -55,6 +58,9 @@ class OutboxRelayTest {
     private Outbox outbox;
 
     @Autowired
+    private PublishedEventLog published;
+
+    @Autowired
     private JdbcClient jdbc;
 
     @Autowired
@@ -66,6 +72,7 @@ class OutboxRelayTest {
     @BeforeEach
     void emptyTheOutbox() {
         jdbc.sql("DELETE FROM outbox_event").update();
+        jdbc.sql("DELETE FROM outbox_published").update();
     }
 
     @Test
@@ -182,6 +189,75 @@ class OutboxRelayTest {
         assertThat(relay.status().age(clock.instant())).isBetween(Duration.ofSeconds(90), Duration.ofSeconds(100));
         assertThat(new OutboxHealthIndicator(relay, clock).health().getStatus().getCode())
                 .isEqualTo("DOWN");
+    }
+
+    @Test
+    void publishesEventsAgainUnchangedAndInOrderAfterARestore() {
+        append("thing.counted.v1", "a");
+        append("thing.counted.v1", "b");
+        ScriptedBus before = new ScriptedBus(event -> new Telling.Told());
+        relay(before).relay();
+        append("thing.counted.v1", "unpublished");
+
+        assertThat(afterRestore()).isEqualTo(2);
+        assertThat(afterRestore()).isZero();
+
+        assertThat(waiting()).containsExactly("a", "b", "unpublished");
+        ScriptedBus after = new ScriptedBus(event -> new Telling.Told());
+        relay(after).relay();
+        assertThat(after.given).startsWith(before.given.toArray(PendingEvent[]::new));
+    }
+
+    @Test
+    void keepsNoCopyOfAnEventThatReachedNoQueue() {
+        append("thing.whispered.v1", "a");
+        relay(new ScriptedBus(event -> new Telling.Unroutable())).relay();
+
+        assertThat(afterRestore()).isZero();
+    }
+
+    @Test
+    void keepsPublishedEventsForADay() {
+        OutboxRelay relay = relay(new ScriptedBus(event -> new Telling.Told()));
+        append("thing.counted.v1", "old");
+        relay.relay();
+        clock.advance(Duration.ofHours(2));
+        append("thing.counted.v1", "recent");
+        relay.relay();
+        clock.advance(Duration.ofHours(23));
+
+        published.prune();
+
+        afterRestore();
+        assertThat(waiting()).containsExactly("recent");
+    }
+
+    @Test
+    void blursTheCoordinatesOfAnErasedPersonAndKeepsTheEvents() {
+        UUID erased = UUID.randomUUID();
+        UUID other = UUID.randomUUID();
+        transactions.executeWithoutResult(_ -> {
+            outbox.append(new OutgoingEvent("thing.counted.v1", "a", 1, new Located(erased, 41.1523, -8.6121)));
+            outbox.append(new OutgoingEvent("thing.counted.v1", "theirs", 1, new Located(other, 41.1523, -8.6121)));
+            outbox.append(new OutgoingEvent("thing.counted.v1", "b", 1, new Located(other, 41.1523, -8.6121)));
+        });
+        relay(new ScriptedBus(event -> new Telling.Told())).relay();
+
+        published.blurCoordinates(erased, List.of("theirs"));
+
+        afterRestore();
+        ScriptedBus after = new ScriptedBus(event -> new Telling.Told());
+        relay(after).relay();
+        assertThat(after.given)
+                .extracting(event -> event.data().substring(event.data().indexOf("\"lat\"")))
+                .containsExactly(
+                        "\"lat\":41.15,\"lng\":-8.61}",
+                        "\"lat\":41.15,\"lng\":-8.61}",
+                        "\"lat\":41.1523,\"lng\":-8.6121}");
+    }
+
+    private long afterRestore() {
+        return jdbc.sql("SELECT after_restore()").query(Long.class).single();
     }
 
     private OutboxRelay relay(EventBus bus) {

@@ -64,6 +64,16 @@ class EventAutoConfiguration {
     }
 
     @Bean
+    PublishedEventLog publishedEventLog(JdbcClient jdbc, Clock clock, EventProperties properties) {
+        return new PublishedEventLog(jdbc, clock, properties.publishedRetention());
+    }
+
+    @Bean
+    Recurring prunePublishedEvents(PublishedEventLog published) {
+        return Deadlines.every(Duration.ofHours(1), "prune-published-events", _ -> published.prune());
+    }
+
+    @Bean
     Subscriptions subscriptions(
             EventProperties properties, JsonMapper json, @Value("${spring.application.name}") String service) {
         Subscriptions file = Subscriptions.read(properties.subscriptions(), json);

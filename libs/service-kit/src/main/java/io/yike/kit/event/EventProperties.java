@@ -2,6 +2,7 @@ package io.yike.kit.event;
 
 import java.time.Duration;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.io.Resource;
@@ -24,6 +25,7 @@ import org.springframework.core.io.Resource;
 /// @param retryParkedEvery how often a parked event is tried while nothing is applied under its key
 /// @param keepInboxFor how long the ids of events are remembered, and dead letters after a decision; must outlast
 ///     every redelivery
+/// @param keepPublishedFor how long published events are kept for a restore; null for the default
 @ConfigurationProperties("yike.events")
 record EventProperties(
         @DefaultValue("yike.events") String exchange,
@@ -43,7 +45,10 @@ record EventProperties(
         @DefaultValue("200ms") Duration retryAfter,
         @DefaultValue("10m") Duration parkFor,
         @DefaultValue("2s") Duration retryParkedEvery,
-        @DefaultValue("14d") Duration keepInboxFor) {
+        @DefaultValue("14d") Duration keepInboxFor,
+        @Nullable Duration keepPublishedFor) {
+
+    private static final Duration KEEP_PUBLISHED_FOR = Duration.ofDays(1);
 
     EventProperties {
         consumes = Set.copyOf(consumes);
@@ -51,5 +56,19 @@ record EventProperties(
             throw new IllegalArgumentException(
                     "yike.events.batch, attempts, consumers and take-at-once are at least 1");
         }
+        if (keepPublishedFor != null
+                && (keepPublishedFor.isNegative() || keepPublishedFor.compareTo(keepInboxFor.dividedBy(2)) > 0)) {
+            throw new IllegalArgumentException("yike.events.keep-published-for must be between 0 and half of"
+                    + " yike.events.keep-inbox-for, or a restore could apply events twice");
+        }
+    }
+
+    /// How long published events are kept: by default a day, and never longer than inboxes recognise them.
+    Duration publishedRetention() {
+        if (keepPublishedFor != null) {
+            return keepPublishedFor;
+        }
+        Duration longest = keepInboxFor.dividedBy(2);
+        return longest.compareTo(KEEP_PUBLISHED_FOR) < 0 ? longest : KEEP_PUBLISHED_FOR;
     }
 }

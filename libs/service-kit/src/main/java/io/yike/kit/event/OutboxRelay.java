@@ -141,6 +141,7 @@ final class OutboxRelay {
     private Published publish(List<PendingEvent> batch) {
         List<Telling> tellings = bus.tell(batch);
         List<UUID> done = new ArrayList<>(batch.size());
+        List<UUID> queued = new ArrayList<>(batch.size());
         String away = null;
         boolean queueMissing = false;
         for (int i = 0; i < batch.size(); i++) {
@@ -148,6 +149,7 @@ final class OutboxRelay {
             switch (tellings.get(i)) {
                 case Telling.Told() -> {
                     done.add(event.id());
+                    queued.add(event.id());
                     count(event, "told");
                 }
                 case Telling.Unroutable() -> {
@@ -164,7 +166,7 @@ final class OutboxRelay {
                 case Telling.Unknown(String reason) -> away = away == null ? reason : away;
             }
         }
-        delete(done);
+        delete(done, queued);
         return new Published(away == null ? new Round.Worked(batch.size()) : new Round.BrokerAway(away), queueMissing);
     }
 
@@ -185,10 +187,21 @@ final class OutboxRelay {
                 .increment();
     }
 
-    private void delete(List<UUID> done) {
+    /// Removes events from the outbox, and copies those that reached a queue to the [PublishedEventLog].
+    private void delete(List<UUID> done, List<UUID> queued) {
         if (!done.isEmpty()) {
-            jdbc.sql("DELETE FROM outbox_event WHERE id = ANY (:ids)")
+            jdbc.sql("""
+                            WITH done AS (DELETE FROM outbox_event WHERE id = ANY (:ids) RETURNING *)
+                            INSERT INTO outbox_published (published_at, id, position, partition, type, subject, sequence,
+                                                          occurred_at, data, traceparent, request_id)
+                            SELECT :now, id, position, partition, type, subject, sequence,
+                                   occurred_at, data, traceparent, request_id
+                            FROM done WHERE id = ANY (:queued)
+                            ON CONFLICT DO NOTHING
+                            """)
                     .param("ids", done.toArray(UUID[]::new))
+                    .param("queued", queued.toArray(UUID[]::new))
+                    .param("now", Row.utc(clock.instant()))
                     .update();
         }
     }

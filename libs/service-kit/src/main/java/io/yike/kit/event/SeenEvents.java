@@ -87,8 +87,16 @@ final class SeenEvents {
                 .update();
     }
 
+    /// A restore publishes events again that are as old as the backup, however old that is. The retention
+    /// period therefore starts again when the service first runs on a restored database.
     void forgetBefore(Instant before) {
-        jdbc.sql("DELETE FROM inbox_event WHERE received_at < :before AND outcome <> 'parked'")
+        jdbc.sql("""
+                        WITH resumed AS (UPDATE database_restore SET resumed_at = :now WHERE resumed_at IS NULL)
+                        DELETE FROM inbox_event
+                        WHERE received_at < :before AND outcome <> 'parked'
+                          AND NOT EXISTS (SELECT FROM database_restore WHERE resumed_at IS NULL OR resumed_at >= :before)
+                        """)
+                .param("now", Row.utc(clock.instant()))
                 .param("before", Row.utc(before))
                 .update();
     }

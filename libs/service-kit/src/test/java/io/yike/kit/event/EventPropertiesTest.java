@@ -1,6 +1,7 @@
 package io.yike.kit.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Map;
@@ -28,6 +29,18 @@ class EventPropertiesTest {
         assertThat(properties.parkFor()).isEqualTo(Duration.ofMinutes(10));
         assertThat(properties.retryParkedEvery()).isEqualTo(Duration.ofSeconds(2));
         assertThat(properties.keepInboxFor()).isEqualTo(Duration.ofDays(14));
+        assertThat(properties.publishedRetention()).isEqualTo(Duration.ofDays(1));
+    }
+
+    @Test
+    void neverKeepsPublishedEventsLongerThanInboxesRecogniseThem() {
+        assertThat(bound(Map.of("yike.events.keep-published-for", "3d")).publishedRetention())
+                .isEqualTo(Duration.ofDays(3));
+        assertThat(bound(Map.of("yike.events.keep-inbox-for", "12h")).publishedRetention())
+                .isEqualTo(Duration.ofHours(6));
+        assertThatThrownBy(() -> bound(Map.of("yike.events.keep-published-for", "8d")))
+                .rootCause()
+                .hasMessageContaining("yike.events.keep-published-for");
     }
 
     @Test

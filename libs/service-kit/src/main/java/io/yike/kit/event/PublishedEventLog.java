@@ -1,0 +1,57 @@
+package io.yike.kit.event;
+
+import io.yike.kit.jdbc.Row;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The copies of published events that let a restored database publish them again.
+///
+/// [OutboxRelay] writes them, and the SQL function `after_restore()` moves them back into the outbox.
+public final class PublishedEventLog {
+
+    private static final int DELETE_AT_ONCE = 10_000;
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+    private final Duration retention;
+
+    PublishedEventLog(JdbcClient jdbc, Clock clock, Duration retention) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+        this.retention = retention;
+    }
+
+    /// For an erasure: cuts every coordinate to two decimals, about a kilometre, in the events that contain
+    /// the person's id or have one of the subjects.
+    ///
+    /// The events themselves stay, because a consumer may not have processed them yet.
+    public void blurCoordinates(UUID person, Collection<String> subjects) {
+        jdbc.sql("""
+                        UPDATE outbox_published SET data = regexp_replace(data, :coordinate, :blurred, 'g')
+                        WHERE (subject = ANY (:subjects) OR strpos(data, :person) > 0) AND data ~ :coordinate
+                        """)
+                .param("coordinate", "(\"(?:lat|lng)\":-?[0-9]+[.][0-9]{2})[0-9]+")
+                .param("blurred", "\\1")
+                .param("subjects", subjects.toArray(String[]::new))
+                .param("person", person.toString())
+                .update();
+    }
+
+    /// Deletes the events whose retention period is over.
+    void prune() {
+        var before = Row.utc(clock.instant().minus(retention));
+        int deleted;
+        do {
+            deleted = jdbc.sql("""
+                            DELETE FROM outbox_published WHERE (published_at, id) IN
+                                (SELECT published_at, id FROM outbox_published WHERE published_at < :before LIMIT :limit)
+                            """)
+                    .param("before", before)
+                    .param("limit", DELETE_AT_ONCE)
+                    .update();
+        } while (deleted == DELETE_AT_ONCE);
+    }
+}
