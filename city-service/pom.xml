@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>osm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>service-kit-testing</artifactId>
       <scope>test</scope>
     </dependency>

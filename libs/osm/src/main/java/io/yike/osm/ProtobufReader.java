@@ -1,11 +1,11 @@
-package io.yike.city.reach;
+package io.yike.osm;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// Reads a message of Protocol Buffers field by field (https://protobuf.dev/programming-guides/encoding/).
 /// Reading beyond its end throws an [IndexOutOfBoundsException].
-final class Message {
+final class ProtobufReader {
 
     private final byte[] bytes;
     private final int end;
@@ -13,21 +13,21 @@ final class Message {
     private int field;
     private int kind;
 
-    private Message(byte[] bytes, int from, int end) {
+    private ProtobufReader(byte[] bytes, int from, int end) {
         this.bytes = bytes;
         this.at = from;
         this.end = end;
     }
 
-    static Message of(byte[] bytes) {
-        return new Message(bytes, 0, bytes.length);
+    static ProtobufReader of(byte[] bytes) {
+        return new ProtobufReader(bytes, 0, bytes.length);
     }
 
     boolean hasMore() {
         return at < end;
     }
 
-    /// Goes to the next field and returns its number, 0 at the end. What is not read is passed over by [#skip].
+    /// Advances to the next field and returns its number, or 0 at the end. Read its value or call [#skip].
     int next() {
         if (at >= end) {
             return 0;
@@ -63,19 +63,19 @@ final class Message {
         return number;
     }
 
-    /// A number that may be negative.
+    /// A zigzag-encoded number.
     long signed() {
         long number = number();
         return (number >>> 1) ^ -(number & 1);
     }
 
-    /// What is inside: a message, or many numbers.
-    Message message() {
+    /// A length-delimited field: a nested message, a string or packed numbers.
+    ProtobufReader message() {
         long length = number();
         if (length < 0 || length > end - at) {
             throw new IndexOutOfBoundsException("a part of " + length + " bytes does not fit");
         }
-        Message inside = new Message(bytes, at, at + (int) length);
+        ProtobufReader inside = new ProtobufReader(bytes, at, at + (int) length);
         at += (int) length;
         return inside;
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.osm;
+
+import org.jspecify.annotations.NullMarked;
