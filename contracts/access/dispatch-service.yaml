@@ -121,5 +121,11 @@ dispatch-service:
     any: {service: makes the file that residents get of themselves}
   getSupply:
     any: {service: estimates when a courier comes, operator: sees where couriers are missing}
+  getCourierTariff:
+    any: {operator: sets the city's tariffs}
+  saveCourierTariff:
+    any: {operator: sets the city's tariffs}
+  listCourierTariffChanges:
+    any: {operator: audits changes of the tariffs}
 
 # Served by every service that takes in events, under its own name.

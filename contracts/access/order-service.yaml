@@ -71,3 +71,11 @@ order-service:
     any: {operator: proves that somebody was forgotten}
   listRecipientReadings:
     any: {operator: answers who looked at whom}
+  getPaymentMethods:
+    everybody: the payment methods are the same for all buyers
+  getOrderTariff:
+    any: {operator: sets the city's tariffs}
+  saveOrderTariff:
+    any: {operator: sets the city's tariffs}
+  listOrderTariffChanges:
+    any: {operator: audits changes of the tariffs}

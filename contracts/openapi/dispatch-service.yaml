@@ -46,6 +46,8 @@ tags:
     description: Free couriers and their expected arrival per area.
   - name: Residents
     description: What other services ask of a resident who wants to see what is known.
+  - name: CourierTariffs
+    description: What couriers are paid for a delivery.
 paths:
   /v1/couriers:
     post:
@@ -1348,6 +1350,98 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/courier-tariff:
+    get:
+      tags: [CourierTariffs]
+      operationId: getCourierTariff
+      summary: Get the courier pay
+      description: >-
+        Operators only. The settings `yike.dispatch.pay` apply until an operator saves a tariff.
+      responses:
+        '200':
+          description: The tariff that applies now.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CourierTariff'}
+              example: {terms: {currency: EUR, base: 250, baseMetres: 1000, perKilometre: 50}, version: 0, source: settings, settingsChanged: false}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [CourierTariffs]
+      operationId: saveCourierTariff
+      summary: Change the courier pay
+      description: >-
+        Operators only. The change is audit-logged and reaches every instance within about a second. Saving the terms that
+        are already saved succeeds and changes nothing, so a request can be retried.
+        A delivery that was already offered to a courier keeps the pay of that offer.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CourierTariffTerms'}
+            example: {currency: EUR, base: 250, baseMetres: 1000, perKilometre: 50}
+      responses:
+        '200':
+          description: Saved.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CourierTariff'}
+              example: {terms: {currency: EUR, base: 250, baseMetres: 1000, perKilometre: 50}, version: 1, source: saved, settingsChanged: false, changedBy: 01937f3c-0000-7000-8000-0000000000e1, changedAt: '2026-11-23T10:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '412':
+          description: '`stale`: the tariff has changed since it was read. Read it again.'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:stale', title: The tariff has changed since it was read, status: 412, code: stale}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: '`currency_mismatch`: `currency` is not the currency of the city.'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:currency_mismatch', title: The city uses another currency, status: 422, code: currency_mismatch, fields: [{field: currency, code: currency_mismatch}]}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/courier-tariff/changes:
+    get:
+      tags: [CourierTariffs]
+      operationId: listCourierTariffChanges
+      summary: List the changes of the courier pay
+      description: Operators only. The audit log, newest first. Entries are never changed or deleted.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CourierTariffChangePage'}
+              example:
+                items:
+                  - version: 1
+                    changedBy: 01937f3c-0000-7000-8000-0000000000e1
+                    changedAt: '2026-11-23T10:00:00Z'
+                    before: {currency: EUR, base: 200, baseMetres: 1000, perKilometre: 50}
+                    after: {currency: EUR, base: 250, baseMetres: 1000, perKilometre: 50}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
 components:
   headers:
     ETag:
@@ -2006,6 +2100,43 @@ components:
       required: [areas]
       properties:
         areas: {type: array, items: {$ref: '#/components/schemas/SupplyArea'}}
+    CourierTariffTerms:
+      type: object
+      additionalProperties: false
+      required: [currency, base, baseMetres, perKilometre]
+      properties:
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The currency of the city, ISO 4217. All amounts are in its minor units.'}
+        base: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: 'The pay up to `baseMetres`.'}
+        baseMetres: {type: integer, format: int64, minimum: 0, maximum: 1000000, description: 'The straight-line distance from the store that `base` covers.'}
+        perKilometre: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: Added for each further kilometre or part of one.}
+    CourierTariff:
+      type: object
+      required: [terms, version, source, settingsChanged]
+      properties:
+        terms: {$ref: '#/components/schemas/CourierTariffTerms'}
+        version: {type: integer, format: int32, description: 'The number of saved changes; also the `ETag`.'}
+        source:
+          type: string
+          description: '`settings`: the settings `yike.dispatch.pay` apply. `saved`: the terms that an operator saved apply.'
+          enum: [settings, saved]
+        settingsChanged: {type: boolean, description: 'The settings were changed after the last save. That change has no effect.'}
+        changedBy: {type: string, description: 'The user or client that saved the terms; only with `source: saved`.'}
+        changedAt: {type: string, format: date-time, description: 'Only with `source: saved`.'}
+    CourierTariffChange:
+      type: object
+      required: [version, changedBy, changedAt, before, after]
+      properties:
+        version: {type: integer, format: int32}
+        changedBy: {type: string, description: The user or client that saved the terms.}
+        changedAt: {type: string, format: date-time}
+        before: {$ref: '#/components/schemas/CourierTariffTerms'}
+        after: {$ref: '#/components/schemas/CourierTariffTerms'}
+    CourierTariffChangePage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/CourierTariffChange'}}
+        nextCursor: {type: string, description: Absent on the last page.}
     GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
     Money: {$ref: 'common.yaml#/components/schemas/Money'}
     Problem: {$ref: 'common.yaml#/components/schemas/Problem'}

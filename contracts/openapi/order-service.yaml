@@ -33,6 +33,8 @@ tags:
     description: Forgetting a resident everywhere, and who looked at whom.
   - name: Sandbox
     description: Test orders, which end as their platform says and reach no real shop, courier or payment provider.
+  - name: Tariffs
+    description: The delivery fee, the cancellation terms and the payment methods of the city.
 paths:
   /v1/quotes:
     post:
@@ -1224,6 +1226,116 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/payment-methods:
+    get:
+      tags: [Tariffs]
+      operationId: getPaymentMethods
+      summary: Get the payment methods that the city offers
+      description: Any valid token.
+      responses:
+        '200':
+          description: The payment methods.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OfferedPaymentMethods'}
+              example: {cash: true, online: false}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/order-tariff:
+    get:
+      tags: [Tariffs]
+      operationId: getOrderTariff
+      summary: Get the delivery fee and cancellation terms
+      description: >-
+        Operators only. The settings `yike.order.terms` apply until an operator saves a tariff. A platform with terms of its own
+        (`yike.order.platform-terms`) is not affected by this tariff.
+      responses:
+        '200':
+          description: The tariff that applies now.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrderTariff'}
+              example: {terms: {currency: EUR, fee: {base: 250, baseMetres: 1000, perKilometre: 50, nightFrom: '22:00', nightUntil: '06:00', nightPercent: 150, freeAbove: 4000}, cancellation: {percentOfGoods: 20, atMost: 500, laterAtMostSeconds: 600}}, version: 0, source: settings, settingsChanged: false}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [Tariffs]
+      operationId: saveOrderTariff
+      summary: Change the delivery fee and cancellation terms
+      description: >-
+        Operators only. The change is audit-logged and reaches every instance within about a second. Saving the terms that
+        are already saved succeeds and changes nothing, so a request can be retried.
+        Existing quotes and orders keep the terms that they were made with.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OrderTariffTerms'}
+            example: {currency: EUR, fee: {base: 250, baseMetres: 1000, perKilometre: 50, nightFrom: '22:00', nightUntil: '06:00', nightPercent: 150, freeAbove: 4000}, cancellation: {percentOfGoods: 20, atMost: 500, laterAtMostSeconds: 600}}
+      responses:
+        '200':
+          description: Saved.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrderTariff'}
+              example: {terms: {currency: EUR, fee: {base: 250, baseMetres: 1000, perKilometre: 50, nightFrom: '22:00', nightUntil: '06:00', nightPercent: 150, freeAbove: 4000}, cancellation: {percentOfGoods: 20, atMost: 500, laterAtMostSeconds: 600}}, version: 1, source: saved, settingsChanged: false, changedBy: 01937f3c-0000-7000-8000-0000000000e1, changedAt: '2026-11-23T10:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '412':
+          description: '`stale`: the tariff has changed since it was read. Read it again.'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:stale', title: The tariff has changed since it was read, status: 412, code: stale}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: '`currency_mismatch`: `currency` is not the currency of the city.'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:currency_mismatch', title: The city uses another currency, status: 422, code: currency_mismatch, fields: [{field: currency, code: currency_mismatch}]}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/order-tariff/changes:
+    get:
+      tags: [Tariffs]
+      operationId: listOrderTariffChanges
+      summary: List the changes of the delivery fee and cancellation terms
+      description: Operators only. The audit log, newest first. Entries are never changed or deleted.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrderTariffChangePage'}
+              example:
+                items:
+                  - version: 1
+                    changedBy: 01937f3c-0000-7000-8000-0000000000e1
+                    changedAt: '2026-11-23T10:00:00Z'
+                    before: {currency: EUR, fee: {base: 200, baseMetres: 1000, perKilometre: 50, nightFrom: '22:00', nightUntil: '06:00', nightPercent: 150, freeAbove: 4000}, cancellation: {percentOfGoods: 20, atMost: 500, laterAtMostSeconds: 600}}
+                    after: {currency: EUR, fee: {base: 250, baseMetres: 1000, perKilometre: 50, nightFrom: '22:00', nightUntil: '06:00', nightPercent: 150, freeAbove: 4000}, cancellation: {percentOfGoods: 20, atMost: 500, laterAtMostSeconds: 600}}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
 components:
   parameters:
     OrderId:
@@ -1297,7 +1409,7 @@ components:
         `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`. For whom: `platform_unknown`,
         `store_unknown`, `resident_unknown`: also one who has not agreed, `resident_required`. The hand-over: `recipient_required`,
         `address_required`, `leave_at_door_not_possible`, `locker_not_possible`. The payment: `payment_method_not_possible`,
-        `payment_token_required`, `payment_token_not_possible`. Old for new: `take_back_not_possible`, `take_back_line_unknown`, `take_back_more_than_new`, `take_back_new_one_too_cheap`. The quote:
+        `payment_method_not_offered`: the city has no payment provider, `payment_token_required`, `payment_token_not_possible`. Old for new: `take_back_not_possible`, `take_back_line_unknown`, `take_back_more_than_new`, `take_back_new_one_too_cheap`. The quote:
         `quote_unknown`, `quote_expired`, `quote_not_serviceable`, `quote_for_another_basket`, `quote_used`. A test:
         `sandbox_not_possible`: not for this platform, or this order cannot end so. The key: `idempotency_key_reused`.
       content:
@@ -2174,6 +2286,77 @@ components:
           enum: [completion, cancellation, return, late_collection, unpaid, refund, payout]
         code: {type: string, description: 'What for, e.g. `goods`, `delivery_fee`, `margin`, `payment_held`, `payment_lost`, `refund`, `refund_due`, `due_to_party`, `due_from_party`.'}
         amount: {$ref: '#/components/schemas/Money', description: Positive is owed to the party; negative the party owes.}
+    OfferedPaymentMethods:
+      type: object
+      required: [cash, online]
+      properties:
+        cash: {type: boolean, description: An order can be paid at the door or at the store.}
+        online: {type: boolean, description: 'An order can be paid with the method `provider`.'}
+    OrderTariffTerms:
+      type: object
+      additionalProperties: false
+      required: [currency, fee, cancellation]
+      properties:
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The currency of the city, ISO 4217. All amounts are in its minor units.'}
+        fee: {$ref: '#/components/schemas/OrderTariffFee'}
+        cancellation: {$ref: '#/components/schemas/OrderTariffCancellation'}
+    OrderTariffFee:
+      type: object
+      additionalProperties: false
+      description: The delivery fee that the buyer pays.
+      required: [base, baseMetres, perKilometre, nightFrom, nightUntil, nightPercent]
+      properties:
+        base: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: 'The fee up to `baseMetres`.'}
+        baseMetres: {type: integer, format: int64, minimum: 0, maximum: 1000000, description: 'The distance from the store that `base` covers.'}
+        perKilometre: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: Added for each further kilometre or part of one.}
+        nightFrom: {type: string, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$', description: 'Start of the night, in the time zone of the city.'}
+        nightUntil: {type: string, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$', description: 'End of the night. Equal to `nightFrom`: no night fee.'}
+        nightPercent: {type: integer, format: int32, minimum: 0, maximum: 1000, description: The night fee as a percentage of the day fee.}
+        freeAbove: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: 'Delivery is free for goods worth more than this. Absent: never free.'}
+    OrderTariffCancellation:
+      type: object
+      additionalProperties: false
+      description: The fee for a buyer who cancels while the store prepares the order.
+      required: [percentOfGoods, atMost, laterAtMostSeconds]
+      properties:
+        percentOfGoods: {type: integer, format: int32, minimum: 0, maximum: 100, description: The fee as a percentage of the goods.}
+        atMost: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The upper limit of that fee.}
+        laterAtMostSeconds:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 604800
+          description: >-
+            If the store postpones the promised time by more than this, cancelling is free. If the order arrives later than
+            this after the promised time, the buyer can claim the delivery fee back.
+    OrderTariff:
+      type: object
+      required: [terms, version, source, settingsChanged]
+      properties:
+        terms: {$ref: '#/components/schemas/OrderTariffTerms'}
+        version: {type: integer, format: int32, description: 'The number of saved changes; also the `ETag`.'}
+        source:
+          type: string
+          description: '`settings`: the settings `yike.order.terms` apply. `saved`: the terms that an operator saved apply.'
+          enum: [settings, saved]
+        settingsChanged: {type: boolean, description: 'The settings were changed after the last save. That change has no effect.'}
+        changedBy: {type: string, description: 'The user or client that saved the terms; only with `source: saved`.'}
+        changedAt: {type: string, format: date-time, description: 'Only with `source: saved`.'}
+    OrderTariffChange:
+      type: object
+      required: [version, changedBy, changedAt, before, after]
+      properties:
+        version: {type: integer, format: int32}
+        changedBy: {type: string, description: The user or client that saved the terms.}
+        changedAt: {type: string, format: date-time}
+        before: {$ref: '#/components/schemas/OrderTariffTerms'}
+        after: {$ref: '#/components/schemas/OrderTariffTerms'}
+    OrderTariffChangePage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/OrderTariffChange'}}
+        nextCursor: {type: string, description: Absent on the last page.}
     Money: {$ref: 'common.yaml#/components/schemas/Money'}
     GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
     TimeWindow: {$ref: 'common.yaml#/components/schemas/TimeWindow'}

@@ -14,6 +14,11 @@ spring:
           enabled: false
       repositories:
         enabled: false
+---
+# A document of its own, so that it overrides the imported file.
+spring:
+  flyway:
+    locations: classpath:db/kit,classpath:db/tariff,classpath:db/migration
 
 server:
   port: ${YIKE_PORT:8084}
@@ -92,6 +97,7 @@ yike:
     supply:
       reach-metres: 3000
       kept-for: 2s
+    # Starting values, in minor units. They apply until an operator saves a tariff (/v1/courier-tariff).
     pay:
       base: 300
       base-metres: 1000

@@ -7,14 +7,15 @@ spring:
 # A document of its own, so that it prevails over what is imported.
 spring:
   flyway:
-    locations: classpath:db/kit,classpath:db/payments,classpath:db/migration
+    locations: classpath:db/kit,classpath:db/payments,classpath:db/tariff,classpath:db/migration
 
 server:
   port: ${YIKE_PORT:8082}
 
 yike:
-  secrets:
-    "[YIKE_PAYMENT_PROVIDER_KEY]": ${yike.payments.provider.key}
+  secrets-if:
+    "[yike.payments.kind=http]":
+      "[YIKE_PAYMENT_PROVIDER_KEY]": ${yike.payments.provider.key}
   events:
     consumes:
       - credit.answered.v1
@@ -59,6 +60,8 @@ yike:
       recycling-service: ${YIKE_RECYCLING_SERVICE_URIS:http://127.0.0.1:8086}
       webhook-service: ${YIKE_WEBHOOK_SERVICE_URIS:http://127.0.0.1:8087}
   payments:
+    # `none`: the city has no payment provider, and orders are paid at the door.
+    kind: ${YIKE_PAYMENT_PROVIDER:http}
     provider:
       url: ${YIKE_PAYMENT_PROVIDER_URL:http://127.0.0.1:8090}
       key: ${YIKE_PAYMENT_PROVIDER_KEY:}
@@ -99,6 +102,7 @@ yike:
       pickup: 2h
       first-reminder: 1h
       last-reminder: 30m
+    # Starting values, in minor units. They apply until an operator saves a tariff (/v1/order-tariff).
     terms:
       fee:
         base: 400

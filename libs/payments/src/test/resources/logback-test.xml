@@ -5,6 +5,7 @@
     </encoder>
   </appender>
   <logger name="io.yike.payments" level="ERROR"/>
+  <logger name="io.yike.payments.tariff" level="WARN"/>
   <logger name="org.eclipse.jetty" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="CONSOLE"/>

@@ -67,6 +67,7 @@ class DispatchAccessIT extends Journey {
         photos(walk);
         sharedPhotos(walk);
         incidents(walk);
+        tariff(walk);
         return walk.on("getResidentRecord")
                 .as(Role.SERVICE, () -> by(SERVICE).get("/v1/residents/" + another().residentId + "/record"))
                 .on("getCourier")
@@ -77,6 +78,21 @@ class DispatchAccessIT extends Journey {
                 .as(Role.SERVICE, () -> by(SERVICE).get("/v1/supply"))
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/supply"))
                 .tests();
+    }
+
+    /// Saves the terms that already apply, because other tests share this database.
+    private void tariff(AccessWalk walk) {
+        String path = "/v1/courier-tariff";
+        walk.on("getCourierTariff")
+                .as(Role.OPERATOR, () -> by(OPERATOR).get(path))
+                .on("saveCourierTariff")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(OPERATOR)
+                                .put(path, api.as(OPERATOR).get(path).json().path("terms"))
+                                .withHeader("If-Match", api.as(OPERATOR).get(path).header("ETag")))
+                .on("listCourierTariffChanges")
+                .as(Role.OPERATOR, () -> by(OPERATOR).get(path + "/changes"));
     }
 
     private void couriers(AccessWalk walk) {

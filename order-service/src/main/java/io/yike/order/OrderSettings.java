@@ -21,7 +21,7 @@ import org.springframework.validation.annotation.Validated;
 /// @param zone of the city: nights, and the days of statements, are counted in it
 /// @param currency the city's; all prices and fees are in it
 /// @param keepsContacts how long after an order's end it is known who received it
-/// @param terms what holds for buyers that have no terms of their own
+/// @param terms the city's tariff until an operator saves one
 /// @param platformTerms by the platform's id
 @Validated
 @ConfigurationProperties("yike.order")
@@ -104,7 +104,7 @@ public record OrderSettings(
             @PositiveOrZero long atMost,
             @DefaultValue("10m") @NotNull Duration laterAtMost) {}
 
-    /// The terms for a platform; the city's if it has none of its own, or if there is no platform.
+    /// The configured terms of a platform, or else of the city. A tariff that an operator saved is not considered.
     public Terms termsFor(@Nullable UUID platformId) {
         return platformId == null ? terms : platformTerms.getOrDefault(platformId, terms);
     }

@@ -56,6 +56,7 @@ class OrderAccessIT extends Journey {
         handOvers(walk);
         courier(walk);
         privacy(walk);
+        tariffs(walk);
         readersAnd(walk, "listOrderEvents", id -> "/v1/orders/" + id + "/events")
                 .as(Role.STORE, () -> by(store).get("/v1/orders/" + accepted(delivery()) + "/events"));
         return readersAnd(walk, "getOrderRouting", id -> "/v1/orders/" + id + "/routing")
@@ -109,6 +110,23 @@ class OrderAccessIT extends Journey {
                                 .get("/v1/services/order-service/dead-letters?subject=" + subject)
                                 .text("/items/0/deadLetterId"),
                         id -> !id.isEmpty());
+    }
+
+    /// Saves the terms that already apply, because other tests share this database.
+    private void tariffs(AccessWalk walk) {
+        String path = "/v1/order-tariff";
+        walk.on("getPaymentMethods")
+                .asEverybody(() -> by(resident).get("/v1/payment-methods"))
+                .on("getOrderTariff")
+                .as(Role.OPERATOR, () -> by(operator).get(path))
+                .on("saveOrderTariff")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(operator)
+                                .put(path, api.as(operator).get(path).json().path("terms"))
+                                .withHeader("If-Match", api.as(operator).get(path).header("ETag")))
+                .on("listOrderTariffChanges")
+                .as(Role.OPERATOR, () -> by(operator).get(path + "/changes"));
     }
 
     private void quotes(AccessWalk walk) {

@@ -6,7 +6,6 @@ import io.yike.dispatch.delivering.domain.Carriage;
 import io.yike.dispatch.delivering.domain.Collection;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryEvent;
-import io.yike.dispatch.delivering.domain.Errand;
 import io.yike.dispatch.delivering.domain.Fault;
 import io.yike.dispatch.earnings.Earning.Kind;
 import io.yike.kit.id.Ids;
@@ -20,23 +19,15 @@ import org.springframework.stereotype.Component;
 public class BookEarnings implements DeliveryFollower {
 
     private final Earnings earnings;
+    private final CourierPay pay;
     private final Ids ids;
     private final DispatchSettings settings;
 
-    BookEarnings(Earnings earnings, Ids ids, DispatchSettings settings) {
+    BookEarnings(Earnings earnings, CourierPay pay, Ids ids, DispatchSettings settings) {
         this.earnings = earnings;
+        this.pay = pay;
         this.ids = ids;
         this.settings = settings;
-    }
-
-    /// What the errand earns.
-    public Money pay(Errand errand) {
-        DispatchSettings.Pay pay = settings.pay();
-        PayRule rule = new PayRule(
-                new Money(pay.base(), settings.currency()),
-                pay.baseMetres(),
-                new Money(pay.perKilometre(), settings.currency()));
-        return rule.pay(errand.pickup().metresTo(errand.dropoff()));
     }
 
     @Override
@@ -49,7 +40,12 @@ public class BookEarnings implements DeliveryFollower {
     }
 
     private void bookDelivered(Delivery delivery, DeliveryEvent.Delivered delivered, Instant now) {
-        book(delivery, delivered.carriage(), Kind.DELIVERED, pay(delivery.errand()), now);
+        book(
+                delivery,
+                delivered.carriage(),
+                Kind.DELIVERED,
+                pay.earned(delivery, delivered.carriage().courierId()),
+                now);
         Collection collected = delivered.collected();
         if (collected != null && collected.method() == Collection.Method.CASH) {
             book(delivery, delivered.carriage(), Kind.CASH_COLLECTED, collected.amount(), now);
@@ -60,7 +56,8 @@ public class BookEarnings implements DeliveryFollower {
         if (returned.why().fault() != Fault.COURIER) {
             delivery.state()
                     .findCarriage()
-                    .ifPresent(carriage -> book(delivery, carriage, Kind.RETURNED, pay(delivery.errand()), now));
+                    .ifPresent(carriage ->
+                            book(delivery, carriage, Kind.RETURNED, pay.earned(delivery, carriage.courierId()), now));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.yike.dispatch.offering;
 
+import io.yike.dispatch.earnings.PayRule;
 import io.yike.dispatch.offering.domain.CourierOffer;
 import io.yike.dispatch.offering.domain.CourierOffer.Beside;
 import io.yike.dispatch.offering.domain.CourierOffer.DeclineReason;
@@ -38,13 +39,16 @@ public class CourierOffers {
 
     /// Adds an open offer.
     ///
+    /// @param rule the tariff that its pay was calculated with
     /// @return false if the delivery or the courier has an open one
-    public boolean add(CourierOffer offer) {
+    public boolean add(CourierOffer offer, PayRule rule) {
         boolean added = jdbc.sql("""
                 INSERT INTO courier_offer (offer_id, delivery_id, courier_id, state, attempt, pickup_eta, dropoff_eta,
-                    pay_amount, pay_currency, added_seconds, offered_at, expires_at)
+                    pay_amount, pay_currency, pay_base, pay_base_metres, pay_per_kilometre,
+                    added_seconds, offered_at, expires_at)
                 VALUES (:id, :deliveryId, :courierId, :state, :attempt, :pickupEta, :dropoffEta,
-                    :payAmount, :payCurrency, :addedSeconds, :offeredAt, :expiresAt)
+                    :payAmount, :payCurrency, :payBase, :payBaseMetres, :payPerKilometre,
+                    :addedSeconds, :offeredAt, :expiresAt)
                 ON CONFLICT DO NOTHING
                 """)
                         .param("id", offer.id())
@@ -56,6 +60,9 @@ public class CourierOffers {
                         .param("dropoffEta", Row.utc(offer.dropoffEta()))
                         .param("payAmount", offer.pay().amount())
                         .param("payCurrency", offer.pay().currency())
+                        .param("payBase", rule.base().amount())
+                        .param("payBaseMetres", rule.baseMetres())
+                        .param("payPerKilometre", rule.perKilometre().amount())
                         .param("addedSeconds", offer.added().toSeconds())
                         .param("offeredAt", Row.utc(offer.offeredAt()))
                         .param("expiresAt", Row.utc(offer.expiresAt()))

@@ -10,6 +10,7 @@ import io.yike.dispatch.delivering.domain.Carriage;
 import io.yike.dispatch.delivering.domain.Decision;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryState;
+import io.yike.dispatch.earnings.CourierPay;
 import io.yike.dispatch.earnings.Earnings;
 import io.yike.dispatch.offering.domain.CourierOffer;
 import io.yike.dispatch.offering.domain.CourierOffer.Beside;
@@ -40,6 +41,7 @@ class ListRiders {
     private final Couriers couriers;
     private final FreshPositions positions;
     private final Earnings earnings;
+    private final CourierPay courierPay;
     private final DispatchSettings settings;
 
     ListRiders(
@@ -48,12 +50,14 @@ class ListRiders {
             Couriers couriers,
             FreshPositions positions,
             Earnings earnings,
+            CourierPay courierPay,
             DispatchSettings settings) {
         this.offers = offers;
         this.deliveries = deliveries;
         this.couriers = couriers;
         this.positions = positions;
         this.earnings = earnings;
+        this.courierPay = courierPay;
         this.settings = settings;
     }
 
@@ -137,7 +141,8 @@ class ListRiders {
                 hourly.put(courier.id(), earned.get(courier.id()) / hours);
             }
         }
-        double full = (double) DELIVERIES_OF_A_FULL_HOUR * settings.pay().base();
+        double full = (double) DELIVERIES_OF_A_FULL_HOUR
+                * courierPay.currentRule().base().amount();
         hourly.replaceAll((_, pay) -> full == 0 ? 0 : Math.min(1, pay / full));
         return hourly;
     }

@@ -6,7 +6,8 @@ import io.yike.dispatch.couriers.Couriers;
 import io.yike.dispatch.delivering.Deliveries;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryState;
-import io.yike.dispatch.earnings.BookEarnings;
+import io.yike.dispatch.earnings.CourierPay;
+import io.yike.dispatch.earnings.PayRule;
 import io.yike.dispatch.offering.domain.CourierOffer;
 import io.yike.dispatch.offering.domain.CourierOffer.Beside;
 import io.yike.kit.deadline.Deadlines;
@@ -29,7 +30,7 @@ public class MakeOffer {
     private final CourierOffers offers;
     private final Couriers couriers;
     private final Deadlines deadlines;
-    private final BookEarnings earnings;
+    private final CourierPay pay;
     private final DispatchSettings settings;
     private final Ids ids;
     private final Clock clock;
@@ -39,7 +40,7 @@ public class MakeOffer {
             CourierOffers offers,
             Couriers couriers,
             Deadlines deadlines,
-            BookEarnings earnings,
+            CourierPay pay,
             DispatchSettings settings,
             Ids ids,
             Clock clock) {
@@ -47,7 +48,7 @@ public class MakeOffer {
         this.offers = offers;
         this.couriers = couriers;
         this.deadlines = deadlines;
-        this.earnings = earnings;
+        this.pay = pay;
         this.settings = settings;
         this.ids = ids;
         this.clock = clock;
@@ -69,6 +70,7 @@ public class MakeOffer {
             return false;
         }
         Instant now = clock.instant();
+        PayRule rule = pay.currentRule();
         CourierOffer offer = new CourierOffer(
                 ids.next(),
                 delivery.id(),
@@ -77,7 +79,7 @@ public class MakeOffer {
                 offers.countFor(delivery.id()) + 1,
                 match.pickupEta(),
                 match.dropoffEta(),
-                earnings.pay(delivery.errand()),
+                rule.pay(delivery.errand()),
                 match.added(),
                 match.others().stream()
                         .map(other -> new Beside(other.deliveryId(), other.pickupEta(), other.dropoffEta()))
@@ -86,7 +88,7 @@ public class MakeOffer {
                 now,
                 now.plus(settings.offers().answerWithin()),
                 null);
-        if (!offers.add(offer)) {
+        if (!offers.add(offer, rule)) {
             // The courier was asked something else meanwhile.
             couriers.freeSlot(delivery.id());
             return false;

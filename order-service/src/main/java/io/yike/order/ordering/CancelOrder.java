@@ -1,6 +1,5 @@
 package io.yike.order.ordering;
 
-import io.yike.order.OrderSettings;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.CancelQuote;
 import io.yike.order.ordering.domain.CancelReason;
@@ -8,6 +7,8 @@ import io.yike.order.ordering.domain.CancelTerms;
 import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Order;
+import io.yike.order.quoting.BuyerTerms;
+import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.payments.Money;
 import java.time.Clock;
 import java.util.Optional;
@@ -21,12 +22,12 @@ import org.springframework.stereotype.Component;
 public class CancelOrder {
 
     private final ChangeOrder changeOrder;
-    private final OrderSettings settings;
+    private final BuyerTerms terms;
     private final Clock clock;
 
-    CancelOrder(ChangeOrder changeOrder, OrderSettings settings, Clock clock) {
+    CancelOrder(ChangeOrder changeOrder, BuyerTerms terms, Clock clock) {
         this.changeOrder = changeOrder;
-        this.settings = settings;
+        this.terms = terms;
         this.clock = clock;
     }
 
@@ -44,10 +45,10 @@ public class CancelOrder {
         return termsFor(order).quote(order, fault, clock.instant());
     }
 
-    /// What holds for this order's buyer.
+    /// The terms that the order was placed with.
     private CancelTerms termsFor(Order order) {
-        OrderSettings.Cancelling cancelling =
-                settings.termsFor(order.buyer().platformId()).cancelling();
-        return new CancelTerms(cancelling.percentOfGoods(), cancelling.atMost(), cancelling.laterAtMost());
+        CancellationRates rates =
+                terms.keptRates(order.agreement().cancellation(), order.buyer().platformId());
+        return new CancelTerms(rates.percentOfGoods(), rates.atMost(), rates.laterAtMost());
     }
 }

@@ -1,7 +1,6 @@
 package io.yike.order.ordering;
 
 import io.yike.kit.id.Ids;
-import io.yike.order.OrderSettings;
 import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.Delivery;
@@ -12,6 +11,7 @@ import io.yike.order.ordering.domain.Refund;
 import io.yike.order.ordering.domain.RefundClaim;
 import io.yike.order.ordering.domain.RefundClaim.State;
 import io.yike.order.ordering.domain.RefundReason;
+import io.yike.order.quoting.BuyerTerms;
 import io.yike.payments.Money;
 import io.yike.payments.RefundRefusal;
 import java.time.Clock;
@@ -35,7 +35,7 @@ public class ClaimRefund {
     private final RefundClaims claims;
     private final Refunds refunds;
     private final RefundOrder refundOrder;
-    private final OrderSettings settings;
+    private final BuyerTerms terms;
     private final Ids ids;
     private final Clock clock;
 
@@ -44,14 +44,14 @@ public class ClaimRefund {
             Refunds refunds,
             RefundClaims claims,
             RefundOrder refundOrder,
-            OrderSettings settings,
+            BuyerTerms terms,
             Ids ids,
             Clock clock) {
         this.orders = orders;
         this.claims = claims;
         this.refunds = refunds;
         this.refundOrder = refundOrder;
-        this.settings = settings;
+        this.terms = terms;
         this.ids = ids;
         this.clock = clock;
     }
@@ -121,8 +121,9 @@ public class ClaimRefund {
             return Optional.empty();
         }
         Acceptance acceptance = completed.acceptance();
-        Duration patience =
-                settings.termsFor(order.buyer().platformId()).cancelling().laterAtMost();
+        Duration patience = terms.keptRates(
+                        order.agreement().cancellation(), order.buyer().platformId())
+                .laterAtMost();
         Instant promise = acceptance.firstPromiseAt();
         // Whoever lets the courier wait at the door was not kept waiting.
         Instant came = order.delivery() instanceof Delivery.Begun begun

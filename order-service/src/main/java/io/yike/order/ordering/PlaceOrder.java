@@ -15,13 +15,16 @@ import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.paying.BeginPayment;
 import io.yike.order.paying.domain.Payment;
 import io.yike.order.paying.domain.PaymentMethod;
+import io.yike.order.quoting.BuyerTerms;
 import io.yike.order.quoting.Quotes;
 import io.yike.order.quoting.domain.Basket;
+import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.order.quoting.domain.Quote;
 import io.yike.order.renewing.TakeBack;
 import io.yike.order.renewing.TakeBackWish;
 import io.yike.order.renewing.TakeOldBack;
 import io.yike.payments.Money;
+import io.yike.payments.provider.OfferedProvider;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +46,8 @@ public class PlaceOrder {
     private final BeginPayment beginPayment;
     private final ChangeOrder changeOrder;
     private final TakeOldBack takeOldBack;
+    private final BuyerTerms terms;
+    private final OfferedProvider provider;
     private final Ids ids;
     private final Clock clock;
     private final SandboxSettings sandbox;
@@ -56,6 +61,8 @@ public class PlaceOrder {
             BeginPayment beginPayment,
             ChangeOrder changeOrder,
             TakeOldBack takeOldBack,
+            BuyerTerms terms,
+            OfferedProvider provider,
             Ids ids,
             Clock clock,
             SandboxSettings sandbox,
@@ -66,6 +73,8 @@ public class PlaceOrder {
         this.beginPayment = beginPayment;
         this.changeOrder = changeOrder;
         this.takeOldBack = takeOldBack;
+        this.terms = terms;
+        this.provider = provider;
         this.ids = ids;
         this.clock = clock;
         this.sandbox = sandbox;
@@ -78,6 +87,12 @@ public class PlaceOrder {
         Instant now = clock.instant();
         UUID platformId = asked.buyer().platformId();
         OrderDraft draft = sandbox.isForTests(platformId) ? asked.asTest() : asked;
+        // A test order never reaches the provider.
+        if (draft.payBy() == PaymentMethod.PROVIDER
+                && !provider.isThere()
+                && draft.agreement().testRun() == null) {
+            return new PlacingRefusal(Rule.PAYMENT_METHOD_NOT_OFFERED, "payment.method");
+        }
         Optional<Quote> quote = findQuote(draft);
         PlacingRefusal refusal = draft.refusal(takeBackFrom);
         if (refusal == null) {
@@ -98,10 +113,12 @@ public class PlaceOrder {
         if (draft.payBy() == PaymentMethod.NOTHING && total.isPositive()) {
             return new PlacingRefusal(Rule.PAYMENT_METHOD_NOT_POSSIBLE, "payment.method");
         }
-        return placed(draft, fee, total.isZero() ? PaymentMethod.NOTHING : draft.payBy(), now);
+        CancellationRates rates = quote.map(held -> terms.keptRates(held.cancellation(), platformId))
+                .orElseGet(() -> terms.currentRates(platformId));
+        return placed(draft, fee, rates, total.isZero() ? PaymentMethod.NOTHING : draft.payBy(), now);
     }
 
-    private Placing placed(OrderDraft draft, Money fee, PaymentMethod payBy, Instant now) {
+    private Placing placed(OrderDraft draft, Money fee, CancellationRates rates, PaymentMethod payBy, Instant now) {
         Basket basket = draft.basket();
         Order order = new Order(
                 ids.next(),
@@ -120,7 +137,7 @@ public class PlaceOrder {
                 draft.unreachable(),
                 draft.quoteId(),
                 draft.reference(),
-                draft.agreement(),
+                draft.agreement().with(rates),
                 draft.locker() != null,
                 draft.takeBack() != null,
                 now,

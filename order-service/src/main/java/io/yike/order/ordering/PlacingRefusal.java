@@ -14,6 +14,8 @@ public record PlacingRefusal(Rule rule, String field) implements Placing {
         LOCKER_NOT_POSSIBLE,
         /// A card at the door of an order that is fetched, or nothing for one that costs something.
         PAYMENT_METHOD_NOT_POSSIBLE,
+        /// The city has no payment provider.
+        PAYMENT_METHOD_NOT_OFFERED,
         /// The most that the buyer agreed to is not in the currency of the city.
         CURRENCY_MISMATCH,
         PAYMENT_TOKEN_REQUIRED,

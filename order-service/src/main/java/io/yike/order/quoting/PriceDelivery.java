@@ -16,8 +16,10 @@ import org.springframework.stereotype.Component;
 public class PriceDelivery {
 
     private final OrderSettings settings;
+    private final BuyerTerms terms;
 
-    PriceDelivery(OrderSettings settings) {
+    PriceDelivery(OrderSettings settings, BuyerTerms terms) {
+        this.terms = terms;
         this.settings = settings;
     }
 
@@ -25,7 +27,7 @@ public class PriceDelivery {
     ///
     /// @param platformId whose terms hold; null for the city's
     public Money price(Basket basket, @Nullable UUID platformId, long metres, Instant now) {
-        OrderSettings.Fee fee = settings.termsFor(platformId).fee();
+        OrderSettings.Fee fee = terms.currentFee(platformId);
         DeliveryFee deliveryFee = new DeliveryFee(
                 fee.base(),
                 fee.baseMetres(),

@@ -19,14 +19,21 @@ public class QuoteBasket {
 
     private final Serviceability serviceability;
     private final PriceDelivery priceDelivery;
+    private final BuyerTerms terms;
     private final OrderSettings settings;
     private final Ids ids;
     private final Clock clock;
 
     QuoteBasket(
-            Serviceability serviceability, PriceDelivery priceDelivery, OrderSettings settings, Ids ids, Clock clock) {
+            Serviceability serviceability,
+            PriceDelivery priceDelivery,
+            BuyerTerms terms,
+            OrderSettings settings,
+            Ids ids,
+            Clock clock) {
         this.serviceability = serviceability;
         this.priceDelivery = priceDelivery;
+        this.terms = terms;
         this.settings = settings;
         this.ids = ids;
         this.clock = clock;
@@ -75,6 +82,13 @@ public class QuoteBasket {
     }
 
     private Quote quote(Basket basket, Buyer buyer, Quote.Answer answer, Instant now) {
-        return new Quote(ids.next(), buyer.party(), basket, answer, now, now.plus(settings.quoteHolds()));
+        return new Quote(
+                ids.next(),
+                buyer.party(),
+                basket,
+                answer,
+                terms.currentRates(buyer.platformId()),
+                now,
+                now.plus(settings.quoteHolds()));
     }
 }

@@ -3,6 +3,7 @@ package io.yike.order.quoting;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.Words;
 import io.yike.order.quoting.domain.Basket;
+import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.order.quoting.domain.Missing;
 import io.yike.order.quoting.domain.Quote;
 import io.yike.order.quoting.domain.Quote.Answer.NotServiceable;
@@ -29,11 +30,12 @@ public class Quotes {
 
     public void add(Quote quote) {
         Serviceable yes = quote.answer() instanceof Serviceable serviceable ? serviceable : null;
+        CancellationRates cancellation = quote.cancellation();
         jdbc.sql("""
                 insert into quote (id, asked_by, basket, serviceable, reason, delivery_fee, currency, promise_at,
-                    promise_seconds, metres, missing, created_at, expires_at)
+                    promise_seconds, metres, missing, cancellation_rates, created_at, expires_at)
                 values (:id, :askedBy, :basket::jsonb, :serviceable, :reason, :deliveryFee, :currency, :promiseAt,
-                    :promiseSeconds, :metres, :missing::jsonb, :createdAt, :expiresAt)
+                    :promiseSeconds, :metres, :missing::jsonb, :cancellation::jsonb, :createdAt, :expiresAt)
                 """)
                 .param("id", quote.id())
                 .param("askedBy", quote.askedBy())
@@ -46,6 +48,7 @@ public class Quotes {
                 .param("promiseSeconds", yes == null ? null : yes.promiseSeconds())
                 .param("metres", yes == null ? null : yes.metres())
                 .param("missing", yes == null || yes.missing().isEmpty() ? null : Rows.json(yes.missing()))
+                .param("cancellation", cancellation == null ? null : Rows.json(cancellation))
                 .param("createdAt", Row.utc(quote.createdAt()))
                 .param("expiresAt", Row.utc(quote.expiresAt()))
                 .update();
@@ -92,6 +95,9 @@ public class Quotes {
                 row.text("asked_by"),
                 Rows.read(row.text("basket"), Basket.class),
                 answer,
+                row.findText("cancellation_rates")
+                        .map(rates -> Rows.read(rates, CancellationRates.class))
+                        .orElse(null),
                 row.instant("created_at"),
                 row.instant("expires_at"));
     }

@@ -28,7 +28,7 @@ class PriceDeliveryTest {
     private static final UUID PLATFORM = UUID.fromString("01937f3c-0000-7000-8000-0000000000aa");
     private static final Instant NOON = Instant.parse("2026-11-23T04:00:00Z");
 
-    private final PriceDelivery price = new PriceDelivery(settings());
+    private final PriceDelivery price = new PriceDelivery(settings(), new BuyerTerms(settings(), settings()::terms));
 
     /// 22:00 and 06:00 in Shanghai, which has no summer time, are 14:00 and 22:00 UTC.
     @ParameterizedTest
@@ -72,6 +72,19 @@ class PriceDeliveryTest {
                 .isEqualTo(new Money(250, "CNY"));
         assertThat(price.price(basket(2500, Fulfilment.DELIVERY, null), UUID.randomUUID(), 1001, NOON))
                 .isEqualTo(new Money(500, "CNY"));
+    }
+
+    @Test
+    void appliesASavedTariffExceptToPlatformsWithTheirOwnTerms() {
+        var saved = new OrderSettings.Terms(
+                new OrderSettings.Fee(700, 1000, 0, LocalTime.NOON, LocalTime.NOON, 100, 9900),
+                settings().terms().cancelling());
+        var edited = new PriceDelivery(settings(), new BuyerTerms(settings(), () -> saved));
+        Basket basket = basket(2500, Fulfilment.DELIVERY, null);
+
+        assertThat(edited.price(basket, null, 1001, NOON).amount()).isEqualTo(700);
+        assertThat(edited.price(basket, UUID.randomUUID(), 1001, NOON).amount()).isEqualTo(700);
+        assertThat(edited.price(basket, PLATFORM, 1001, NOON).amount()).isEqualTo(250);
     }
 
     private static Basket basket(long fen, Fulfilment fulfilment, @Nullable Window window) {

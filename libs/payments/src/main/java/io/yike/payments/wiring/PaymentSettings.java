@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
@@ -44,8 +45,9 @@ public record PaymentSettings(
 
     /// Where the provider is.
     ///
+    /// @param url may be empty where there is no provider
     /// @param key bearer key; blank where there is no provider
-    public record Provider(@NotNull URI url, @NotNull String key) {
+    public record Provider(@Nullable URI url, @NotNull String key) {
 
         @Override
         public String toString() {

@@ -66,7 +66,8 @@ final class OrderForms {
                 new Agreement(
                         Wire.amountOrNull(request.getDiscount()),
                         Wire.amountOrNull(request.getTotalAtMost()),
-                        SandboxController.run(request.getSandbox())),
+                        SandboxController.run(request.getSandbox()),
+                        null),
                 feeWithoutQuote,
                 takeBack(request));
     }
@@ -114,6 +115,7 @@ final class OrderForms {
             case LEAVE_AT_DOOR_NOT_POSSIBLE -> "It cannot be left at a door";
             case LOCKER_NOT_POSSIBLE -> "It cannot be put into a locker";
             case PAYMENT_METHOD_NOT_POSSIBLE -> "This order cannot be paid so";
+            case PAYMENT_METHOD_NOT_OFFERED -> "This city has no online payment; pay at the door or at the store";
             case CURRENCY_MISMATCH -> "The order is paid in another currency";
             case PAYMENT_TOKEN_REQUIRED -> "The provider needs a token";
             case PAYMENT_TOKEN_NOT_POSSIBLE -> "A token is for the provider only";

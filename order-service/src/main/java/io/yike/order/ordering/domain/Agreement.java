@@ -1,5 +1,6 @@
 package io.yike.order.ordering.domain;
 
+import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.payments.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -9,14 +10,20 @@ import org.jspecify.annotations.Nullable;
 /// @param discount taken off the goods; the lines' totals are without it
 /// @param totalAtMost what the buyer agreed to pay in all
 /// @param testRun how it is to go, if it is a test
+/// @param cancellation the rates that the order was placed with; null for orders of earlier releases
 public record Agreement(
         @Nullable Money discount,
         @Nullable Money totalAtMost,
-        @Nullable TestRun testRun) {
+        @Nullable TestRun testRun,
+        @Nullable CancellationRates cancellation) {
 
-    public static final Agreement NOTHING_MORE = new Agreement(null, null, null);
+    public static final Agreement NOTHING_MORE = new Agreement(null, null, null, null);
 
     public Agreement with(TestRun run) {
-        return new Agreement(discount, totalAtMost, run);
+        return new Agreement(discount, totalAtMost, run, cancellation);
+    }
+
+    public Agreement with(CancellationRates rates) {
+        return new Agreement(discount, totalAtMost, testRun, rates);
     }
 }

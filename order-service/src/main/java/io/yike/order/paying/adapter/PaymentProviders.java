@@ -24,15 +24,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Import(ProviderConfiguration.class)
 class PaymentProviders {
 
-    /// Without a provider nothing starts here: orders that name it would wait in vain.
+    /// Without a provider, new orders cannot name it, and the steps of older orders wait until there is one again.
     @Bean
     Function<PaymentMethod, PaymentProvider> providerByMethod(OfferedProvider offered, CreditPayments credit) {
-        PaymentProvider http = offered.get();
         PaymentProvider cash = PaidAtDoor.cash();
         PaymentProvider card = PaidAtDoor.card();
         PaymentProvider sandbox = new SandboxPayments();
         return method -> switch (method) {
-            case PROVIDER -> http;
+            case PROVIDER -> offered.get();
             // An order that costs nothing has no payment.
             case CASH, NOTHING -> cash;
             case CARD_AT_DOOR -> card;

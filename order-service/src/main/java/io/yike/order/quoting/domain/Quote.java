@@ -4,11 +4,20 @@ import io.yike.payments.Money;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// An answer to "can this basket be served?" that holds until [#expiresAt].
 ///
 /// @param askedBy the party whose quote it is, e.g. `platform:ID`; another cannot use it
-public record Quote(UUID id, String askedBy, Basket basket, Answer answer, Instant createdAt, Instant expiresAt) {
+/// @param cancellation the rates that its order gets; null for quotes of earlier releases
+public record Quote(
+        UUID id,
+        String askedBy,
+        Basket basket,
+        Answer answer,
+        @Nullable CancellationRates cancellation,
+        Instant createdAt,
+        Instant expiresAt) {
 
     public sealed interface Answer {
 

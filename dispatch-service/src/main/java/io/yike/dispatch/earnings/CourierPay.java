@@ -1,0 +1,61 @@
+package io.yike.dispatch.earnings;
+
+import io.yike.dispatch.DispatchSettings;
+import io.yike.dispatch.DispatchSettings.Pay;
+import io.yike.dispatch.delivering.domain.Delivery;
+import io.yike.kit.jdbc.Row;
+import io.yike.payments.Money;
+import io.yike.payments.tariff.EditableTariff;
+import java.sql.SQLException;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// Calculates a courier's pay: by the current tariff for a new offer, and by the accepted offer afterwards.
+@Component
+public class CourierPay {
+
+    private final EditableTariff<Pay> tariff;
+    private final JdbcClient jdbc;
+    private final DispatchSettings settings;
+
+    CourierPay(EditableTariff<Pay> tariff, JdbcClient jdbc, DispatchSettings settings) {
+        this.tariff = tariff;
+        this.jdbc = jdbc;
+        this.settings = settings;
+    }
+
+    /// The rule for an offer that is made now.
+    public PayRule currentRule() {
+        return rule(tariff.terms(), settings.currency());
+    }
+
+    /// The pay of the offer that the courier accepted. If the delivery was redirected to a farther place since,
+    /// the offer's own tariff pays for the longer distance.
+    Money earned(Delivery delivery, UUID courierId) {
+        return jdbc.sql("""
+                SELECT pay_amount, pay_currency, pay_base, pay_base_metres, pay_per_kilometre FROM courier_offer
+                WHERE delivery_id = :deliveryId AND courier_id = :courierId AND state = 'accepted'
+                ORDER BY attempt DESC
+                LIMIT 1
+                """)
+                .param("deliveryId", delivery.id())
+                .param("courierId", courierId)
+                .query(Row.to(offer -> new Money(offer.number("pay_amount"), offer.text("pay_currency"))
+                        .max(ruleOf(offer).pay(delivery.errand()))))
+                .optional()
+                .orElseGet(() -> currentRule().pay(delivery.errand()));
+    }
+
+    /// Earlier releases stored no rule with an offer and applied the settings.
+    private PayRule ruleOf(Row offer) throws SQLException {
+        Pay pay = offer.findNumber("pay_base").isEmpty()
+                ? settings.pay()
+                : new Pay(offer.number("pay_base"), offer.number("pay_base_metres"), offer.number("pay_per_kilometre"));
+        return rule(pay, offer.text("pay_currency"));
+    }
+
+    private static PayRule rule(Pay pay, String currency) {
+        return new PayRule(new Money(pay.base(), currency), pay.baseMetres(), new Money(pay.perKilometre(), currency));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.payments.tariff;
+
+import org.jspecify.annotations.NullMarked;
