@@ -265,6 +265,29 @@ class FeedIT extends Journey {
     }
 
     @Test
+    void expiresOnlyTheCursorsOfTheTimeThatARestoreLost() {
+        Hook hook = hook(platform, "order.*");
+        awaitDelivery(hook, tell(story, "order.placed.v1"), "delivered");
+        String atBackup = asPlatform().get("/v1/events").text("/nextCursor");
+        long head = jdbc.sql("select head from feed").query(Long.class).single();
+        jdbc.sql("update feed set head = head + 1").update();
+        String afterBackup = asPlatform().get("/v1/events").text("/nextCursor");
+
+        jdbc.sql("update feed set head = ?").param(head).update();
+        jdbc.sql("select after_restore()").query(Long.class).single();
+        UUID next = tell(story, "order.authorised.v1");
+        awaitDelivery(hook, next, "delivered");
+
+        assertThat(asPlatform().get("/v1/events?cursor=" + afterBackup).code()).isEqualTo("cursor_expired");
+        Answer continued = asPlatform().get("/v1/events?cursor=" + atBackup);
+        assertThat(continued.text("/items/0/id")).isEqualTo(next.toString());
+        assertThat(asPlatform()
+                        .get("/v1/events?cursor=" + continued.text("/nextCursor"))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void asksForWhichPartyWhenThereAreSeveral() {
         Caller both = new Caller(
                 "two",

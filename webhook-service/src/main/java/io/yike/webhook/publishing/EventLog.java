@@ -44,9 +44,8 @@ public class EventLog {
     /// How far the feed reaches.
     ///
     /// @param head the last position that was given
-    /// @param floor what stood at or before it may have been forgotten
     /// @param grows whether there are events that have no position yet
-    public record Feed(long head, long floor, boolean grows) {}
+    public record Feed(long head, boolean grows) {}
 
     /// What somebody asks of the feed.
     ///
@@ -157,9 +156,17 @@ public class EventLog {
 
     public Feed feed() {
         return jdbc.sql("""
-                        select head, floor, exists (select from published_event where position is null) as grows from feed
+                        select head, exists (select from published_event where position is null) as grows from feed
                         """)
-                .query(Row.to(row -> new Feed(row.number("head"), row.number("floor"), row.flag("grows"))))
+                .query(Row.to(row -> new Feed(row.number("head"), row.flag("grows"))))
+                .single();
+    }
+
+    /// Whether a cursor at this position may have missed events, or has seen events that a restore removed.
+    public boolean isExpired(long position) {
+        return jdbc.sql("select :position not between floor and head or lost @> cast(:position as bigint) from feed")
+                .param("position", position)
+                .query(Boolean.class)
                 .single();
     }
 

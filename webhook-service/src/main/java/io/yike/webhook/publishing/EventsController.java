@@ -94,8 +94,7 @@ class EventsController implements EventsApi {
             return from == null ? 0 : log.before(reader, Words.instant("from", from));
         }
         long after = FeedCursor.parse(reader, cursor);
-        EventLog.Feed feed = log.feed();
-        if (after < feed.floor() || after > feed.head()) {
+        if (log.isExpired(after)) {
             throw new ProblemException(new Problem(
                     410,
                     "cursor_expired",
