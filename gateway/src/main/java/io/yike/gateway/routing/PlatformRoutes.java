@@ -244,6 +244,7 @@ class PlatformRoutes {
                                 "/v1/units/**",
                                 "/v1/bookings/**",
                                 "/v1/booking-series/**",
+                                "/v1/booking-services",
                                 "/v1/waiting-list/**",
                                 "/v1/calendars/**",
                                 "/v1/cells/**",
