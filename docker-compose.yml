@@ -23,6 +23,15 @@ x-tokens: &tokens
   YIKE_PORT: "8080"
   YIKE_ISSUER_URI: ${YIKE_PUBLIC_URL:?the URL under which clients reach the gateway}
   YIKE_JWK_SET_URI: http://identity-service:8080/oauth2/jwks
+  YIKE_PUBLIC_URL: ${YIKE_PUBLIC_URL:?}
+  YIKE_CITY_NAME: ${YIKE_CITY_NAME:-}
+  YIKE_COUNTRY: ${YIKE_COUNTRY:-CN}
+  YIKE_CURRENCY: ${YIKE_CURRENCY:-CNY}
+  YIKE_ZONE: ${YIKE_ZONE:-Asia/Shanghai}
+  YIKE_LANGUAGES: ${YIKE_LANGUAGES:-zh,en}
+  YIKE_CENTRE: ${YIKE_CENTRE:-}
+  YIKE_BOUNDS: ${YIKE_BOUNDS:-}
+  YIKE_DATUM: ${YIKE_DATUM:-wgs84}
   YIKE_LOG_FORMAT: ecs
   YIKE_OTLP_ENDPOINT: ${YIKE_OTLP_ENDPOINT:-}
 
@@ -99,7 +108,8 @@ services:
       - ./deploy/rabbitmq/with-accounts.sh:/yike/with-accounts.sh:ro
     networks: [inside]
     healthcheck:
-      test: ["CMD", "rabbitmq-diagnostics", "-q", "check_port_connectivity"]
+      # As root, the check could create an Erlang cookie that the starting broker cannot read.
+      test: ["CMD", "gosu", "rabbitmq", "rabbitmq-diagnostics", "-q", "check_port_connectivity"]
       interval: 10s
       timeout: 10s
       retries: 20
@@ -121,6 +131,12 @@ services:
       YIKE_DISPATCH_SERVICE_URIS: http://dispatch-service:8080
       YIKE_CODE_SENDER_URL: ${YIKE_CODE_SENDER_URL:-}
       YIKE_CODE_SENDER_KEY: ${YIKE_CODE_SENDER_KEY:-}
+      YIKE_SMTP_HOST: ${YIKE_SMTP_HOST:-}
+      YIKE_SMTP_PORT: ${YIKE_SMTP_PORT:-587}
+      YIKE_SMTP_SECURITY: ${YIKE_SMTP_SECURITY:-starttls}
+      YIKE_SMTP_FROM: ${YIKE_SMTP_FROM:-}
+      YIKE_SMTP_USER: ${YIKE_SMTP_USER:-}
+      YIKE_SMTP_PASSWORD: ${YIKE_SMTP_PASSWORD:-}
     depends_on:
       postgres: {condition: service_healthy}
 
@@ -141,8 +157,9 @@ services:
       YIKE_WEBHOOK_SERVICE_URIS: http://webhook-service:8080
       YIKE_CITY_SERVICE_URIS: http://city-service:8080
       YIKE_SANDBOX_PLATFORMS: ${YIKE_SANDBOX_PLATFORMS:-}
-      YIKE_PAYMENT_PROVIDER_URL: ${YIKE_PAYMENT_PROVIDER_URL:?}
-      YIKE_PAYMENT_PROVIDER_KEY: ${YIKE_PAYMENT_PROVIDER_KEY:?}
+      YIKE_PAYMENT_PROVIDER: ${YIKE_PAYMENT_PROVIDER:-http}
+      YIKE_PAYMENT_PROVIDER_URL: ${YIKE_PAYMENT_PROVIDER_URL:-http://127.0.0.1:8090}
+      YIKE_PAYMENT_PROVIDER_KEY: ${YIKE_PAYMENT_PROVIDER_KEY:-}
     depends_on:
       postgres: {condition: service_healthy}
       rabbitmq: {condition: service_healthy}
@@ -219,9 +236,13 @@ services:
       YIKE_DB_USER: recycling
       YIKE_DB_PASSWORD: ${YIKE_RECYCLING_DB_PASSWORD:?}
       YIKE_RECYCLING_DEVICE_SECRET: ${YIKE_RECYCLING_DEVICE_SECRET:?}
+      YIKE_RECYCLING_HOUSEHOLDS: ${YIKE_RECYCLING_HOUSEHOLDS:-}
+      YIKE_ROUTING_ENGINE: ${YIKE_ROUTING_ENGINE:-built-in}
+      YIKE_ROUTING_ENGINE_URL: ${YIKE_ROUTING_ENGINE_URL:-}
       YIKE_ORDER_SERVICE_URIS: http://order-service:8080
-      YIKE_PAYMENT_PROVIDER_URL: ${YIKE_PAYMENT_PROVIDER_URL:?}
-      YIKE_PAYMENT_PROVIDER_KEY: ${YIKE_PAYMENT_PROVIDER_KEY:?}
+      YIKE_PAYMENT_PROVIDER: ${YIKE_PAYMENT_PROVIDER:-http}
+      YIKE_PAYMENT_PROVIDER_URL: ${YIKE_PAYMENT_PROVIDER_URL:-http://127.0.0.1:8090}
+      YIKE_PAYMENT_PROVIDER_KEY: ${YIKE_PAYMENT_PROVIDER_KEY:-}
     depends_on:
       postgres: {condition: service_healthy}
       rabbitmq: {condition: service_healthy}
@@ -240,8 +261,9 @@ services:
       YIKE_LOCK_PROVIDER: ${YIKE_LOCK_PROVIDER:?}
       YIKE_LOCK_PROVIDER_URL: ${YIKE_LOCK_PROVIDER_URL:-http://127.0.0.1:8091}
       YIKE_LOCK_PROVIDER_KEY: ${YIKE_LOCK_PROVIDER_KEY:-}
-      YIKE_PAYMENT_PROVIDER_URL: ${YIKE_PAYMENT_PROVIDER_URL:?}
-      YIKE_PAYMENT_PROVIDER_KEY: ${YIKE_PAYMENT_PROVIDER_KEY:?}
+      YIKE_PAYMENT_PROVIDER: ${YIKE_PAYMENT_PROVIDER:-http}
+      YIKE_PAYMENT_PROVIDER_URL: ${YIKE_PAYMENT_PROVIDER_URL:-http://127.0.0.1:8090}
+      YIKE_PAYMENT_PROVIDER_KEY: ${YIKE_PAYMENT_PROVIDER_KEY:-}
     depends_on:
       postgres: {condition: service_healthy}
       rabbitmq: {condition: service_healthy}
@@ -270,6 +292,10 @@ services:
       <<: *tokens
       YIKE_REDIS_URL: redis://redis:6379
       YIKE_PAGES_CLIENT_SECRET: ${YIKE_PAGES_CLIENT_SECRET:-}
+      YIKE_PAGES_HELP_PHONE: ${YIKE_PAGES_HELP_PHONE:-}
+      YIKE_STREETS: /var/lib/yike/map
+      YIKE_RATE_LIMIT_PER_SECOND: ${YIKE_RATE_LIMIT_PER_SECOND:-200}
+      YIKE_RATE_LIMIT_BURST: ${YIKE_RATE_LIMIT_BURST:-400}
       YIKE_TRUSTED_PROXIES: ${YIKE_TRUSTED_PROXIES:-}
       YIKE_ALLOWED_ORIGINS: ${YIKE_ALLOWED_ORIGINS:-}
       YIKE_OBJECTS_PUBLIC_ENDPOINT: ${YIKE_OBJECTS_PUBLIC_ENDPOINT:-}
@@ -281,6 +307,8 @@ services:
       YIKE_RECYCLING_SERVICE_URIS: http://recycling-service:8080
       YIKE_BOOKING_SERVICE_URIS: http://booking-service:8080
       YIKE_CITY_SERVICE_URIS: http://city-service:8080
+    volumes:
+      - ${YIKE_CITY_MAP:-./deploy/map}:/var/lib/yike/map:ro
     ports:
       - "${YIKE_HTTP_PORT:-8080}:8080"
     depends_on:

@@ -46,6 +46,12 @@ rm -f "$etc/accounts.json"
 }
 JSON
 echo "load_definitions = $etc/accounts.json" >"$etc/conf.d/90-accounts.conf"
+# For a container of 1 GB. Quorum queues keep their write-ahead log in memory (512 MiB by default) and need three
+# times its size. In a container the watermark must be absolute.
+cat >"$etc/conf.d/80-memory.conf" <<CONF
+raft.wal_max_size_bytes = 64000000
+vm_memory_high_watermark.absolute = 600MiB
+CONF
 # The image's command gives root up for this user.
 if [ "$(id -u)" = 0 ] && id rabbitmq >/dev/null 2>&1; then
   chown rabbitmq "$etc/accounts.json"

@@ -59,6 +59,32 @@ class ComposeFileTest {
                 .toList();
     }
 
+    /// A value in `.env` must reach every service that reads a variable of that name.
+    @TestFactory
+    List<DynamicTest> passesEachVariableOfTheExampleToEveryServiceThatReadsIt() throws IOException {
+        Set<String> offered = placeholders(Files.readString(ROOT.resolve("docker-compose.yml")));
+        return ours().stream()
+                .map(name -> DynamicTest.dynamicTest(
+                        name,
+                        () -> assertThat(environment(name).keySet())
+                                .containsAll(readBy(name).stream()
+                                        .filter(offered::contains)
+                                        .toList())))
+                .toList();
+    }
+
+    @Test
+    void keepsTheFileOfSecretsOutOfGitAndOutOfImages() throws IOException {
+        assertThat(Files.readAllLines(ROOT.resolve(".gitignore"))).contains(".env");
+        assertThat(Files.readAllLines(ROOT.resolve(".dockerignore"))).contains(".env");
+    }
+
+    @Test
+    void checksTheBrokerAsItsOwnUser() {
+        assertThat(String.valueOf(mapAt(mapAt(services, "rabbitmq"), "healthcheck")))
+                .contains("gosu, rabbitmq, rabbitmq-diagnostics");
+    }
+
     @TestFactory
     List<DynamicTest> checksTheHealthAndBoundsTheMemoryOfEveryPart() {
         return services.keySet().stream()
