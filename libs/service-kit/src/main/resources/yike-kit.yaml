@@ -174,7 +174,7 @@ yike:
   events:
     quorum: ${YIKE_AMQP_QUORUM:false}
   security:
-    issuer: ${YIKE_ISSUER_URI:http://127.0.0.1:8080}
+    issuer: ${YIKE_ISSUER_URI:${YIKE_PUBLIC_URL:http://127.0.0.1:8080}}
     jwk-set-uri: ${YIKE_JWK_SET_URI:http://127.0.0.1:8081/oauth2/jwks}
   services:
     token-uri: ${YIKE_TOKEN_URI:}

@@ -11,11 +11,16 @@ import java.util.stream.Collectors;
 final class Announcement {
 
     /// For a stack without a city: it is answered, though nobody can serve it.
-    static final DemoCity.SampleRequests ANY_BASKET = new DemoCity.SampleRequests("""
+    private static final DemoCity.SampleRequests ANY_BASKET = new DemoCity.SampleRequests("""
             {"fulfilment":"delivery","lines":[{"sku":"6901234567892","quantity":1,"unitPrice":{"amount":650,"currency":"CNY"}}],"destination":{"lat":31.2304,"lng":121.4737}}""".strip(), """
             {"fulfilment":"delivery","lines":[{"sku":"6901234567892","quantity":1,"unitPrice":{"amount":650,"currency":"CNY"}}],"destination":{"point":{"lat":31.2304,"lng":121.4737},"address":"88 Ninghai Road"},"recipient":{"name":"Lin","phone":"+8613800000000"},"payment":{"method":"cash"}}""".strip());
 
     private Announcement() {}
+
+    static DemoCity.SampleRequests anyBasket(String currency) {
+        return new DemoCity.SampleRequests(
+                ANY_BASKET.quote().replace("CNY", currency), ANY_BASKET.order().replace("CNY", currency));
+    }
 
     /// @param bridge where a fleet bridge logs in, if that is known
     static String of(StackAddresses stack, Optional<AmqpAddress> bridge, DemoCity.SampleRequests samples) {

@@ -5,6 +5,7 @@ import io.yike.local.city.MissingPharmacy;
 import io.yike.local.process.PartRecord;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.DemoPlatform;
+import io.yike.local.stack.FolderKind;
 import io.yike.local.stack.Secrets;
 import io.yike.local.stack.StartFailed;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class CityCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, StartFailed {
         var folder = data.folder();
+        FolderKind.requireDemo(folder);
         var gateway = gateway(folder);
         if (gateway.isEmpty()) {
             console.line("nothing is running: `./yike up` first (data: " + folder.root() + ")");

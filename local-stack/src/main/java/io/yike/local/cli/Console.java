@@ -24,11 +24,13 @@ public final class Console implements Narrator {
     }
 
     ProgressBar progressBar() {
-        return new ProgressBar(
-                out,
-                Optional.ofNullable(System.console())
-                        .filter(java.io.Console::isTerminal)
-                        .isPresent());
+        return new ProgressBar(out, isTerminal());
+    }
+
+    static boolean isTerminal() {
+        return Optional.ofNullable(System.console())
+                .filter(java.io.Console::isTerminal)
+                .isPresent();
     }
 
     @Override

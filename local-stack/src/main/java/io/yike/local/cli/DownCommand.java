@@ -2,6 +2,7 @@ package io.yike.local.cli;
 
 import io.yike.local.process.Stopping;
 import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.FolderKind;
 import io.yike.local.stack.Leftovers;
 import io.yike.local.stack.SupervisorLock;
 import java.io.IOException;
@@ -27,6 +28,9 @@ final class DownCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         var folder = data.folder();
         var console = new Console(System.out);
+        if (wipe) {
+            FolderKind.refuseWipingRealCity(folder);
+        }
         var supervisor = SupervisorLock.holder(folder);
         supervisor.ifPresent(process -> {
             console.line("stopping the stack of process " + process.pid() + " …");

@@ -22,8 +22,13 @@ import picocli.CommandLine.Option;
 final class PackageCommand implements Callable<Integer> {
 
     private static final Pattern VERSION = Pattern.compile("platform-tests-(.+)\\.jar");
-    private static final List<String> BESIDES =
-            List.of("LICENSE", "deploy/prometheus/alerts.yaml", "deploy/grafana/yike.json");
+    private static final List<String> BESIDES = List.of(
+            "LICENSE",
+            "deploy/prometheus/alerts.yaml",
+            "deploy/grafana/yike.json",
+            "deploy/server/yike.service",
+            "deploy/server/nginx.conf",
+            "deploy/server/Caddyfile");
 
     @Option(names = "--out", paramLabel = "DIR", description = "Where it is written (default: where you are).")
     private Path folder = Path.of("");
@@ -49,10 +54,16 @@ final class PackageCommand implements Callable<Integer> {
             for (var file : BESIDES) {
                 parcel.add(file, checkout.resolve(file));
             }
+            parcel.add("README.md", checkout.resolve("deploy/server/README.md"));
+            try (var manual = Files.walk(checkout.resolve("docs"))) {
+                for (var page : manual.filter(Files::isRegularFile).sorted().toList()) {
+                    parcel.add(checkout.relativize(page).toString(), page);
+                }
+            }
             parcel.addServices(checkout);
         }
         Files.move(unfinished, target, StandardCopyOption.REPLACE_EXISTING);
-        console.line("%s, %d MB: unpack it anywhere and run %s/bin/yike up"
+        console.line("%s, %d MB: unpack it anywhere and read %s/README.md"
                 .formatted(target, Files.size(target) / 1_000_000, name));
         return Yike.OK;
     }

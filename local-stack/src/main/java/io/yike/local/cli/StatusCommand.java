@@ -5,7 +5,10 @@ import io.yike.local.process.HealthProbe;
 import io.yike.local.process.PartRecord;
 import io.yike.local.stack.SupervisorLock;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -18,7 +21,9 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var console = new Console(System.out);
-        var parts = data.folder().records().list();
+        var parts = data.folder().records().list().stream()
+                .flatMap(StatusCommand::withItsServices)
+                .toList();
         if (parts.isEmpty()) {
             console.line("nothing is running (data: " + data.folder().root() + ")");
             return Yike.FAILED;
@@ -26,6 +31,7 @@ final class StatusCommand implements Callable<Integer> {
         console.line("%-18s %8s  %-24s %8s  %s".formatted("PART", "PID", "ADDRESS", "MEMORY", "HEALTH"));
         var probe = new HealthProbe();
         var allWell = true;
+        var counted = new HashSet<Long>();
         for (var part : parts) {
             var health = health(part, probe);
             allWell &= health instanceof Health.Up;
@@ -34,19 +40,34 @@ final class StatusCommand implements Callable<Integer> {
                             part.part(),
                             part.process().pid(),
                             part.address(),
-                            Memory.residentMebibytes(part.process())
-                                    .map(mebibytes -> mebibytes + " MB")
-                                    .orElse("-"),
+                            counted.add(part.process().pid()) ? memory(part) : "shared",
                             switch (health) {
                                 case Health.Up() -> "healthy";
                                 case Health.Down(String reason) -> reason;
                             }));
         }
         if (SupervisorLock.holder(data.folder()).isEmpty()) {
-            console.line("nobody supervises these: `./yike down` stops them, `./yike up` starts anew");
+            console.line("these processes have no supervisor: `yike down` stops them");
             allWell = false;
         }
         return allWell ? Yike.OK : Yike.FAILED;
+    }
+
+    /// A process that runs several services gets one row for each.
+    private static Stream<PartRecord> withItsServices(PartRecord part) {
+        if (!part.health().contains("=")) {
+            return Stream.of(part);
+        }
+        return Arrays.stream(part.health().split(" ", -1))
+                .map(service -> service.split("=", 2))
+                .map(named ->
+                        new PartRecord(named[0], part.process(), named[1].replaceFirst("/actuator.*", ""), named[1]));
+    }
+
+    private static String memory(PartRecord part) {
+        return Memory.residentMebibytes(part.process())
+                .map(mebibytes -> mebibytes + " MB")
+                .orElse("-");
     }
 
     private static Health health(PartRecord part, HealthProbe probe) {

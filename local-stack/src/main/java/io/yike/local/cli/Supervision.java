@@ -1,6 +1,7 @@
 package io.yike.local.cli;
 
 import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.FolderKind;
 import io.yike.local.stack.Leftovers;
 import io.yike.local.stack.StartFailed;
 import io.yike.local.stack.SupervisorLock;
@@ -18,7 +19,12 @@ public record Supervision(DataFolder folder, Console console, Runnable stop) {
     ///
     /// @param taken what is done instead when somebody is
     int run(Work taken, Work work) throws IOException {
+        return run(() -> FolderKind.refuseRealCity(folder), taken, work);
+    }
+
+    private int run(Guard guard, Work taken, Work work) throws IOException {
         try {
+            guard.check();
             var lock = SupervisorLock.take(folder);
             return lock.isEmpty() ? taken.run() : run(lock.get(), work);
         } catch (StartFailed e) {
@@ -43,14 +49,22 @@ public record Supervision(DataFolder folder, Console console, Runnable stop) {
         }
     }
 
-    /// Does it, or says that a stack runs here.
+    /// Runs a command that loads the demo city, unless a stack runs here or the folder may be a real city's.
     public int run(Work work) throws IOException {
-        return run(
-                () -> {
-                    throw new StartFailed(
-                            "a stack runs on the data in " + folder.root() + ": stop it, or name other data");
-                },
-                work);
+        return run(() -> FolderKind.requireDemo(folder), this::refuse, work);
+    }
+
+    /// Runs a real city, unless a stack runs here.
+    int runRealCity(Work work) throws IOException {
+        return run(() -> {}, this::refuse, work);
+    }
+
+    private int refuse() throws StartFailed {
+        throw new StartFailed("a stack runs on the data in " + folder.root() + ": stop it, or name other data");
+    }
+
+    private interface Guard {
+        void check() throws IOException, StartFailed;
     }
 
     @FunctionalInterface

@@ -5,11 +5,12 @@ import io.yike.local.StackAddresses;
 import io.yike.local.city.SyntheticCity;
 import io.yike.local.engine.Folders;
 import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.DemoPlatform;
+import io.yike.local.stack.FolderKind;
+import io.yike.local.stack.Layout;
 import io.yike.local.stack.LocalStack;
-import io.yike.local.stack.Secrets;
 import io.yike.local.stack.StartFailed;
 import io.yike.local.stack.SupervisorLock;
+import io.yike.local.stack.Wiring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
@@ -39,10 +40,16 @@ final class UpCommand implements Callable<Integer> {
     @Option(names = "--orders", paramLabel = "N", description = "Runs a city day of N orders and prints its summary.")
     private @Nullable Integer orders;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Of the demo city (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "Random seed for the demo city (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--instances", paramLabel = "1|2", description = "Of each service (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--instances",
+            paramLabel = "1|2",
+            description = "Instances of each service; 2 implies --separate (default: ${DEFAULT-VALUE}).")
     private int instances = 1;
 
     @Option(
@@ -53,6 +60,15 @@ final class UpCommand implements Callable<Integer> {
 
     @Option(names = "--no-city", description = "Starts the parts only.")
     private boolean noCity;
+
+    @Option(names = "--separate", description = "Runs each service in its own process.")
+    private boolean separate;
+
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description = "The gateway's port (default: 8080, or any if that is busy).")
+    private @Nullable Integer port;
 
     @Spec
     private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
@@ -72,8 +88,19 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private int run(DataFolder folder, long begin) throws IOException, StartFailed {
-        console.line("Yike starts; data in " + folder.root());
         var environment = broker.environment();
+        var currency = LocalStack.currency(environment);
+        if (!noCity) {
+            FolderKind.requireDemo(folder);
+            if (!currency.equals("CNY")) {
+                throw new StartFailed("the demo city's prices are in CNY, not " + currency
+                        + ". Add --no-city, or open a real city with `yike init`.");
+            }
+        }
+        if (port != null) {
+            environment.put("YIKE_PORT", port.toString());
+        }
+        console.line("Yike starts; data in " + folder.root());
         if (exit) {
             var found = ServiceLoader.load(Judge.class)
                     .findFirst()
@@ -81,27 +108,25 @@ final class UpCommand implements Callable<Integer> {
             judge.set(found);
             environment = found.watch(environment);
         }
-        var stack = new LocalStack(DataOption.checkout(), folder, instances, environment, console);
+        var layout = separate || instances > 1 ? new Layout.Separate(instances) : Layout.QUICK;
+        var stack = new LocalStack(DataOption.checkout(), folder, layout, environment, console, Wiring.DIRECT);
         started.set(stack);
         var addresses = stack.startForOrders(asked -> {
-            if (noCity) {
-                new DemoPlatform(asked.gateway(), asked.operator(), folder)
-                        .quote(asked.platform(), Announcement.ANY_BASKET.quote());
-            } else {
+            if (!noCity) {
                 var city = new SyntheticCity(asked, seed, Clock.systemUTC());
                 peopled.set(city);
                 city.prepareFirstOrder();
             }
         });
         var ready = since(begin);
-        console.note("all that an order needs is healthy and a quote was answered after " + Console.seconds(ready));
         var city = peopled.get();
         if (city == null) {
             stack.startRest();
             console.note("every part is healthy after " + Console.seconds(since(begin)));
-            announce(folder, Announcement.of(addresses, stack.bridge(), Announcement.ANY_BASKET), ready);
+            announce(folder, Announcement.of(addresses, stack.bridge(), Announcement.anyBasket(currency)), ready);
             return end(folder, addresses, false);
         }
+        console.note("all that an order needs is healthy and a quote was answered after " + Console.seconds(ready));
         console.line("One order:");
         var fine = city.showFirstOrder(console::line);
         console.note("the first order has ended after " + Console.seconds(since(begin)));
@@ -139,7 +164,7 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private static String providerKey(DataFolder folder) throws IOException {
-        return Secrets.in(folder.of("secrets.properties")).get("payment-provider");
+        return folder.secrets().get("payment-provider");
     }
 
     /// @param ready how long it took until what an order needs was healthy and a quote was answered

@@ -12,12 +12,14 @@ import picocli.CommandLine.ParameterException;
 /// The entry of the command line.
 @Command(
         name = "yike",
-        description = "Yike on this machine: engines, services and a demo city.",
+        description = "Runs Yike on this machine: a demo (up), or a real city (init, serve).",
         synopsisSubcommandLabel = "COMMAND",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         subcommands = {
             UpCommand.class,
+            InitCommand.class,
+            ServeCommand.class,
             DownCommand.class,
             StatusCommand.class,
             LogsCommand.class,

@@ -10,14 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 
 /// A PostgreSQL server on the loopback interface, durable, with its data in a folder.
 ///
@@ -82,9 +79,8 @@ public record PostgresEngine(
 
     @Override
     public Health health() {
-        try (var connection = connect(SUPERUSER);
-                var statement = connection.createStatement()) {
-            statement.execute("SELECT 1");
+        try {
+            server().check();
             return Health.UP;
         } catch (SQLException e) {
             return Health.down(String.valueOf(e.getMessage()));
@@ -99,37 +95,11 @@ public record PostgresEngine(
 
     /// Makes the database and the role that owns it, or finds them, and sets the role's password.
     public DatabaseAddress database(String name, String password) throws SQLException {
-        if (!name.matches("[a-z_]+")) {
-            throw new IllegalArgumentException("not a plain name: " + name);
-        }
-        try (var connection = connect(SUPERUSER);
-                var statement = connection.createStatement()) {
-            if (!exists(connection, "SELECT 1 FROM pg_roles WHERE rolname = ?", name)) {
-                statement.execute("CREATE ROLE \"" + name + "\" LOGIN");
-            }
-            statement.execute("ALTER ROLE \"" + name + "\" PASSWORD " + statement.enquoteLiteral(password));
-            if (!exists(connection, "SELECT 1 FROM pg_database WHERE datname = ?", name)) {
-                statement.execute("CREATE DATABASE \"" + name + "\" OWNER \"" + name + "\"");
-            }
-            statement.execute("REVOKE ALL ON DATABASE \"" + name + "\" FROM PUBLIC");
-        }
-        return new DatabaseAddress("jdbc:postgresql://127.0.0.1:" + port + "/" + name, name, password);
+        return server().database(name, password, false);
     }
 
-    private static boolean exists(Connection connection, String query, String name) throws SQLException {
-        try (var statement = connection.prepareStatement(query)) {
-            statement.setString(1, name);
-            return statement.executeQuery().next();
-        }
-    }
-
-    private Connection connect(String database) throws SQLException {
-        var properties = new Properties();
-        properties.setProperty("user", SUPERUSER);
-        properties.setProperty("password", superuserPassword);
-        properties.setProperty("connectTimeout", "3");
-        properties.setProperty("socketTimeout", "60");
-        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/" + database, properties);
+    public PostgresServer server() {
+        return new PostgresServer("jdbc:postgresql://" + address() + "/postgres", SUPERUSER, superuserPassword);
     }
 
     /// The folder appears only when it is complete.

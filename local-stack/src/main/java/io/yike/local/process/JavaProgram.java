@@ -14,6 +14,11 @@ public final class JavaProgram {
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
 
+    /// Added to the flags of a process that runs for long: C2 as well as C1, and on Linux large pages.
+    public static final List<String> OPTIMISED = SystemProperty.get("os.name").equals("Linux")
+            ? List.of("-XX:TieredStopAtLevel=4", "-XX:+UseTransparentHugePages")
+            : List.of("-XX:TieredStopAtLevel=4");
+
     private JavaProgram() {}
 
     /// A main class on the class path of this process.

@@ -15,6 +15,7 @@ public interface Part {
     String address();
 
     /// How another run of the command line may ask whether it is well: an `http:` URL, or `tcp:PORT`.
+    /// A process with several services has `NAME=URL` for each, separated by spaces.
     String healthAddress();
 
     /// The port on which a stranger could answer in its place; empty where only it knows the secret that is asked for.

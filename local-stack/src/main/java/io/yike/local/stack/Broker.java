@@ -6,10 +6,13 @@ import io.yike.local.engine.ErlangPortMapper;
 import io.yike.local.engine.QpidEngine;
 import io.yike.local.engine.RabbitEngine;
 import io.yike.local.engine.RabbitInstallation;
+import io.yike.local.process.Health;
 import io.yike.local.process.Part;
 import io.yike.local.process.Ports;
+import io.yike.local.process.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,12 +60,26 @@ record Broker(AmqpAddress address, Optional<AmqpAddress> bridge, List<Part> part
             return rabbit(rabbit.get(), data, secrets, ports);
         }
         var reason = rabbit.isPresent()
-                ? "embedded Qpid: this data began with it; after `down --wipe` it is the machine's RabbitMQ"
+                ? "embedded Qpid: this data began with it, and messages may wait in it"
                 : beganWithRabbit
                         ? "embedded Qpid, although this data began with a RabbitMQ that is gone: messages that waited"
                                 + " there do not come"
                         : "embedded Qpid: no rabbitmq-server on this machine";
         return qpid(data, secrets, ports, reason);
+    }
+
+    /// Starts the broker's processes together with the other engines, and does not wait for them.
+    Supervisor.Beginning begin(Supervisor supervisor, List<Part> otherEngines) throws StartFailed {
+        if (parts.isEmpty() && address.health() instanceof Health.Down(String reason)) {
+            throw new StartFailed("the AMQP broker of rabbitmq.addresses (YIKE_AMQP_ADDRESSES) " + reason);
+        }
+        // A broker that consists of two processes needs the first one up before the second.
+        if (parts.size() > 1 && !supervisor.start(parts.subList(0, parts.size() - 1))) {
+            throw StartFailed.of(supervisor);
+        }
+        var together = new ArrayList<>(otherEngines);
+        last().ifPresent(together::add);
+        return supervisor.begin(together);
     }
 
     /// The process that speaks AMQP; none when the broker is somebody else's.
@@ -76,8 +93,7 @@ record Broker(AmqpAddress address, Optional<AmqpAddress> bridge, List<Part> part
                 environment.getOrDefault("YIKE_AMQP_USER", "guest"),
                 environment.getOrDefault("YIKE_AMQP_PASSWORD", "guest"),
                 Boolean.parseBoolean(environment.getOrDefault("YIKE_AMQP_QUORUM", "false")));
-        return new Broker(
-                address, Optional.empty(), List.of(), "the broker at " + addresses + ", from YIKE_AMQP_ADDRESSES");
+        return new Broker(address, Optional.empty(), List.of(), "the broker at " + addresses + ", as configured");
     }
 
     private static Broker rabbit(RabbitInstallation installation, DataFolder data, Secrets secrets, Ports ports)

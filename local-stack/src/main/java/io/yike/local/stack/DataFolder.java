@@ -27,6 +27,8 @@ public record DataFolder(Path root) {
             "services",
             "programs",
             "training",
+            "cache",
+            "folder.properties",
             "secrets.properties",
             "announcement.txt",
             "supervisor.properties",
@@ -46,6 +48,10 @@ public record DataFolder(Path root) {
 
     public Path log(String part) {
         return logs().resolve(part + ".log");
+    }
+
+    public Secrets secrets() throws IOException {
+        return Secrets.in(of(Secrets.FILE));
     }
 
     public PartRecords records() {
@@ -79,6 +85,7 @@ public record DataFolder(Path root) {
         if (!isOurs()) {
             return false;
         }
+        FolderKind.refuseWipingRealCity(this);
         for (var name : OURS) {
             var path = root.resolve(name);
             if (Files.isDirectory(path)) {

@@ -6,73 +6,69 @@ import io.yike.local.StackAddresses;
 import io.yike.local.engine.AmqpAddress;
 import io.yike.local.engine.Binaries;
 import io.yike.local.engine.Folders;
-import io.yike.local.engine.PostgresEngine;
 import io.yike.local.engine.RabbitInstallation;
 import io.yike.local.engine.RedisEngine;
-import io.yike.local.process.Health;
 import io.yike.local.process.HealthProbe;
 import io.yike.local.process.Part;
 import io.yike.local.process.Ports;
 import io.yike.local.process.Supervisor;
+import io.yike.local.settings.Setting;
 import io.yike.local.stack.Service.Needed;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Engines and services of one data folder, from the first to the last process.
+/// Runs the engines and services of a demo. A real city runs with [CityStack].
 public final class LocalStack {
 
     private static final String OPERATOR = "operator";
-    private static final int POOL = 10;
 
     /// Of the services that start: more than there are processors take longer together than by turns.
-    private static final int AT_ONCE = Math.max(2, Runtime.getRuntime().availableProcessors());
+    static final int AT_ONCE = Math.max(2, Runtime.getRuntime().availableProcessors());
 
     private final Installation installation;
     private final DataFolder data;
-    private final int instances;
+    private final Layout layout;
     private final Map<String, String> environment;
     private final Narrator narrator;
     private final Wiring wiring;
     private final Supervisor supervisor;
     private final Ports ports = new Ports();
-    private final HealthProbe probe = new HealthProbe();
     private @Nullable Broker broker;
     private @Nullable RedisEngine redis;
-    private List<Part> rest = List.of();
+    private List<ServicePart> rest = List.of();
 
+    /// Each instance in its own process.
+    ///
     /// @param instances of each service
     /// @param environment of this process; it may name a broker
     public LocalStack(
             Path checkout, DataFolder data, int instances, Map<String, String> environment, Narrator narrator) {
-        this(checkout, data, instances, environment, narrator, Wiring.DIRECT);
+        this(checkout, data, new Layout.Separate(instances), environment, narrator, Wiring.DIRECT);
     }
 
+    /// @param environment of this process; it may name a broker, or the gateway's port as `YIKE_PORT`
     /// @param wiring how its services reach each other and the engines
     public LocalStack(
             Path checkout,
             DataFolder data,
-            int instances,
+            Layout layout,
             Map<String, String> environment,
             Narrator narrator,
             Wiring wiring) {
         this.installation = new Installation(checkout);
         this.data = data;
-        this.instances = instances;
+        this.layout = layout;
         this.environment = Map.copyOf(environment);
         this.narrator = narrator;
         this.wiring = wiring;
@@ -93,13 +89,17 @@ public final class LocalStack {
     /// @param meanwhile is done while the last of those still starts, which brings orders: all else can be asked
     /// @throws StartFailed when a part is not ready; what runs by then goes on until [#stop()]
     public StackAddresses startForOrders(Meanwhile meanwhile) throws IOException, StartFailed {
+        FolderKind.refuseRealCity(data);
         data.create();
-        var secrets = Secrets.in(data.of("secrets.properties"));
-        var cache = installation.cache(data);
+        var kind = FolderKind.of(data) == FolderKind.UNKNOWN ? FolderKind.UNKNOWN : FolderKind.DEMO;
+        kind.record(data, currency(environment));
+        var secrets = data.secrets();
+        var binaries = new Binaries(installation.cache(data));
+        var services = addresses();
 
-        var postgres = postgres(new Binaries(cache), secrets, ports.take(5432));
-        var redis = new RedisEngine(
-                new Binaries(cache), data.of("redis"), data.log("redis"), ports.take(6379), secrets.get("redis"));
+        var postgres = Postgres.local(binaries, data, secrets, ports.take(5432), layout.instances());
+        var redis =
+                new RedisEngine(binaries, data.of("redis"), data.log("redis"), ports.take(6379), secrets.get("redis"));
         this.redis = redis;
         var broker = Broker.choose(environment, RabbitInstallation.find(), data, secrets, ports);
         var payments = new PaymentProviderPart(
@@ -107,41 +107,46 @@ public final class LocalStack {
                 data.log("payment-provider"),
                 ports.take(8090),
                 secrets.get("payment-provider"),
-                probe);
+                new HealthProbe());
         this.broker = broker;
         narrator.note("AMQP: " + broker.why());
-        var engines = beginEngines(postgres, redis, payments, broker);
+        var storage = List.<Part>of(postgres.engine().orElseThrow(), redis);
+        var engines = broker.begin(supervisor, List.of(storage.getFirst(), redis, payments));
 
         // While the engines come up, which is more waiting than work.
-        var programs = unpacked(cache.resolve("libraries"));
-        healthy(engines, List.of(postgres, redis));
-        var databases = databases(postgres, secrets);
-        var services = new EnumMap<Service, List<URI>>(Service.class);
-        var gateways = addresses(Service.GATEWAY);
-        services.put(Service.GATEWAY, gateways);
-        for (var service : Service.withUris()) {
-            services.put(service, addresses(service));
-        }
-        var variables = new Variables(
+        var programs = ServicePrograms.unpack(installation, data);
+        healthy(engines, storage);
+        var databases = postgres.databases(secrets);
+        var parts = programs.parts(new Variables(
                 secrets,
                 databases,
                 services,
                 broker.address(),
                 redis.uri(),
-                payments,
                 data,
                 wiring,
-                Optional.ofNullable(environment.get("YIKE_OTLP_ENDPOINT")));
-        var toComeIn = instances(Needed.TO_COME_IN, programs, services, variables);
-        var toQuote = instances(Needed.TO_QUOTE, programs, services, variables);
-        var toDeliver = instances(Needed.TO_DELIVER, programs, services, variables);
-        rest = instances(Needed.BESIDES, programs, services, variables);
+                new DemoVariables(payments, data, environment)));
+        noteReplacedVariables(parts);
         // The broker is the slowest of the engines: services connect to it when it is there, and ask for no payment
         // yet.
-        var forOrders = supervisor.begin(
-                Stream.of(toComeIn, toQuote, toDeliver).flatMap(List::stream).toList(), AT_ONCE);
+        List<? extends Part> toComeIn = needed(parts, Needed.TO_COME_IN);
+        List<? extends Part> toQuote = needed(parts, Needed.TO_QUOTE);
+        Supervisor.Beginning forOrders;
+        if (layout instanceof Layout.OneProcess shared) {
+            toComeIn = List.of(new OneProcessPart(parts, shared, data));
+            toQuote = toComeIn;
+            forOrders = supervisor.begin(toComeIn);
+        } else {
+            rest = needed(parts, Needed.BESIDES);
+            forOrders = supervisor.begin(
+                    Stream.of(toComeIn, toQuote, needed(parts, Needed.TO_DELIVER))
+                            .<Part>flatMap(List::stream)
+                            .toList(),
+                    AT_ONCE);
+        }
         healthy(engines);
         healthy(forOrders, toComeIn);
+        var gateways = services.getOrDefault(Service.GATEWAY, List.of());
         var operator = new ClientCredentials(OPERATOR, secrets.get(OPERATOR));
         var addresses = new StackAddresses(
                 gateways,
@@ -158,7 +163,7 @@ public final class LocalStack {
         });
         Thread.ofVirtual().name("meanwhile").start(done);
         healthy(forOrders);
-        await(done);
+        ServicePrograms.await(done);
         return addresses;
     }
 
@@ -233,139 +238,60 @@ public final class LocalStack {
         supervisor.stop();
     }
 
-    private PostgresEngine postgres(Binaries binaries, Secrets secrets, int port) {
-        // Each instance's pool, the connections that listen, and room for those who look.
-        var connections = 60 + instances * (Service.values().length - 1) * (POOL + 5);
-        return new PostgresEngine(
-                binaries, data.of("postgresql"), data.log("postgresql"), port, secrets.get("postgresql"), connections);
+    /// The currency that the environment asks for, by its variable or by order-service's earlier one.
+    public static String currency(Map<String, String> environment) {
+        return environment
+                .getOrDefault("YIKE_ORDER_CURRENCY", environment.getOrDefault("YIKE_CURRENCY", "CNY"))
+                .toUpperCase(Locale.ROOT);
     }
 
-    private Supervisor.Beginning beginEngines(PostgresEngine postgres, RedisEngine redis, Part payments, Broker broker)
-            throws StartFailed {
-        if (broker.parts().isEmpty() && broker.address().health() instanceof Health.Down(String reason)) {
-            throw new StartFailed("the AMQP broker of YIKE_AMQP_ADDRESSES " + reason);
-        }
-        var parts = broker.parts();
-        // A broker that consists of two processes needs the first one up before the second.
-        if (parts.size() > 1 && !supervisor.start(parts.subList(0, parts.size() - 1))) {
-            throw notHealthy();
-        }
-        var together = new ArrayList<Part>(List.of(postgres, redis, payments));
-        broker.last().ifPresent(together::add);
-        return supervisor.begin(together);
+    /// The demo runs its own engines and connects its parts itself, whatever the environment says.
+    private void noteReplacedVariables(List<ServicePart> parts) {
+        parts.stream()
+                .flatMap(part -> part.environment().entrySet().stream())
+                .filter(set -> !set.getValue().equals(environment.getOrDefault(set.getKey(), set.getValue())))
+                .map(Map.Entry::getKey)
+                .filter(name -> !name.equals("YIKE_PORT"))
+                .distinct()
+                .forEach(name -> narrator.note(name + " in the environment is ignored: the demo sets its own"));
     }
 
     private void healthy(Supervisor.Beginning beginning, List<? extends Part> parts) throws StartFailed {
         if (!beginning.healthy(parts)) {
-            throw notHealthy();
+            throw StartFailed.of(supervisor);
         }
     }
 
     private void healthy(Supervisor.Beginning beginning) throws StartFailed {
         if (!beginning.allHealthy()) {
-            throw notHealthy();
+            throw StartFailed.of(supervisor);
         }
     }
 
-    private StartFailed notHealthy() {
-        return new StartFailed(supervisor.isStopping() ? "stopped during the start" : "not every part is healthy");
-    }
-
-    private Map<Service, DatabaseAddress> databases(PostgresEngine postgres, Secrets secrets) throws StartFailed {
-        var databases = new EnumMap<Service, DatabaseAddress>(Service.class);
-        for (var service : Service.values()) {
-            if (service.database != null) {
-                try {
-                    databases.put(
-                            service, postgres.database(service.database, secrets.get(service.database + "-database")));
-                } catch (SQLException e) {
-                    throw new StartFailed("the database of " + service.id + " could not be made: " + e.getMessage());
-                }
-            }
+    private Map<Service, List<URI>> addresses() throws IOException, StartFailed {
+        var services = new EnumMap<Service, List<URI>>(Service.class);
+        var port = environment.get("YIKE_PORT");
+        if (port != null && Setting.PORT.problem(port).isPresent()) {
+            throw new StartFailed(
+                    "--port (YIKE_PORT) " + Setting.PORT.problem(port).orElseThrow());
         }
-        return databases;
-    }
-
-    private List<URI> addresses(Service service) throws IOException {
-        var found = new ArrayList<URI>();
-        for (int instance = 0; instance < instances; instance++) {
-            var preferred = service.port + 100 * instance;
-            var port = ports.take(preferred);
-            if (port != preferred) {
-                narrator.note("port " + preferred + " is busy: " + service.id + " takes " + port);
-            }
-            found.add(URI.create("http://127.0.0.1:" + port));
+        var gateways = new ArrayList<URI>();
+        if (port != null) {
+            gateways.add(ServicePrograms.exactly(Integer.parseInt(port), "--port", ports));
         }
-        return List.copyOf(found);
-    }
-
-    private Map<Service, ServiceProgram> unpacked(Path libraries) throws IOException, StartFailed {
-        var programs = Collections.synchronizedMap(new EnumMap<Service, ServiceProgram>(Service.class));
-        together(
-                List.of(Service.values()),
-                service -> programs.put(
-                        service,
-                        ServiceProgram.unpack(
-                                service,
-                                installation,
-                                libraries,
-                                data.of("programs").resolve(service.id))));
-        return programs;
-    }
-
-    /// Does it for each of them, as many at a time as there are processors.
-    private static <T> void together(List<T> all, Preparation<T> preparation) throws IOException, StartFailed {
-        try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            var begun = new ArrayList<Future<?>>();
-            for (var each : all) {
-                begun.add(threads.submit(() -> {
-                    preparation.prepare(each);
-                    return true;
-                }));
-            }
-            for (var each : begun) {
-                await(each);
-            }
+        gateways.addAll(
+                ServicePrograms.addresses(Service.GATEWAY, layout.instances() - gateways.size(), ports, narrator));
+        services.put(Service.GATEWAY, List.copyOf(gateways));
+        for (var service : Service.withUris()) {
+            services.put(service, ServicePrograms.addresses(service, layout.instances(), ports, narrator));
         }
+        return services;
     }
 
-    private static void await(Future<?> work) throws IOException, StartFailed {
-        try {
-            work.get();
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case IOException failure -> throw failure;
-                case StartFailed failure -> throw failure;
-                case null, default -> throw new IllegalStateException(e.getCause());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StartFailed("interrupted");
-        }
-    }
-
-    private List<Part> instances(
-            Needed needed,
-            Map<Service, ServiceProgram> programs,
-            Map<Service, List<URI>> services,
-            Variables variables) {
-        var parts = new ArrayList<Part>();
-        programs.forEach((service, program) -> {
-            var uris = service.needed == needed ? services.getOrDefault(service, List.of()) : List.<URI>of();
-            for (int instance = 0; instance < uris.size(); instance++) {
-                var uri = uris.get(instance);
-                var name = service.instance(instance);
-                parts.add(new ServicePart(
-                        name,
-                        uri,
-                        program,
-                        variables.of(service, name, uri.getPort()),
-                        data.of("services"),
-                        data.log(name),
-                        probe));
-            }
-        });
-        return parts;
+    private static List<ServicePart> needed(List<ServicePart> parts, Needed needed) {
+        return parts.stream()
+                .filter(part -> part.program().service().needed == needed)
+                .toList();
     }
 
     private static Map<String, DatabaseAddress> databasesByName(Map<Service, DatabaseAddress> databases) {
@@ -384,9 +310,5 @@ public final class LocalStack {
     @FunctionalInterface
     public interface Meanwhile {
         void accept(StackAddresses addresses) throws IOException, StartFailed;
-    }
-
-    private interface Preparation<T> {
-        void prepare(T each) throws IOException;
     }
 }

@@ -35,6 +35,10 @@ enum Service {
         return "YIKE_" + name() + "_SERVICE_URIS";
     }
 
+    boolean takesPayments() {
+        return this == ORDER || this == BOOKING || this == RECYCLING;
+    }
+
     String instance(int number) {
         return LocalStack.instance(id, number);
     }

@@ -1,9 +1,16 @@
 package io.yike.local.stack;
 
+import io.yike.local.process.Supervisor;
+
 /// The stack could not be started; the message is one clause for people.
 public final class StartFailed extends Exception {
 
     public StartFailed(String message) {
         super(message);
+    }
+
+    /// A part did not become healthy; the supervisor has already reported which.
+    static StartFailed of(Supervisor supervisor) {
+        return new StartFailed(supervisor.isStopping() ? "stopped during the start" : "not every part is healthy");
     }
 }

@@ -7,26 +7,34 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The environment variables of each service.
 ///
 /// @param wiring how an instance reaches the others
-/// @param collector where spans go (OTLP over HTTP)
+/// @param additions of the demo or of a real city
 record Variables(
         Secrets secrets,
         Map<Service, DatabaseAddress> databases,
         Map<Service, List<URI>> services,
         AmqpAddress amqp,
         URI redis,
-        PaymentProviderPart payments,
         DataFolder data,
         Wiring wiring,
-        Optional<String> collector) {
+        Additions additions) {
 
     private static final String JDBC = "jdbc:postgresql://";
+
+    /// Variables beyond those that connect the parts. They replace one of the same name.
+    interface Additions {
+
+        /// The variables of one service.
+        ///
+        /// @param toProvider the address at which this instance reaches the sandbox provider
+        Map<String, String> of(Service service, UnaryOperator<URI> toProvider);
+    }
 
     /// @param instance the name of the instance that gets them
     Map<String, String> of(Service service, String instance, int port) {
@@ -50,7 +58,6 @@ record Variables(
         for (var other : Service.withUris()) {
             variables.put(other.urisVariable(), uris(instance, other));
         }
-        collector.ifPresent(address -> variables.put("YIKE_OTLP_ENDPOINT", address));
         var database = databases.get(service);
         if (database != null) {
             variables.put("YIKE_DB_URL", jdbcUrl(instance, database));
@@ -62,63 +69,16 @@ record Variables(
                 variables.put("YIKE_BOOTSTRAP_OPERATOR_SECRET", secrets.get("operator"));
                 variables.put("YIKE_SERVICE_CLIENT_SECRET", secrets.get("services"));
                 variables.put("YIKE_PAGES_CLIENT_SECRET", secrets.get("pages"));
-                variables.put(
-                        "YIKE_CODE_SENDER_URL",
-                        wired(instance, "payment-provider", URI.create(payments.messages()))
-                                .toString());
-                variables.put("YIKE_CODE_SENDER_KEY", payments.key());
             }
-            case ORDER -> {
-                takePayments(variables, instance);
-                // Whoever tries it out may place test orders beside the city's.
-                variables.put("YIKE_SANDBOX_PLATFORMS", "any");
-            }
-            case BOOKING -> {
-                takePayments(variables, instance);
-                variables.put("YIKE_BOOKING_CODE_KEY", secrets.get("booking-codes"));
-                // The locker of the demonstration is small.
-                variables.put("YIKE_CELL_OPENS_AGAIN_WITHIN", "20s");
-            }
-            case DISPATCH -> {
+            case BOOKING -> variables.put("YIKE_BOOKING_CODE_KEY", secrets.get("booking-codes"));
+            case DISPATCH ->
                 variables.put("YIKE_OBJECTS_DIR", data.of("objects").toString());
-                // Couriers of the demonstration live many times faster than real ones.
-                variables.put("YIKE_UNREACHABLE_AFTER", "5s");
-            }
-            case WEBHOOK -> {
-                // Whoever tries it out has the receiver on this machine, too.
-                variables.put("YIKE_WEBHOOK_HTTP", "true");
-                variables.put("YIKE_WEBHOOK_ALLOWED_NETWORKS", "127.0.0.0/8,::1/128");
-            }
-            case RECYCLING -> {
-                takePayments(variables, instance);
-                variables.put("YIKE_RECYCLING_DEVICE_SECRET", secrets.get("device-keys"));
-                // The day of the demonstration is short: a slot may begin in a moment.
-                variables.put("YIKE_RECYCLING_PICKUPS_LEAD", "PT1S");
-            }
-            case CITY ->
-                variables.put(
-                        "YIKE_CITY_STREETS",
-                        data.of("demo").resolve("streets.geojson").toString());
-            case GATEWAY -> {
-                variables.put("YIKE_PAGES_CARD_TOKEN", "tok_ok");
-                variables.put("YIKE_PAGES_CLIENT_SECRET", secrets.get("pages"));
-                variables.put(
-                        "YIKE_STREETS",
-                        data.of("demo").resolve("streets.geojson").toString());
-                variables.put(
-                        "YIKE_DOCS_DEMO", data.of("demo").resolve("docs.json").toString());
-            }
-            case STORE -> {}
+            case RECYCLING -> variables.put("YIKE_RECYCLING_DEVICE_SECRET", secrets.get("device-keys"));
+            case GATEWAY -> variables.put("YIKE_PAGES_CLIENT_SECRET", secrets.get("pages"));
+            case ORDER, STORE, WEBHOOK, CITY -> {}
         }
+        variables.putAll(additions.of(service, uri -> wired(instance, "payment-provider", uri)));
         return variables;
-    }
-
-    private void takePayments(Map<String, String> variables, String instance) {
-        variables.put(
-                "YIKE_PAYMENT_PROVIDER_URL",
-                wired(instance, "payment-provider", URI.create(payments.address()))
-                        .toString());
-        variables.put("YIKE_PAYMENT_PROVIDER_KEY", payments.key());
     }
 
     private URI first(String instance, Service service) {

@@ -1,5 +1,6 @@
 package io.yike.platform.chaos;
 
+import io.yike.local.stack.Layout;
 import io.yike.local.DemoCity;
 import io.yike.local.StackAddresses;
 import io.yike.local.city.SyntheticCity;
@@ -87,7 +88,7 @@ public final class ChaosRun {
         this.clock = clock;
         this.lines = narrator::note;
         this.recoveries = new Recoveries(narrator, clock);
-        this.stack = new LocalStack(checkout, data, trial.instances(), environment, recoveries, links);
+        this.stack = new LocalStack(checkout, data, new Layout.Separate(trial.instances()), environment, recoveries, links);
     }
 
     /// Leaves the stack running; [#stop()] ends it.

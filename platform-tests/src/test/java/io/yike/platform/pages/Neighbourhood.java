@@ -4,7 +4,9 @@ import com.microsoft.playwright.Page;
 import io.yike.local.city.SyntheticCity;
 import io.yike.local.cli.OneClickLogins;
 import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.Layout;
 import io.yike.local.stack.LocalStack;
+import io.yike.local.stack.Wiring;
 import io.yike.pages.Browsers;
 import io.yike.platform.Witnessed;
 import java.io.IOException;
@@ -46,7 +48,7 @@ public final class Neighbourhood implements AutoCloseable {
         }
         data = new DataFolder(Path.of("target", "journeys"));
         data.wipe();
-        var stack = new LocalStack(CHECKOUT, data, 1, Map.of(), new Witnessed());
+        var stack = new LocalStack(CHECKOUT, data, Layout.QUICK, Map.of(), new Witnessed(), Wiring.DIRECT);
         var addresses = stack.start();
         var city = new SyntheticCity(addresses, 1, Clock.systemUTC());
         city.load();

@@ -1,0 +1,228 @@
+package io.yike.local.cli;
+
+import io.yike.facts.CityFacts;
+import io.yike.facts.InvalidSetting;
+import io.yike.local.engine.Folders;
+import io.yike.local.settings.Countries;
+import io.yike.local.settings.Setting;
+import io.yike.local.settings.Settings;
+import io.yike.local.settings.SettingsTemplate;
+import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.FolderKind;
+import io.yike.local.stack.Secrets;
+import io.yike.local.stack.StartFailed;
+import io.yike.osm.ExtractSummary;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Currency;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "init",
+        sortOptions = false,
+        description = "Creates a real city: writes yike.yaml and secrets.properties. Prompts for missing values.")
+final class InitCommand implements Callable<Integer> {
+
+    private static final String EXTRACT = "map/streets.osm.pbf";
+
+    @Mixin
+    private DataOption data = new DataOption();
+
+    @Option(names = "--name", paramLabel = "NAME", description = "The city's name, as residents see it.")
+    private @Nullable String name;
+
+    @Option(names = "--country", paramLabel = "CC", description = "ISO 3166 code, such as CN or PT.")
+    private @Nullable String country;
+
+    @Option(names = "--currency", paramLabel = "ISO", description = "ISO 4217 code (default: the country's).")
+    private @Nullable String currency;
+
+    @Option(names = "--zone", paramLabel = "ZONE", description = "Time zone (default: the country's, if it has one).")
+    private @Nullable String zone;
+
+    @Option(names = "--streets", paramLabel = "FILE", description = "An OpenStreetMap extract (.osm.pbf) of the city.")
+    private @Nullable String streets;
+
+    @Option(
+            names = "--public-url",
+            paramLabel = "URL",
+            description = "The address that people open: https, or http on loopback (default: http://localhost:PORT).")
+    private @Nullable String publicUrl;
+
+    @Option(names = "--port", paramLabel = "N", description = "The gateway's port (default: 8080).")
+    private @Nullable String port;
+
+    @Option(names = "--adopt", description = "Turns a folder of `yike up` into a real city, with its data.")
+    private boolean adopt;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    private final Map<Setting, String> values = new EnumMap<>(Setting.class);
+
+    @Override
+    public Integer call() throws IOException, StartFailed {
+        PrintWriter out = spec.commandLine().getOut();
+        DataFolder folder = data.folder();
+        checkKind(folder);
+        Optional<String> stored = adopt ? Adoption.currency(folder, new Console(System.out)) : Optional.empty();
+        // A script that names the city and its country gets the defaults without prompts.
+        boolean isInteractive = name == null || country == null || Console.isTerminal();
+        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        var prompts = new Prompts(in, out, isInteractive);
+        askCity(prompts, stored);
+        String extract = prompts.value(
+                "--streets", streets, "OpenStreetMap extract (.osm.pbf; empty for none)", Optional.of(""), this::read);
+        askAddress(prompts);
+
+        var money = Currency.getInstance(value(Setting.CURRENCY));
+        if (stored.isPresent() && !stored.get().equals(money.getCurrencyCode())) {
+            throw new StartFailed(
+                    "--currency is %s, but the amounts in %s are in %s".formatted(money, folder.root(), stored.get()));
+        }
+        write(folder, extract, money);
+        if (stored.isPresent()) {
+            FolderKind.CITY.record(folder, stored.get());
+        }
+        summarise(out, folder, money);
+        return Yike.OK;
+    }
+
+    private void checkKind(DataFolder folder) throws IOException, StartFailed {
+        FolderKind kind = FolderKind.of(folder);
+        if (Files.exists(folder.of(Settings.FILE))) {
+            throw new StartFailed(folder.of(Settings.FILE) + " already exists; edit it, or name another folder");
+        }
+        if (kind != FolderKind.EMPTY && !adopt) {
+            throw new StartFailed(folder.root() + " already holds data. Add --adopt to turn it into a real city,"
+                    + " or name another folder with --data.");
+        }
+        if (kind == FolderKind.EMPTY && adopt) {
+            throw new StartFailed("there is no data to adopt in " + folder.root());
+        }
+    }
+
+    private void askCity(Prompts prompts, Optional<String> storedCurrency) throws IOException {
+        ask(prompts, Setting.NAME, name, "Name of the city or district", Optional.empty());
+        String code = ask(prompts, Setting.COUNTRY, country, "Country code, such as CN or PT", Optional.empty());
+        ask(prompts, Setting.CURRENCY, currency, "Currency", storedCurrency.or(() -> Countries.currency(code)));
+        ask(prompts, Setting.ZONE, zone, "Time zone", Countries.zone(code));
+        values.put(Setting.LANGUAGES, Countries.languages(code));
+        values.put(Setting.DATUM, Countries.datum(code));
+    }
+
+    private void askAddress(Prompts prompts) throws IOException {
+        String local = "http://localhost:" + (port == null ? Setting.PORT.fallback() : port.strip());
+        if (port != null) {
+            ask(prompts, Setting.PORT, port, "", Optional.empty());
+        }
+        URI url = URI.create(ask(prompts, Setting.PUBLIC_URL, publicUrl, "Public URL", Optional.of(local)));
+        if (port == null) {
+            // Without a reverse proxy, the public URL is the gateway's own.
+            boolean isDirect = "http".equals(url.getScheme()) && url.getPort() > 0;
+            String suggested = isDirect ? Integer.toString(url.getPort()) : Setting.PORT.fallback();
+            ask(prompts, Setting.PORT, null, "Port of the gateway", Optional.of(suggested));
+        }
+    }
+
+    private String ask(
+            Prompts prompts, Setting setting, @Nullable String given, String question, Optional<String> fallback)
+            throws IOException {
+        String key = setting.key().substring(setting.key().indexOf('.') + 1);
+        values.put(setting, prompts.value("--" + key, given, question, fallback, text -> {
+            setting.problem(text).ifPresent(problem -> {
+                throw new IllegalArgumentException(text.isEmpty() ? "a value is required" : problem);
+            });
+            try {
+                var _ = CityFacts.read(fact -> fact.equals(key) ? text : "");
+            } catch (InvalidSetting invalid) {
+                throw new IllegalArgumentException(invalid.problem(), invalid);
+            }
+            return setting == Setting.COUNTRY || setting == Setting.CURRENCY ? text.toUpperCase(Locale.ROOT) : text;
+        }));
+        return value(setting);
+    }
+
+    /// Takes the centre and the bounds from the extract.
+    private String read(String typed) {
+        if (typed.isEmpty()) {
+            return typed;
+        }
+        // A shell expands ~ in an option, but not in the answer to a prompt.
+        Path file = Path.of(typed.startsWith("~/") ? System.getProperty("user.home") + typed.substring(1) : typed);
+        if (!Files.isRegularFile(file)) {
+            throw new IllegalArgumentException("there is no file " + file);
+        }
+        try {
+            ExtractSummary map = ExtractSummary.of(file);
+            values.put(Setting.STREETS, EXTRACT);
+            values.put(Setting.CENTRE, "%.5f,%.5f".formatted(map.centreLat(), map.centreLng()));
+            values.put(
+                    Setting.BOUNDS, "%.5f,%.5f,%.5f,%.5f".formatted(map.south(), map.west(), map.north(), map.east()));
+            spec.commandLine().getOut().printf("Read %,d streets from %s.%n", map.streets(), file.getFileName());
+            return file.toString();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /// The settings come last: an interrupted run can be repeated.
+    private void write(DataFolder folder, String extract, Currency money) throws IOException {
+        folder.create();
+        folder.secrets().generateAll();
+        Files.deleteIfExists(folder.of(Supervision.ANNOUNCEMENT));
+        Path earlierMap = folder.of("demo").resolve("streets.geojson");
+        if (!extract.isEmpty()) {
+            copy(Path.of(extract), folder.of(EXTRACT));
+        } else if (Files.exists(earlierMap)) {
+            values.put(Setting.STREETS, "map/streets.geojson");
+            copy(earlierMap, folder.of(value(Setting.STREETS)));
+        }
+        Folders.writePrivate(folder.of(Settings.FILE), SettingsTemplate.render(values, money));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        Files.createDirectories(to.resolveSibling(""));
+        Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private void summarise(PrintWriter out, DataFolder folder, Currency money) {
+        out.printf(
+                "Created %s: %s, %s, %s, languages %s.%n",
+                value(Setting.NAME), value(Setting.COUNTRY), money, value(Setting.ZONE), value(Setting.LANGUAGES));
+        out.println("  settings  " + folder.of(Settings.FILE));
+        out.println("  secrets   " + folder.of(Secrets.FILE));
+        if (!Countries.hasTariffs(money)) {
+            out.println("Yike has no typical prices for " + money + ": review the section tariffs in the settings.");
+        }
+        if (FolderKind.hasDemoCity(folder)) {
+            out.println("The demo's stores, couriers and logins are still in this data. Retire them on the operator's"
+                    + " page before residents use the city.");
+        }
+        out.println("Next:");
+        out.println("  1. To let residents sign up, fill in the section smtp in the settings.");
+        out.println("  2. Run: yike serve --data " + folder.root());
+        out.flush();
+    }
+
+    private String value(Setting setting) {
+        return values.getOrDefault(setting, "");
+    }
+}

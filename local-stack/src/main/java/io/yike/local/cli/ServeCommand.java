@@ -1,0 +1,81 @@
+package io.yike.local.cli;
+
+import io.yike.local.settings.Setting;
+import io.yike.local.settings.Settings;
+import io.yike.local.stack.CityStack;
+import io.yike.local.stack.GatewayClient;
+import io.yike.local.stack.Layout;
+import io.yike.local.stack.StartFailed;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(name = "serve", description = "Runs a real city from the settings in its data folder, until Ctrl-C.")
+final class ServeCommand implements Callable<Integer> {
+
+    @Mixin
+    private DataOption data = new DataOption();
+
+    @Option(names = "--separate", description = "Runs each service in its own process.")
+    private boolean separate;
+
+    private final Console console = new Console(System.out);
+
+    @Override
+    public Integer call() throws IOException {
+        long begin = System.nanoTime();
+        var folder = data.folder();
+        var settings = Settings.read(folder.root(), System.getenv());
+        var stack = new CityStack(DataOption.checkout(), folder, settings, System.getenv(), console);
+        return new Supervision(folder, console, stack::stop).runRealCity(() -> {
+            console.line(settings.city().name() + " starts; data in " + folder.root());
+            GatewayClient api = stack.start(
+                    separate ? new Layout.Separate(1) : new Layout.OneProcess(settings.get(Setting.MEMORY), true));
+            describe(settings);
+            inviteFirstOperator(api);
+            console.line("ready in %.0f s".formatted((System.nanoTime() - begin) / 1e9));
+            return awaitSignal();
+        });
+    }
+
+    private void describe(Settings settings) {
+        if (settings.find(Setting.PAYMENTS).isEmpty()) {
+            console.note("no payment provider (payments.url): residents pay at the door");
+        }
+        if (settings.find(Setting.SMTP_HOST).isEmpty()
+                && settings.find(Setting.CODE_SENDER).isEmpty()) {
+            console.note("no smtp.host and no code-sender.url: residents cannot sign up, staff create their logins");
+        }
+        if (settings.streets().isEmpty()) {
+            console.note("no map.streets: maps are blank");
+        }
+        console.line("%s is open at %s (listening on %s:%d)"
+                .formatted(
+                        settings.city().name(), settings.publicUrl(), settings.get(Setting.ADDRESS), settings.port()));
+    }
+
+    /// Each start replaces the link until an operator exists. This also checks the gateway and
+    /// identity-service.
+    private void inviteFirstOperator(GatewayClient api) throws StartFailed {
+        var invitation = api.post("/v1/invitations", Map.of("role", "operator", "firstOperator", true));
+        if (invitation.status() != 409) {
+            String link = invitation.get("link");
+            console.line("Create the first operator with this link. It works once; a restart prints a new one.");
+            console.line("  " + link);
+        }
+    }
+
+    /// The shutdown hook stops all parts.
+    private static int awaitSignal() {
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return Yike.OK;
+    }
+}

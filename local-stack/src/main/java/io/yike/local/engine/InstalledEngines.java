@@ -1,0 +1,62 @@
+package io.yike.local.engine;
+
+import io.yike.local.process.Executables;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds PostgreSQL and Redis programs on this machine. A real city prefers them to the embedded ones, because
+/// the operating system updates them.
+///
+/// @param postgres the folder that holds `bin/postgres`
+/// @param redis the server program
+public record InstalledEngines(Optional<Path> postgres, Optional<Path> redis) {
+
+    public static final InstalledEngines NONE = new InstalledEngines(Optional.empty(), Optional.empty());
+
+    private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)");
+    private static final int REDIS_6_2 = 602;
+
+    public static InstalledEngines find() {
+        // Only the embedded major version: PostgreSQL cannot open the data folder of another.
+        Optional<Path> postgres = Stream.concat(
+                        Executables.find("postgres").stream(),
+                        Stream.of("/usr/lib/postgresql/%d", "/usr/pgsql-%d")
+                                .map(folder -> Path.of(folder.formatted(PostgresServer.VERSION), "bin", "postgres")))
+                .filter(program -> Files.isExecutable(program.resolveSibling("initdb")))
+                .filter(program -> version(program) / 100 == PostgresServer.VERSION)
+                .map(program -> program.resolveSibling("..").normalize())
+                .findFirst();
+        Optional<Path> redis = Stream.of("redis-server", "valkey-server")
+                .flatMap(name -> Executables.find(name).stream())
+                .filter(program -> version(program) >= REDIS_6_2)
+                .findFirst();
+        return new InstalledEngines(postgres, redis);
+    }
+
+    /// Major × 100 + minor; 0 if the program does not run.
+    private static int version(Path program) {
+        try {
+            Process process = new ProcessBuilder(program.toString(), "--version").start();
+            if (!process.waitFor(10, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                return 0;
+            }
+            var found = VERSION.matcher(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            return found.find()
+                    ? 100 * Integer.parseInt(String.valueOf(found.group(1)))
+                            + Integer.parseInt(String.valueOf(found.group(2)))
+                    : 0;
+        } catch (IOException e) {
+            return 0;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return 0;
+        }
+    }
+}

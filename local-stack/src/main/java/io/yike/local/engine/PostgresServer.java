@@ -1,0 +1,87 @@
+package io.yike.local.engine;
+
+import io.yike.local.DatabaseAddress;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Properties;
+
+/// A running PostgreSQL, and an account that may create databases and roles on it.
+///
+/// @param url JDBC URL of any database on it
+public record PostgresServer(String url, String user, String password) {
+
+    /// The migrations use `WITHOUT OVERLAPS`, which came with this version.
+    public static final int VERSION = 18;
+
+    /// Connects once.
+    ///
+    /// @throws SQLException if that fails, or the server is too old
+    public void check() throws SQLException {
+        try (var connection = connect(url, user, password)) {
+            int version = connection.getMetaData().getDatabaseMajorVersion();
+            if (version < VERSION) {
+                throw new SQLException("it is version " + version + "; Yike needs " + VERSION + " or later");
+            }
+        }
+    }
+
+    /// Creates the database and the role that owns it, unless they exist.
+    ///
+    /// @param isShared whether the server has other users. There, an existing role with another password is an
+    ///     error, since it probably belongs to another city; on our own server, its password is reset.
+    public DatabaseAddress database(String name, String rolePassword, boolean isShared) throws SQLException {
+        if (!name.matches("[a-z_]+")) {
+            throw new IllegalArgumentException("not a plain name: " + name);
+        }
+        var address = address(name, rolePassword);
+        try (var connection = connect(url, user, password);
+                var statement = connection.createStatement()) {
+            String login = " LOGIN PASSWORD " + statement.enquoteLiteral(rolePassword);
+            if (!exists(connection, "SELECT 1 FROM pg_roles WHERE rolname = ?", name)) {
+                statement.execute("CREATE ROLE \"" + name + "\"" + login);
+            } else if (!isShared) {
+                statement.execute("ALTER ROLE \"" + name + "\"" + login);
+            }
+            if (!exists(connection, "SELECT 1 FROM pg_database WHERE datname = ?", name)) {
+                if (isShared) {
+                    // An account that is not a superuser can only give a database to a role of its own.
+                    statement.execute("GRANT \"" + name + "\" TO CURRENT_USER");
+                }
+                statement.execute("CREATE DATABASE \"" + name + "\" OWNER \"" + name + "\"");
+            }
+            statement.execute("REVOKE ALL ON DATABASE \"" + name + "\" FROM PUBLIC");
+        }
+        if (isShared) {
+            connect(address.jdbcUrl(), name, rolePassword).close();
+        }
+        return address;
+    }
+
+    /// Where a database is, without connecting.
+    public DatabaseAddress address(String name, String rolePassword) {
+        return new DatabaseAddress(url.replaceFirst("(//[^/]+/)\\w+", "$1" + name), name, rolePassword);
+    }
+
+    private static boolean exists(Connection connection, String query, String name) throws SQLException {
+        try (var statement = connection.prepareStatement(query)) {
+            statement.setString(1, name);
+            return statement.executeQuery().next();
+        }
+    }
+
+    private static Connection connect(String url, String user, String password) throws SQLException {
+        var properties = new Properties();
+        properties.setProperty("user", user);
+        properties.setProperty("password", password);
+        properties.setProperty("connectTimeout", "3");
+        properties.setProperty("socketTimeout", "60");
+        return DriverManager.getConnection(url, properties);
+    }
+
+    /// Without the password.
+    @Override
+    public String toString() {
+        return url.replaceFirst(".*?//([^/]+)/.*", "$1");
+    }
+}

@@ -1,0 +1,197 @@
+package io.yike.local.settings;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/// Every key of `yike.yaml`. The file that `yike init` writes and the configuration reference are both made
+/// from this table.
+public enum Setting {
+    NAME("city.name", "YIKE_CITY_NAME", Check.TEXT, "", "Shown on pages and in messages."),
+    COUNTRY(
+            "city.country",
+            "YIKE_COUNTRY",
+            Check.TEXT,
+            "",
+            "ISO 3166 code. Decides how phone numbers and ambiguous numbers in files are read."),
+    CURRENCY(
+            "city.currency", "YIKE_CURRENCY", Check.TEXT, "", "ISO 4217 code. It cannot change after the first start."),
+    ZONE("city.zone", "YIKE_ZONE", Check.TEXT, "", "IANA time zone."),
+    LANGUAGES(
+            "city.languages",
+            "YIKE_LANGUAGES",
+            Check.TEXT,
+            "en",
+            "ISO 639-1 codes, the default first. Pages exist in zh, en and pt; others fall back to en."),
+    CENTRE("city.centre", "YIKE_CENTRE", Check.TEXT, "", "Where maps open: latitude,longitude in WGS 84."),
+    BOUNDS(
+            "city.bounds",
+            "YIKE_BOUNDS",
+            Check.TEXT,
+            "",
+            "south,west,north,east in WGS 84. A point outside them gets a warning."),
+    DATUM(
+            "city.datum",
+            "YIKE_DATUM",
+            Check.TEXT,
+            "wgs84",
+            "The datum that forms suggest for typed coordinates: wgs84, gcj02 or bd09."),
+    STREETS(
+            "map.streets",
+            "YIKE_STREETS",
+            Check.TEXT,
+            "",
+            "An OpenStreetMap extract (.osm.pbf) for maps and the city's analysis, relative to this folder."),
+    PUBLIC_URL(
+            "server.public-url",
+            "YIKE_PUBLIC_URL",
+            Check.PUBLIC_URL,
+            "",
+            "The address that people open. It must be https, except on a loopback address."),
+    PORT("server.port", "YIKE_PORT", Check.PORT, "8080", "The gateway's port. Point the reverse proxy at it."),
+    ADDRESS(
+            "server.address",
+            "",
+            Check.oneOf("127.0.0.1", "0.0.0.0"),
+            "127.0.0.1",
+            "The gateway's listen address. Use 0.0.0.0 only if the reverse proxy is on another machine."),
+    TRUSTED_PROXIES(
+            "server.trusted-proxies",
+            "YIKE_TRUSTED_PROXIES",
+            Check.matching("networks such as 10.0.0.0/8", "[\\p{XDigit}.:]+/\\d+(, ?[\\p{XDigit}.:]+/\\d+)*"),
+            "127.0.0.1/32",
+            "Networks of reverse proxies whose X-Forwarded-* headers are accepted."),
+    ALLOWED_ORIGINS(
+            "server.allowed-origins",
+            "YIKE_ALLOWED_ORIGINS",
+            Check.TEXT,
+            "",
+            "Origins of other web apps that may call the API (CORS)."),
+    RATE_LIMIT(
+            "server.rate-limit", "YIKE_RATE_LIMIT_PER_SECOND", Check.COUNT, "200", "Requests per second and client."),
+    RATE_BURST("server.rate-burst", "YIKE_RATE_LIMIT_BURST", Check.COUNT, "400", "Requests in one burst per client."),
+    MEMORY("server.memory", "", Check.MEMORY, "1500m", "The Java heap that all services share."),
+    LOG_FORMAT("server.log-format", "YIKE_LOG_FORMAT", Check.oneOf("text", "ecs"), "text", "text, or ecs for JSON."),
+    OTLP_ENDPOINT("server.otlp-endpoint", "YIKE_OTLP_ENDPOINT", Check.HTTP_URL, "", "An OTLP/HTTP trace collector."),
+    SMTP_HOST("smtp.host", "YIKE_SMTP_HOST", Check.HOST, "", "The mail server that sends verification codes."),
+    SMTP_PORT("smtp.port", "YIKE_SMTP_PORT", Check.PORT, "", "Usually 587 with starttls, 465 with tls, 25 with none."),
+    SMTP_SECURITY(
+            "smtp.security",
+            "YIKE_SMTP_SECURITY",
+            Check.oneOf("starttls", "tls", "none"),
+            "starttls",
+            "starttls, tls or none."),
+    SMTP_FROM("smtp.from", "YIKE_SMTP_FROM", Check.matching("an email address", ".+@.+"), "", "The sender's address."),
+    SMTP_USER("smtp.user", "YIKE_SMTP_USER", Check.TEXT, "", "Put its password in secrets.properties as smtp."),
+    CODE_SENDER(
+            "code-sender.url",
+            "YIKE_CODE_SENDER_URL",
+            Check.HTTP_URL,
+            "",
+            "Your own HTTP service that sends codes by SMS. Its key is code-sender in secrets.properties."),
+    PAYMENTS(
+            "payments.url",
+            "YIKE_PAYMENT_PROVIDER_URL",
+            Check.HTTP_URL,
+            "",
+            "An online payment provider; its key is payment-provider in secrets.properties. Without one, residents"
+                    + " pay at the door."),
+    LOCKS(
+            "locks.url",
+            "YIKE_LOCK_PROVIDER_URL",
+            Check.HTTP_URL,
+            "",
+            "A door lock provider; its key is lock-provider in secrets.properties. Without one, keepers open doors."),
+    ROUTING_ENGINE(
+            "routing.engine",
+            "YIKE_ROUTING_ENGINE",
+            Check.oneOf("built-in", "osrm", "graphhopper"),
+            "built-in",
+            "Computes travel times: built-in, osrm or graphhopper."),
+    ROUTING_URL("routing.url", "YIKE_ROUTING_ENGINE_URL", Check.HTTP_URL, "", "The routing engine's base URL."),
+    POSTGRESQL(
+            "postgresql.url",
+            "",
+            Check.matching(
+                    "a JDBC URL such as jdbc:postgresql://host:5432/postgres", "jdbc:postgresql://[^/]+/\\w+(\\?.*)?"),
+            "",
+            "JDBC URL of your own PostgreSQL 18. Without it, Yike runs an installed or the embedded one."),
+    POSTGRESQL_USER(
+            "postgresql.user",
+            "",
+            Check.TEXT,
+            "postgres",
+            "A role with CREATEDB and CREATEROLE. Its password is postgresql in secrets.properties."),
+    POSTGRESQL_PREFIX(
+            "postgresql.prefix",
+            "",
+            Check.matching("lower-case letters and underscores", "[a-z][a-z_]{0,40}"),
+            "yike_",
+            "Prefix of the databases and roles on your own PostgreSQL. Each city needs its own."),
+    REDIS(
+            "redis.url",
+            "YIKE_REDIS_URL",
+            Check.url("a URL such as redis://host:6379", "redis", "rediss"),
+            "",
+            "Your own Redis, as redis://:password@host:6379. Without it, Yike runs an installed or the embedded one."),
+    RABBITMQ(
+            "rabbitmq.addresses",
+            "YIKE_AMQP_ADDRESSES",
+            Check.matching("host:port, several separated by commas", "[\\w.:\\[\\]-]+(, ?[\\w.:\\[\\]-]+)*"),
+            "",
+            "Your own RabbitMQ, as host:port. Without it, Yike runs an installed RabbitMQ or the embedded Qpid."),
+    RABBITMQ_USER("rabbitmq.user", "YIKE_AMQP_USER", Check.TEXT, "yike", "Its password is amqp in secrets.properties."),
+    RABBITMQ_QUORUM(
+            "rabbitmq.quorum-queues", "YIKE_AMQP_QUORUM", Check.BOOLEAN, "false", "Use true on a RabbitMQ cluster."),
+    BROKER(
+            "rabbitmq.local",
+            "YIKE_BROKER",
+            Check.oneOf("rabbitmq", "qpid"),
+            "",
+            "Which broker Yike runs when no address is set: rabbitmq (installed) or qpid (embedded).");
+
+    private final String key;
+    private final String variable;
+
+    @SuppressWarnings("ImmutableEnumChecker") // A check has no state.
+    private final Check check;
+
+    private final String fallback;
+    private final String description;
+
+    Setting(String key, String variable, Check check, String fallback, String description) {
+        this.key = key;
+        this.variable = variable;
+        this.check = check;
+        this.fallback = fallback;
+        this.description = description;
+    }
+
+    /// With its section, such as `city.name`.
+    public String key() {
+        return key;
+    }
+
+    /// The environment variable that means the same; empty if there is none.
+    public String variable() {
+        return variable;
+    }
+
+    /// The value if it is not set; may be empty.
+    public String fallback() {
+        return fallback;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    /// Why the value cannot be used; empty if it can. The value is not repeated, since a URL may hold a
+    /// password.
+    public Optional<String> problem(String value) {
+        return check.accepts().test(value) ? Optional.empty() : Optional.of("must be " + check.expected());
+    }
+
+    static Optional<Setting> find(String key) {
+        return Arrays.stream(values()).filter(each -> each.key.equals(key)).findAny();
+    }
+}

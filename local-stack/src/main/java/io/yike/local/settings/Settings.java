@@ -1,0 +1,220 @@
+package io.yike.local.settings;
+
+import io.yike.facts.CityFacts;
+import io.yike.facts.InvalidSetting;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The validated settings of a real city: `yike.yaml`, overridden by environment variables.
+public final class Settings {
+
+    public static final String FILE = "yike.yaml";
+
+    private static final String SERVICES = "services.";
+    private static final List<Setting> REQUIRED =
+            List.of(Setting.NAME, Setting.COUNTRY, Setting.CURRENCY, Setting.ZONE, Setting.PUBLIC_URL);
+
+    private final Path folder;
+    private final Map<Setting, String> values = new EnumMap<>(Setting.class);
+    private final Map<Amount, String> amounts = new EnumMap<>(Amount.class);
+    private final Map<String, Map<String, String>> properties = new LinkedHashMap<>();
+    private final List<String> overrides = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+
+    private Settings(Path folder) {
+        this.folder = folder;
+    }
+
+    /// Reads and validates the settings.
+    ///
+    /// @param folder the data folder
+    /// @throws InvalidSettings listing every unknown, invalid or missing key
+    public static Settings read(Path folder, Map<String, String> environment) throws IOException {
+        Path file = folder.resolve(FILE);
+        if (Files.notExists(file)) {
+            throw new InvalidSettings("there is no " + file + "; create it with: yike init --data " + folder);
+        }
+        var settings = new Settings(folder);
+        SettingsFile.read(file).forEach(settings::add);
+        for (var setting : Setting.values()) {
+            settings.override(setting, environment.getOrDefault(setting.variable(), ""));
+        }
+        settings.requireValid();
+        settings.checkTogether();
+        settings.requireValid();
+        return settings;
+    }
+
+    /// The value, or its default, which may be empty.
+    public String get(Setting setting) {
+        return values.getOrDefault(setting, setting.fallback());
+    }
+
+    /// Empty if it is not set and has no default.
+    public Optional<String> find(Setting setting) {
+        return Optional.of(get(setting)).filter(value -> !value.isEmpty());
+    }
+
+    public CityFacts city() {
+        return CityFacts.read(
+                name -> Setting.find("city." + name).map(this::get).orElse(""));
+    }
+
+    /// Without a trailing slash, as the issuer of tokens is written.
+    public URI publicUrl() {
+        return URI.create(get(Setting.PUBLIC_URL).replaceAll("/$", ""));
+    }
+
+    public int port() {
+        return Integer.parseInt(get(Setting.PORT));
+    }
+
+    public Optional<Path> streets() {
+        return find(Setting.STREETS).map(folder::resolve);
+    }
+
+    /// Each setting that has a value, under the name of its environment variable.
+    public Map<String, String> variables() {
+        var variables = new LinkedHashMap<String, String>();
+        for (var setting : Setting.values()) {
+            if (!setting.variable().isEmpty()) {
+                find(setting).ifPresent(value -> variables.put(setting.variable(), value));
+            }
+        }
+        variables.put(Setting.PUBLIC_URL.variable(), publicUrl().toString());
+        streets().ifPresent(file -> variables.put(Setting.STREETS.variable(), file.toString()));
+        return variables;
+    }
+
+    /// The properties under `services:`, by service.
+    public Map<String, Map<String, String>> serviceProperties() {
+        return Map.copyOf(properties);
+    }
+
+    /// The amount in minor units. An amount that is not set has the starting value of the city's currency.
+    public long minorUnits(Amount amount) {
+        var currency = city().currency();
+        String text = amounts.get(amount);
+        BigDecimal value = text == null ? amount.startingValue(currency) : new BigDecimal(text.replace(',', '.'));
+        return value.movePointRight(currency.getDefaultFractionDigits()).longValueExact();
+    }
+
+    /// One sentence for each value of the file that an environment variable replaces.
+    public List<String> overrides() {
+        return List.copyOf(overrides);
+    }
+
+    private void add(String key, SettingsFile.Entry entry) {
+        String where = "%s, line %d: %s ".formatted(FILE, entry.line(), key);
+        String value = entry.value();
+        Optional<Setting> setting = Setting.find(key);
+        Optional<Amount> amount = Amount.find(key);
+        String[] serviceAndProperty = key.startsWith(SERVICES) ? key.split("\\.", 3) : new String[0];
+        if (serviceAndProperty.length == 3) {
+            properties
+                    .computeIfAbsent(serviceAndProperty[1], _ -> new LinkedHashMap<>())
+                    .put(serviceAndProperty[2], value);
+        } else if (value.isEmpty() && isKeyOrSection(key)) {
+            return;
+        } else if (setting.isPresent()) {
+            setting.get().problem(value).ifPresent(problem -> problems.add(where + problem));
+            values.put(setting.get(), value);
+        } else if (amount.isPresent()) {
+            if (!Check.AMOUNT.accepts().test(value)) {
+                problems.add(where + "must be " + Check.AMOUNT.expected());
+            }
+            amounts.put(amount.get(), value);
+        } else {
+            problems.add(where + "is not a setting" + keysBeside(key));
+        }
+    }
+
+    private void override(Setting setting, String value) {
+        if (value.isBlank()) {
+            return;
+        }
+        setting.problem(value).ifPresent(problem -> problems.add(setting.variable() + " " + problem));
+        String replaced = values.put(setting, value);
+        if (replaced != null && !replaced.equals(value)) {
+            overrides.add(
+                    "%s in the environment overrides %s in %s".formatted(setting.variable(), setting.key(), FILE));
+        }
+    }
+
+    private void checkTogether() {
+        REQUIRED.stream()
+                .filter(setting -> find(setting).isEmpty())
+                .forEach(setting -> problems.add(FILE + ": " + setting.key() + " is missing"));
+        requires(Setting.SMTP_HOST, Setting.SMTP_FROM);
+        requires(Setting.SMTP_FROM, Setting.SMTP_HOST);
+        requires(Setting.SMTP_USER, Setting.SMTP_HOST);
+        requires(Setting.POSTGRESQL_USER, Setting.POSTGRESQL);
+        requires(Setting.POSTGRESQL_PREFIX, Setting.POSTGRESQL);
+        requires(Setting.RABBITMQ_USER, Setting.RABBITMQ);
+        if (get(Setting.ROUTING_ENGINE).equals("built-in")
+                != find(Setting.ROUTING_URL).isEmpty()) {
+            problems.add(FILE + ": routing.url and a routing.engine other than built-in must be set together");
+        }
+        streets()
+                .filter(file -> !Files.isReadable(file))
+                .ifPresent(file -> problems.add(FILE + ": map.streets names " + file + ", which cannot be read"));
+        try {
+            int digits = city().currencyDigits();
+            amounts.forEach((amount, text) -> {
+                if (new BigDecimal(text.replace(',', '.')).scale() > digits) {
+                    problems.add("%s: %s must have at most %d decimals in %s, and no thousands separator"
+                            .formatted(FILE, amount.key(), digits, city().currency()));
+                }
+            });
+        } catch (InvalidSetting invalid) {
+            problems.add(FILE + ": city." + invalid.getMessage());
+        }
+    }
+
+    private void requires(Setting given, Setting needed) {
+        if (values.containsKey(given) && !values.containsKey(needed)) {
+            problems.add("%s: %s needs %s".formatted(FILE, given.key(), needed.key()));
+        }
+    }
+
+    private void requireValid() {
+        if (!problems.isEmpty()) {
+            throw new InvalidSettings(problems);
+        }
+    }
+
+    private static Stream<String> keys() {
+        return Stream.concat(
+                Arrays.stream(Setting.values()).map(Setting::key),
+                Arrays.stream(Amount.values()).map(Amount::key));
+    }
+
+    private static boolean isKeyOrSection(String key) {
+        return (key + ".").startsWith(SERVICES) || keys().anyMatch(known -> (known + ".").startsWith(key + "."));
+    }
+
+    private static String keysBeside(String key) {
+        String section = key.replaceFirst("\\..*", "") + ".";
+        List<String> beside = keys().filter(known -> known.startsWith(section))
+                .map(known -> known.substring(section.length()))
+                .toList();
+        List<String> sections = Stream.concat(keys(), Stream.of(SERVICES))
+                .map(known -> known.replaceFirst("\\..*", ""))
+                .distinct()
+                .toList();
+        return beside.isEmpty()
+                ? " (sections: " + String.join(", ", sections) + ")"
+                : " (keys of this section: " + String.join(", ", beside) + ")";
+    }
+}

@@ -1,0 +1,141 @@
+package io.yike.local.stack;
+
+import io.yike.local.ClientCredentials;
+import io.yike.local.engine.Binaries;
+import io.yike.local.engine.InstalledEngines;
+import io.yike.local.engine.RabbitInstallation;
+import io.yike.local.engine.RedisEngine;
+import io.yike.local.process.HealthProbe;
+import io.yike.local.process.Part;
+import io.yike.local.process.Ports;
+import io.yike.local.process.Supervisor;
+import io.yike.local.settings.InvalidSettings;
+import io.yike.local.settings.Setting;
+import io.yike.local.settings.Settings;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Runs a real city from its settings, in the production profile.
+public final class CityStack {
+
+    private static final int REDIS_PORT = 6379;
+
+    private final Installation installation;
+    private final DataFolder data;
+    private final Settings settings;
+    private final Map<String, String> environment;
+    private final Narrator narrator;
+    private final Supervisor supervisor;
+    private final Ports ports = new Ports();
+
+    /// @param environment of this process
+    public CityStack(
+            Path checkout, DataFolder data, Settings settings, Map<String, String> environment, Narrator narrator) {
+        this.installation = new Installation(checkout);
+        this.data = data;
+        this.settings = settings;
+        this.environment = Map.copyOf(environment);
+        this.narrator = narrator;
+        this.supervisor = new Supervisor(data.records(), narrator);
+    }
+
+    /// Checks the settings, starts everything, and waits until each part is healthy.
+    ///
+    /// @return a client of the gateway with the operator's rights
+    /// @throws StartFailed if a part is not healthy; what runs by then goes on until [#stop()]
+    /// @throws InvalidSettings before anything is started
+    public GatewayClient start(Layout layout) throws IOException, StartFailed {
+        var services = new EnumMap<Service, List<URI>>(Service.class);
+        URI gateway = ServicePrograms.exactly(settings.port(), Setting.PORT.key(), ports);
+        services.put(Service.GATEWAY, List.of(gateway));
+        var programs = ServicePrograms.unpack(installation, data);
+        SettingsCheck.run(settings, environment, programs);
+        Secrets secrets = secrets();
+        var additions = new CityVariables(settings, secrets, environment);
+        for (var service : Service.values()) {
+            // A missing secret stops the start now, before the engines run.
+            var _ = additions.of(service, uri -> uri);
+        }
+        additions.overrides().forEach(narrator::note);
+
+        var binaries = new Binaries(installation.cache(data), InstalledEngines.find());
+        var postgres = Postgres.of(settings, binaries, data, secrets, ports);
+        var engines = new ArrayList<Part>(postgres.engine().stream().toList());
+        narrator.note("PostgreSQL: " + postgres.description());
+        URI redis = redis(binaries, secrets, engines);
+        var broker = broker(secrets);
+        narrator.note("AMQP: " + broker.why());
+        FolderKind.CITY.record(data, settings.city().currency().getCurrencyCode());
+        requireHealthy(broker.begin(supervisor, engines));
+
+        for (var service : Service.withUris()) {
+            services.put(service, ServicePrograms.addresses(service, 1, ports, narrator));
+        }
+        List<ServicePart> parts = programs.parts(new Variables(
+                secrets,
+                postgres.databases(secrets),
+                services,
+                broker.address(),
+                redis,
+                data,
+                Wiring.DIRECT,
+                additions));
+        requireHealthy(
+                layout instanceof Layout.OneProcess shared
+                        ? supervisor.begin(List.of(new OneProcessPart(parts, shared, data)))
+                        : supervisor.begin(parts, LocalStack.AT_ONCE));
+        return new GatewayClient(gateway, new ClientCredentials("operator", secrets.get("operator")));
+    }
+
+    /// Stops all that was started, the last first.
+    public void stop() {
+        supervisor.stop();
+    }
+
+    /// New secrets would not open the existing databases, so a missing file is an error.
+    private Secrets secrets() throws IOException, StartFailed {
+        if (Files.notExists(data.of(Secrets.FILE))) {
+            throw new StartFailed(data.of(Secrets.FILE) + " is missing; restore it from a backup");
+        }
+        return data.secrets();
+    }
+
+    private URI redis(Binaries binaries, Secrets secrets, List<Part> engines) throws IOException, StartFailed {
+        Optional<URI> named = settings.find(Setting.REDIS).map(URI::create);
+        if (named.isEmpty()) {
+            var engine = new RedisEngine(
+                    binaries, data.of("redis"), data.log("redis"), ports.take(REDIS_PORT), secrets.get("redis"));
+            engines.add(engine);
+            narrator.note("Redis: " + binaries.describeRedis());
+            return engine.uri();
+        }
+        String host = String.valueOf(named.get().getHost());
+        int port = named.get().getPort() < 0 ? REDIS_PORT : named.get().getPort();
+        if (!HealthProbe.accepts(host, port, Duration.ofSeconds(3))) {
+            throw new StartFailed("redis.url: no server accepts connections at " + host + ":" + port);
+        }
+        narrator.note("Redis: " + host + ":" + port + ", from redis.url");
+        return named.get();
+    }
+
+    private Broker broker(Secrets secrets) throws IOException, StartFailed {
+        var variables = new HashMap<>(settings.variables());
+        variables.put("YIKE_AMQP_PASSWORD", environment.getOrDefault("YIKE_AMQP_PASSWORD", secrets.get("amqp")));
+        return Broker.choose(variables, RabbitInstallation.find(), data, secrets, ports);
+    }
+
+    private void requireHealthy(Supervisor.Beginning beginning) throws StartFailed {
+        if (!beginning.allHealthy()) {
+            throw StartFailed.of(supervisor);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.yike.local.stack;
+
+import io.yike.local.DatabaseAddress;
+import io.yike.local.engine.Binaries;
+import io.yike.local.engine.InstalledEngines;
+import io.yike.local.process.PartRecord;
+import io.yike.local.process.Ports;
+import io.yike.local.process.Supervisor;
+import io.yike.local.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Access to the databases of a data folder for a command such as `backup`, whether the city runs or not.
+///
+/// If it does not run, this holds the folder's lock until it is closed, and starts the folder's own PostgreSQL
+/// if it has one. Missing databases are created empty.
+public final class Databases implements AutoCloseable {
+
+    private final Optional<SupervisorLock> lock;
+    private final Supervisor supervisor;
+    private final Map<String, DatabaseAddress> byService = new LinkedHashMap<>();
+
+    private Databases(Optional<SupervisorLock> lock, Supervisor supervisor) {
+        this.lock = lock;
+        this.supervisor = supervisor;
+    }
+
+    public static Databases open(Path checkout, DataFolder data, Map<String, String> environment, Narrator narrator)
+            throws IOException, StartFailed {
+        var databases = new Databases(SupervisorLock.take(data), new Supervisor(data.records(), narrator));
+        try {
+            databases.connect(new Installation(checkout), data, environment);
+            return databases;
+        } catch (IOException | StartFailed | RuntimeException e) {
+            databases.close();
+            throw e;
+        }
+    }
+
+    private void connect(Installation installation, DataFolder data, Map<String, String> environment)
+            throws IOException, StartFailed {
+        var secrets = data.secrets();
+        boolean isCity = Files.exists(data.of(Settings.FILE));
+        var binaries = new Binaries(installation.cache(data), isCity ? InstalledEngines.find() : InstalledEngines.NONE);
+        var ports = new Ports();
+        Postgres postgres = isCity
+                ? Postgres.of(Settings.read(data.root(), environment), binaries, data, secrets, ports)
+                : Postgres.local(binaries, data, secrets, ports.take(0), 1);
+        if (postgres.engine().isPresent() && isCityRunning()) {
+            postgres = Postgres.local(binaries, data, secrets, portOfRunningServer(data), 1);
+        } else if (postgres.engine().isPresent()) {
+            Leftovers.stop(data);
+            Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop"));
+            if (!supervisor.start(List.of(postgres.engine().get()))) {
+                throw new StartFailed("PostgreSQL did not start");
+            }
+        }
+        postgres.databases(secrets).forEach((service, address) -> byService.put(service.id, address));
+    }
+
+    private static int portOfRunningServer(DataFolder data) throws IOException, StartFailed {
+        return data.records().list().stream()
+                .filter(record -> record.part().equals("postgresql"))
+                .map(PartRecord::address)
+                .map(address -> Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)))
+                .findFirst()
+                .orElseThrow(() -> new StartFailed("the city is starting or stopping; try again in a moment"));
+    }
+
+    /// By service name, such as `order-service`. Each role owns its database.
+    public Map<String, DatabaseAddress> byService() {
+        return new LinkedHashMap<>(byService);
+    }
+
+    /// Whether another process runs a stack on this folder.
+    public boolean isCityRunning() {
+        return lock.isEmpty();
+    }
+
+    @Override
+    public void close() throws IOException {
+        supervisor.stop();
+        if (lock.isPresent()) {
+            lock.get().close();
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.yike.local.stack;
+
+import io.yike.local.process.Health;
+import io.yike.local.process.JavaProgram;
+import io.yike.local.process.Launch;
+import io.yike.local.process.Part;
+import io.yike.local.process.Stopping;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// All services in one JVM. It is healthy when each of them is.
+record OneProcessPart(List<ServicePart> services, Layout.OneProcess layout, DataFolder data) implements Part {
+
+    /// By name: the class needs Spring, which the command line does not have.
+    private static final String MAIN = "io.yike.local.one.OneProcess";
+
+    /// Virtual threads are not preempted. With one carrier per processor, two long computations in one service
+    /// would stall all services on a small server.
+    private static final int CARRIERS = Math.max(8, Runtime.getRuntime().availableProcessors());
+
+    @Override
+    public String name() {
+        return "services";
+    }
+
+    @Override
+    public String address() {
+        return services.getLast().address();
+    }
+
+    @Override
+    public String healthAddress() {
+        return services.stream()
+                .map(service -> service.name() + "=" + service.healthAddress())
+                .collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public OptionalInt listensOn() {
+        return services.getLast().listensOn();
+    }
+
+    @Override
+    public Path log() {
+        return data.log(name());
+    }
+
+    @Override
+    public Launch prepare() throws IOException {
+        Path plans = Files.createDirectories(data.of("programs").resolve("plans"));
+        var arguments = new ArrayList<>(List.of(data.logs().toString()));
+        var libraries = new LinkedHashSet<Path>();
+        var environment = new LinkedHashMap<String, String>();
+        for (var service : services) {
+            List<Path> classPath = service.program().classPath();
+            var plan = Stream.concat(
+                    Stream.of(service.program().mainClass()), classPath.stream().map(Path::toString));
+            arguments.add(
+                    Files.write(plans.resolve(service.name()), plan.toList()).toString());
+            libraries.addAll(classPath.subList(1, classPath.size()));
+            String prefix = service.name().toUpperCase(Locale.ROOT).replace('-', '_') + "__";
+            service.environment().forEach((name, value) -> environment.put(prefix + name, value));
+        }
+        libraries.add(launcher());
+        var flags = new ArrayList<>(List.of(
+                "-Xmx" + layout.heap(),
+                "-Xss512k",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Djdk.virtualThreadScheduler.parallelism=" + CARRIERS));
+        if (layout.isOptimised()) {
+            flags.addAll(JavaProgram.OPTIMISED);
+        }
+        String classPath = libraries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        return new Launch(
+                JavaProgram.onClassPath(classPath, MAIN, flags, arguments), environment, data.of("services"), log());
+    }
+
+    /// A copy of this module's jar, so that a new build changes nothing under a running stack.
+    private Path launcher() throws IOException {
+        try {
+            var source =
+                    Objects.requireNonNull(Layout.class.getProtectionDomain().getCodeSource());
+            Path code = Path.of(Objects.requireNonNull(source.getLocation()).toURI());
+            return Files.isDirectory(code)
+                    ? code
+                    : Files.write(data.of("programs").resolve("launcher.jar"), Files.readAllBytes(code));
+        } catch (URISyntaxException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /// The last to start is polled first, so the others are not polled over and over during the start.
+    @Override
+    public Health health() {
+        for (var service : services.reversed()) {
+            if (service.health() instanceof Health.Down(String reason)) {
+                return Health.down(service.name() + " " + reason);
+            }
+        }
+        return Health.UP;
+    }
+
+    @Override
+    public Stopping stopping() {
+        return services.getFirst().stopping();
+    }
+
+    /// Nine starts, and migrations that may run long after an upgrade.
+    @Override
+    public Duration patience() {
+        return Duration.ofMinutes(15);
+    }
+}

@@ -1,0 +1,75 @@
+package io.yike.local.stack;
+
+import io.yike.local.DatabaseAddress;
+import io.yike.local.engine.Binaries;
+import io.yike.local.engine.PostgresEngine;
+import io.yike.local.engine.PostgresServer;
+import io.yike.local.process.Ports;
+import io.yike.local.settings.Setting;
+import io.yike.local.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// The PostgreSQL that a stack uses.
+///
+/// @param engine the process to start; empty if the settings name a server
+/// @param prefix of the names of databases and roles
+/// @param description for the operator
+record Postgres(PostgresServer server, Optional<PostgresEngine> engine, String prefix, String description) {
+
+    private static final int POOL = 10;
+    private static final String INVALID_PASSWORD = "28P01";
+
+    /// A server with its data in the data folder.
+    static Postgres local(Binaries binaries, DataFolder data, Secrets secrets, int port, int instances) {
+        // Each instance's pool, its listening connections, and room for tools.
+        int connections = 60 + instances * Service.withUris().size() * (POOL + 5);
+        var engine = new PostgresEngine(
+                binaries, data.of("postgresql"), data.log("postgresql"), port, secrets.get("postgresql"), connections);
+        return new Postgres(engine.server(), Optional.of(engine), "", binaries.describePostgres());
+    }
+
+    /// The server that the settings name, else a local one.
+    static Postgres of(Settings settings, Binaries binaries, DataFolder data, Secrets secrets, Ports ports)
+            throws IOException, StartFailed {
+        Optional<String> url = settings.find(Setting.POSTGRESQL);
+        if (url.isEmpty()) {
+            return local(binaries, data, secrets, ports.take(5432), 1);
+        }
+        if (Files.exists(data.of("postgresql"))) {
+            throw new StartFailed("postgresql.url is set, but this city's data is in " + data.of("postgresql")
+                    + ". To move it, back it up without that key and restore it into a new folder that has the key.");
+        }
+        var server = new PostgresServer(url.get(), settings.get(Setting.POSTGRESQL_USER), secrets.get("postgresql"));
+        try {
+            server.check();
+        } catch (SQLException e) {
+            throw new StartFailed("postgresql.url: cannot use the server at " + server + ": " + e.getMessage());
+        }
+        return new Postgres(
+                server, Optional.empty(), settings.get(Setting.POSTGRESQL_PREFIX), server + ", from postgresql.url");
+    }
+
+    /// Creates each service's database unless it exists. The server must be running.
+    Map<Service, DatabaseAddress> databases(Secrets secrets) throws StartFailed {
+        var databases = new EnumMap<Service, DatabaseAddress>(Service.class);
+        for (var service : Service.withUris()) {
+            String name = prefix + service.database;
+            try {
+                databases.put(
+                        service, server.database(name, secrets.get(service.database + "-database"), engine.isEmpty()));
+            } catch (SQLException e) {
+                throw new StartFailed(
+                        engine.isEmpty() && INVALID_PASSWORD.equals(e.getSQLState())
+                                ? "the role " + name + " has another password. If it belongs to another city, change"
+                                        + " postgresql.prefix."
+                                : "cannot create the database of " + service.id + ": " + e.getMessage());
+            }
+        }
+        return databases;
+    }
+}

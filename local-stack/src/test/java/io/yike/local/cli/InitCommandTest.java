@@ -1,0 +1,154 @@
+package io.yike.local.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.yike.local.settings.Amount;
+import io.yike.local.settings.Settings;
+import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.Databases;
+import io.yike.local.stack.FolderKind;
+import io.yike.osm.ExtractWriter;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.DriverManager;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InitCommandTest {
+
+    @TempDir
+    Path folder;
+
+    private final StringWriter output = new StringWriter();
+
+    @Test
+    void takesDefaultsFromTheCountryAndTheExtract() throws IOException {
+        Path extract = ExtractWriter.grid(41.15, -8.61, 11, 150).write(folder.resolve("porto.osm.pbf"));
+
+        assertThat(init("--name", "Sé: d'Ouro #1", "--country", "pt", "--streets", extract.toString()))
+                .isZero();
+
+        var settings = Settings.read(data(), Map.of());
+        assertThat(settings.variables())
+                .containsEntry("YIKE_CITY_NAME", "Sé: d'Ouro #1")
+                .containsEntry("YIKE_CURRENCY", "EUR")
+                .containsEntry("YIKE_ZONE", "Europe/Lisbon")
+                .containsEntry("YIKE_LANGUAGES", "pt,en")
+                .containsEntry("YIKE_PUBLIC_URL", "http://localhost:8080");
+        assertThat(settings.city().centre().orElseThrow().lng()).isCloseTo(-8.61, within(0.002));
+        assertThat(settings.city().bounds().orElseThrow().contains(41.15, -8.61))
+                .isTrue();
+        assertThat(settings.streets().orElseThrow()).hasSameBinaryContentAs(extract);
+        assertThat(Files.getPosixFilePermissions(data().resolve("secrets.properties")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(output.toString())
+                .doesNotContain(new DataFolder(data()).secrets().get("operator"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CN, 400, gcj02", "PT, 250, wgs84", "JP, 300, wgs84", "KW, 500, wgs84"})
+    void writesTariffsInTheCountrysCurrency(String country, long fee, String datum) throws IOException {
+        assertThat(init("--name", "青芦", "--country", country)).isZero();
+
+        var settings = Settings.read(data(), Map.of());
+        assertThat(settings.minorUnits(Amount.DELIVERY_FEE)).isEqualTo(fee);
+        assertThat(settings.city().datum()).isEqualTo(datum);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--currency, euro, '--currency: ''euro'' is not an ISO 4217'",
+        "--zone, Lisbon, --zone: ",
+        "--public-url, http://porto.example.org, loopback address only",
+        "--port, 0, --port: must be a port",
+        "--streets, pom.xml, --streets: ",
+        "--streets, gone.osm.pbf, there is no file"
+    })
+    void namesABadOptionAndWritesNothing(String option, String value, String message) {
+        assertThat(init("--name", "Porto", "--country", "PT", option, value)).isEqualTo(Yike.FAILED);
+
+        assertThat(output.toString()).contains(message);
+        assertThat(data()).doesNotExist();
+    }
+
+    @Test
+    void promptsAgainAfterABadAnswer() throws IOException {
+        var prompts = new Prompts(new BufferedReader(new StringReader("many\n\n")), new PrintWriter(output), true);
+
+        String port = prompts.value(
+                "--port", null, "Port", Optional.of("8080"), text -> Integer.toString(Integer.parseInt(text)));
+
+        assertThat(port).isEqualTo("8080");
+        assertThat(output.toString()).contains("many").containsSubsequence("Port [8080]: ", "Port [8080]: ");
+    }
+
+    @Test
+    void protectsARealCityFromTheDemoAndFromASecondInit() throws IOException {
+        assertThat(init("--name", "Porto", "--country", "PT")).isZero();
+        String settings = Files.readString(data().resolve(Settings.FILE));
+
+        assertThat(init("--name", "Braga", "--country", "PT")).isEqualTo(Yike.FAILED);
+        assertThat(run("up")).isEqualTo(Yike.FAILED);
+        assertThat(run("up", "--no-city")).isEqualTo(Yike.FAILED);
+        assertThat(run("city")).isEqualTo(Yike.FAILED);
+        assertThat(run("down", "--wipe")).isEqualTo(Yike.FAILED);
+
+        assertThat(data().resolve(Settings.FILE)).hasContent(settings);
+        assertThat(data().toFile().list()).containsExactlyInAnyOrder(Settings.FILE, "secrets.properties");
+    }
+
+    @Test
+    void adoptsAFolderOfAnEarlierReleaseInTheCurrencyOfItsData() throws Exception {
+        var earlier = new DataFolder(data());
+        var console = new Console(System.out);
+        try (var databases = Databases.open(Path.of("..").toAbsolutePath(), earlier, Map.of(), console)) {
+            var orders = Objects.requireNonNull(databases.byService().get("order-service"));
+            try (var connection = DriverManager.getConnection(orders.jdbcUrl(), orders.user(), orders.password());
+                    var statement = connection.createStatement()) {
+                statement.execute("CREATE TABLE orders AS SELECT 'EUR'::char(3) AS currency");
+            }
+        }
+        String secret = earlier.secrets().get("order-database");
+
+        assertThat(FolderKind.of(earlier)).isEqualTo(FolderKind.UNKNOWN);
+        assertThat(run("up")).as("the demo would overwrite it").isEqualTo(Yike.FAILED);
+        assertThat(init("--name", "Porto", "--country", "PT")).isEqualTo(Yike.FAILED);
+        assertThat(init("--adopt", "--name", "Porto", "--country", "PT", "--currency", "CNY"))
+                .isEqualTo(Yike.FAILED);
+        assertThat(output.toString()).contains("Add --adopt", "are in EUR");
+        assertThat(init("--adopt", "--name", "Porto", "--country", "PT")).isZero();
+
+        assertThat(FolderKind.of(earlier)).isEqualTo(FolderKind.CITY);
+        assertThat(FolderKind.currency(earlier)).contains("EUR");
+        assertThat(earlier.secrets().get("order-database")).isEqualTo(secret);
+    }
+
+    private Path data() {
+        return folder.resolve("city");
+    }
+
+    private int init(String... options) {
+        return run(Stream.concat(Stream.of("init"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private int run(String... arguments) {
+        return Yike.commandLine()
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
+                .execute(Stream.concat(Stream.of(arguments), Stream.of("--data", data().toString()))
+                        .toArray(String[]::new));
+    }
+}

@@ -1,0 +1,97 @@
+package io.yike.local.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SettingsTest {
+
+    private static final String OSLO = """
+            city:
+              name: Oslo
+              country: NO
+              currency: NOK
+              zone: Europe/Oslo
+            server:
+              public-url: https://oslo.example.org/
+            """;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void readsValuesAsTheyWereTyped() throws IOException {
+        var settings =
+                read("\uFEFF" + OSLO.replace("\n", "\r\n") + "city.languages: [nb, en]\ntariffs.delivery-fee: 39,5");
+
+        assertThat(settings.variables())
+                .containsEntry("YIKE_COUNTRY", "NO")
+                .containsEntry("YIKE_LANGUAGES", "nb,en")
+                .containsEntry("YIKE_PUBLIC_URL", "https://oslo.example.org");
+        assertThat(settings.minorUnits(Amount.DELIVERY_FEE)).isEqualTo(3950);
+        assertThat(settings.minorUnits(Amount.COURIER_PAY)).isEqualTo(4000);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "smtp: {hots: mail}|line 8: smtp.hots is not a setting (keys of this section: host,",
+                "mail: {host: mail}|mail.host is not a setting (sections: city,",
+                "server.port: 99999|server.port must be a port",
+                "city.name: Bergen|city.name is already set in line 2",
+                "city.bounds: 1,2|city.bounds: '1,2' is not",
+                "smtp.host: mail|smtp.host needs smtp.from",
+                "tariffs.delivery-fee: free|tariffs.delivery-fee must be an amount",
+                "tariffs.delivery-fee: 1.000|tariffs.delivery-fee must have at most 2 decimals in NOK",
+                "map.streets: gone.osm.pbf|map.streets names",
+                "routing.engine: osrm|routing.url",
+                "postgresql.user: admin|postgresql.user needs postgresql.url",
+                "smtp: [|invalid YAML"
+            })
+    void namesTheKeyOfABadSetting(String line, String message) {
+        assertThatThrownBy(() -> read(OSLO + line))
+                .isInstanceOf(InvalidSettings.class)
+                .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://localhost:8080, true",
+        "http://127.0.0.1, true",
+        "http://[::1]:8080, true",
+        "https://yike.example.org:8443, true",
+        "http://yike.example.org, false",
+        "http://localhost.example.org, false",
+        "http://192.168.1.2, false",
+        "https://example.org/yike, false",
+        "yike.example.org, false"
+    })
+    void acceptsPlainHttpOnLoopbackOnly(String url, boolean isAccepted) {
+        assertThat(Setting.PUBLIC_URL.problem(url).isEmpty()).isEqualTo(isAccepted);
+    }
+
+    @Test
+    void reportsAValueThatTheEnvironmentOverrides() throws IOException {
+        Files.writeString(folder.resolve(Settings.FILE), OSLO);
+
+        var settings = Settings.read(folder, Map.of("YIKE_CITY_NAME", "Bergen", "YIKE_CURRENCY", "NOK"));
+
+        assertThat(settings.city().name()).isEqualTo("Bergen");
+        assertThat(settings.overrides())
+                .containsExactly("YIKE_CITY_NAME in the environment overrides city.name in yike.yaml");
+    }
+
+    private Settings read(String text) throws IOException {
+        Files.writeString(folder.resolve(Settings.FILE), text);
+        return Settings.read(folder, Map.of());
+    }
+}

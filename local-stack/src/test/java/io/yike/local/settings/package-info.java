@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.local.settings;
+
+import org.jspecify.annotations.NullMarked;
