@@ -29,4 +29,4 @@ yike:
       "[/v1/space-imports]": 32MB
   city:
     # A file with streets, an OpenStreetMap extract (.osm.pbf) or lines (.geojson), or a folder with one of them.
-    streets: ${YIKE_CITY_STREETS:}
+    streets: ${YIKE_CITY_STREETS:${YIKE_STREETS:}}

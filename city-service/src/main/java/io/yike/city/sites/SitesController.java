@@ -197,7 +197,7 @@ class SitesController implements SitesApi {
                 .category(category.code())
                 .minutes(study.minutes())
                 .pace(PaceJson.fromValue(word(study.layers().pace())))
-                .people(study.layers().people())
+                .people(study.people())
                 .reachedBefore(study.reachedBefore())
                 .sites(IntStream.range(0, study.chosen().size())
                         .mapToObj(i -> site(i + 1, study.chosen().get(i)))

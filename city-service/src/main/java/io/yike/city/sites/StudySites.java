@@ -81,6 +81,7 @@ class StudySites {
 
     /// The answer.
     ///
+    /// @param people the population that the coverage counts too
     /// @param curve who reaches one with 0, 1, 2, … of them
     /// @param sitesForNearlyAll so many let 95 % of the people reach one; empty where these spaces do not
     /// @param belowBest no other choice is better by more than this share
@@ -89,6 +90,7 @@ class StudySites {
     record Study(
             Layers layers,
             int minutes,
+            long people,
             long reachedBefore,
             List<Chosen> chosen,
             List<Long> curve,
@@ -122,7 +124,7 @@ class StudySites {
         question.planned()
                 .forEach(place ->
                         IntStream.of(around.around(place, metres).points()).forEach(served::set));
-        long[] people = homes.stream().mapToLong(Home::people).toArray();
+        long[] people = layers.counted(layer);
         long[] cases = cases(question.category(), homes);
         long[] lacking = without(people, served);
         double share = question.ordersShare() == null ? rules.ordersShare() : question.ordersShare();
@@ -155,6 +157,7 @@ class StudySites {
         return new Study(
                 layers,
                 minutes,
+                sum(people),
                 before,
                 chosen,
                 curve,
@@ -182,12 +185,10 @@ class StudySites {
         int farthest = question.pace().metresIn(LONG_WALK, layers.rulebook().rules());
         List<Home> homes = layers.homes();
         int[] today = new int[homes.size()];
-        long[] people = new long[homes.size()];
+        long[] people = layers.counted(layer);
         for (int home = 0; home < today.length; home++) {
             Walk walk = layers.walk(home, layer);
             today[home] = walk.metres() < 0 ? farthest : Math.min(walk.metres(), farthest);
-            people[home] =
-                    walk.verdict() == Verdict.UNKNOWN ? 0 : homes.get(home).people();
         }
         question.planned().forEach(place -> shorten(around.around(place, farthest), today, people));
         List<Catchment> candidates = question.spaces().stream()

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -120,6 +121,15 @@ public class CityMap {
 
         public long people() {
             return homes.stream().mapToLong(Home::people).sum();
+        }
+
+        /// The people of each home who count towards a category's share: none where their reach is unknown.
+        public long[] counted(int layer) {
+            return IntStream.range(0, homes.size())
+                    .mapToLong(home -> walk(home, layer).verdict() == Walk.Verdict.UNKNOWN
+                            ? 0
+                            : homes.get(home).people())
+                    .toArray();
         }
     }
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,9 @@ class CityStreets {
             String mark = file + " " + Files.getLastModifiedTime(file) + " " + Files.size(file);
             if (!mark.equals(looked)) {
                 looked = mark;
-                Streets streets = file.toString().endsWith(".pbf") ? Streets.read(file) : Streets.of(lines(file));
+                Streets streets = file.toString().toLowerCase(Locale.ROOT).endsWith(".pbf")
+                        ? Streets.read(file)
+                        : Streets.of(lines(file));
                 Instant changed = Files.getLastModifiedTime(file).toInstant();
                 loaded = new Loaded(streets, streets.asOf().orElse(changed), mark);
             }
@@ -99,8 +102,14 @@ class CityStreets {
     private static List<Coordinate> line(JsonNode coordinates) {
         return coordinates
                 .valueStream()
-                .map(point ->
-                        new Coordinate(point.path(1).asDouble(), point.path(0).asDouble()))
+                .map(point -> new Coordinate(degrees(point.path(1)), degrees(point.path(0))))
                 .toList();
+    }
+
+    private static double degrees(JsonNode number) {
+        if (!number.isNumber()) {
+            throw new IllegalArgumentException("positions must be [longitude, latitude] in WGS 84 degrees");
+        }
+        return number.asDouble();
     }
 }

@@ -147,7 +147,7 @@ class ReachController implements ReachApi {
         int layer = layers.layer(category);
         long reached = people(layers, layer, Verdict.SERVED);
         long unknown = people(layers, layer, Verdict.UNKNOWN);
-        long known = layers.people() - unknown;
+        long known = Arrays.stream(layers.counted(layer)).sum();
         return new CategoryCoverageJson()
                 .category(category.code())
                 .minutes(layers.minutes().get(layer))
