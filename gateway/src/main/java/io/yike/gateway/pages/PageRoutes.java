@@ -16,7 +16,6 @@ import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /// Serves the pages that people use: `/`, `/store/` and the like, and all that they load.
 @Configuration(proxyBeanMethods = false)
@@ -48,18 +47,6 @@ class PageRoutes {
         return request -> isReading(request) ? Mono.justOrEmpty(find(files, request.path())) : Mono.empty();
     }
 
-    /// What maps of pages have behind them; 404 where the operator names no file.
-    @Bean
-    RouterFunction<ServerResponse> streetsRoute(@Value("${yike.gateway.pages.streets:}") String file) {
-        Streets streets = new Streets(file.isBlank() ? null : Path.of(file));
-        return request -> isReading(request) && request.path().equals(Streets.ADDRESS)
-                ? Mono.fromCallable(streets::read)
-                        .subscribeOn(Schedulers.boundedElastic())
-                        .flatMap(
-                                found -> Mono.justOrEmpty(found.map(read -> handler(new PageFiles.Found(read, false)))))
-                : Mono.empty();
-    }
-
     /// People write `/store` for `/store/`, where a page's own addresses begin.
     private Optional<HandlerFunction<ServerResponse>> find(PageFiles files, String path) {
         return files.find(path)
@@ -69,11 +56,11 @@ class PageRoutes {
                                 .build()));
     }
 
-    private static boolean isReading(ServerRequest request) {
+    static boolean isReading(ServerRequest request) {
         return request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
     }
 
-    private HandlerFunction<ServerResponse> handler(PageFiles.Found found) {
+    HandlerFunction<ServerResponse> handler(PageFiles.Found found) {
         return request ->
                 request.checkNotModified(found.file().tag()).switchIfEmpty(Mono.defer(() -> answer(request, found)));
     }

@@ -1,36 +1,139 @@
 package io.yike.gateway.pages;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.yike.gateway.pages.StreetData.Point;
+import io.yike.osm.Box;
+import io.yike.osm.Extract;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
 
-/// The city's streets as GeoJSON, from a file that may come late and be replaced at any time.
+/// The city's streets, from a file that may appear late and be replaced at any time. All methods block.
 final class Streets {
 
-    static final String ADDRESS = "/map/streets.geojson";
+    private static final Logger log = LoggerFactory.getLogger(Streets.class);
 
-    private final @Nullable Path file;
-    private volatile @Nullable Read read;
+    /// Part of the version, because browsers keep tiles for good. Increase it when their content changes.
+    private static final int TILE_FORMAT = 1;
 
-    Streets(@Nullable Path file) {
-        this.file = file;
+    /// An extract with more points is exported as GeoJSON without its least important classes.
+    private static final int MAX_EXPORTED_POINTS = 250_000;
+
+    /// A GeoJSON file may take this fraction of the heap.
+    private static final int GEOJSON_HEAP_FRACTION = 5;
+
+    private final @Nullable Path location;
+    private final long heapBytes;
+    private @Nullable Loaded loaded;
+    private String loadedVersion = "";
+    private @Nullable PageFile geoJson;
+    private String geoJsonVersion = "";
+
+    /// @param location a file, or a folder with `streets.osm.pbf` or `streets.geojson`
+    Streets(@Nullable Path location, long heapBytes) {
+        this.location = location;
+        this.heapBytes = heapBytes;
     }
 
-    private record Read(FileTime changedAt, PageFile content) {}
+    /// @param version changes with the file
+    record Loaded(String version, StreetData data, PageFile about, StreetTiles tiles, StreetCorners corners) {}
 
-    Optional<PageFile> read() throws IOException {
-        if (file == null || !Files.isRegularFile(file)) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record About(
+            String source,
+            int streets,
+            String credit,
+            @Nullable String creditUrl,
+            Box bounds,
+            Point centre,
+            String version) {}
+
+    /// An unusable file is logged once and leaves the previous streets in place.
+    synchronized Optional<Loaded> get() {
+        Optional<Path> file = find();
+        if (file.isEmpty()) {
             return Optional.empty();
         }
-        FileTime changedAt = Files.getLastModifiedTime(file);
-        Read known = read;
-        if (known == null || !known.changedAt().equals(changedAt)) {
-            known = new Read(changedAt, PageFile.of(ADDRESS, Files.readAllBytes(file)));
-            read = known;
+        try {
+            String version = version(file.get());
+            if (!version.equals(loadedVersion)) {
+                loadedVersion = version;
+                loaded = load(file.get(), version);
+            }
+        } catch (IOException e) {
+            log.warn("The streets for the maps were not loaded: {}", e.getMessage());
         }
-        return Optional.of(known.content());
+        return Optional.ofNullable(loaded);
+    }
+
+    /// A GeoJSON file as it is, or the streets of an extract converted.
+    synchronized Optional<PageFile> geoJson() throws IOException {
+        Path file = find().orElse(null);
+        if (file == null || (!isExtract(file) && isTooLarge(file))) {
+            return Optional.empty();
+        }
+        String version = version(file);
+        if (!version.equals(geoJsonVersion)) {
+            Optional<byte[]> content = isExtract(file)
+                    ? get().map(Loaded::data)
+                            .map(data -> GeoJsonStreets.write(data, data.finestWithin(MAX_EXPORTED_POINTS)))
+                    : Optional.of(Files.readAllBytes(file));
+            geoJson =
+                    content.map(bytes -> PageFile.of("streets.geojson", bytes)).orElse(null);
+            geoJsonVersion = version;
+        }
+        return Optional.ofNullable(geoJson);
+    }
+
+    private Optional<Path> find() {
+        return location == null
+                ? Optional.empty()
+                : Stream.of(location.resolve("streets.osm.pbf"), location.resolve("streets.geojson"), location)
+                        .filter(Files::isRegularFile)
+                        .findFirst();
+    }
+
+    private Loaded load(Path file, String version) throws IOException {
+        if (!isExtract(file) && isTooLarge(file)) {
+            throw new IOException(file + " is too large for the memory. Use an .osm.pbf extract of the city.");
+        }
+        StreetData data =
+                isExtract(file) ? StreetData.ofExtract(file, Extract.maxPoints(heapBytes)) : GeoJsonStreets.read(file);
+        About about = new About(
+                data.source(),
+                data.lines().size(),
+                data.credit(),
+                data.credit().contains("OpenStreetMap") ? StreetData.OSM_CREDIT_URL : null,
+                data.bounds(),
+                data.centre(),
+                version);
+        log.info("Loaded {} streets for the maps from {}", about.streets(), file);
+        return new Loaded(
+                version,
+                data,
+                PageFile.of("about.json", JsonMapper.shared().writeValueAsBytes(about)),
+                new StreetTiles(data),
+                new StreetCorners(data.lines()));
+    }
+
+    private boolean isTooLarge(Path geoJsonFile) throws IOException {
+        return Files.size(geoJsonFile) > heapBytes / GEOJSON_HEAP_FRACTION;
+    }
+
+    private static boolean isExtract(Path file) {
+        return file.toString().toLowerCase(Locale.ROOT).endsWith(".pbf");
+    }
+
+    private static String version(Path file) throws IOException {
+        String mark = TILE_FORMAT + " " + file + " " + Files.getLastModifiedTime(file) + " " + Files.size(file);
+        return PageFile.fingerprint(mark.getBytes(StandardCharsets.UTF_8));
     }
 }

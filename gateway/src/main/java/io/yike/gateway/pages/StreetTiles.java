@@ -1,0 +1,122 @@
+package io.yike.gateway.pages;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.yike.gateway.pages.StreetLine.Area;
+import io.yike.osm.RoadClass;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Cuts streets into the tiles of the usual Web Mercator grid. The format is in docs/operate/maps.md.
+///
+/// A segment that crosses a tile's edge is stored whole in both tiles, so clients can join lines by their points.
+final class StreetTiles {
+
+    private static final int CACHE_BYTES = 16 * 1024 * 1024;
+
+    /// The weight of a cache entry apart from its content.
+    private static final int ENTRY_BYTES = 400;
+
+    /// Overview tiles also show minor streets if the whole file has no more points than this.
+    private static final int SMALL_TOWN_POINTS = 5_000;
+
+    /// Junctions are kept wherever `minStep` is 1, because the pages find routes on those levels.
+    private static final Map<Integer, Level> LEVELS = Map.of(
+            9, new Level(RoadClass.PRIMARY, 2_500, 3, false),
+            11, new Level(RoadClass.SECONDARY, 10_000, 3, false),
+            13, new Level(RoadClass.STREET, 50_000, 1, true),
+            15, new Level(RoadClass.PATH, StreetLine.UNITS_PER_DEGREE, 1, true));
+
+    private final List<StreetLine> lines;
+    private final RoadClass alwaysShown;
+    private final Cache<Key, PageFile> cache = Caffeine.newBuilder()
+            .maximumWeight(CACHE_BYTES)
+            .weigher((Key _, PageFile tile) -> ENTRY_BYTES + tile.content(false).length + tile.content(true).length)
+            .build();
+
+    /// @param scale units per degree
+    /// @param minStep a point is dropped if it is fewer units than this from the previous one
+    private record Level(RoadClass finest, int scale, int minStep, boolean hasNames) {}
+
+    private record Key(int zoom, int x, int y) {}
+
+    record Tile(int scale, List<Street> streets) {}
+
+    /// @param line the first latitude and longitude, then the differences from point to point
+    record Street(
+            String kind,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String name,
+            List<Integer> line) {}
+
+    StreetTiles(StreetData streets) {
+        this.lines = streets.lines();
+        this.alwaysShown = streets.finestWithin(SMALL_TOWN_POINTS);
+    }
+
+    /// Empty if the grid has no such tile. A tile without streets exists.
+    Optional<PageFile> get(int zoom, int x, int y) {
+        Level level = LEVELS.get(zoom);
+        if (level == null || x >= 1 << zoom || y >= 1 << zoom) {
+            return Optional.empty();
+        }
+        return Optional.of(cache.get(new Key(zoom, x, y), key -> cut(area(key), level)));
+    }
+
+    private static Area area(Key tile) {
+        double count = 1 << tile.zoom();
+        return new Area(
+                latitude((tile.y() + 1) / count),
+                StreetLine.units(360 * tile.x() / count - 180),
+                latitude(tile.y() / count),
+                StreetLine.units(360 * (tile.x() + 1) / count - 180));
+    }
+
+    private static int latitude(double fromTop) {
+        return StreetLine.units(Math.toDegrees(Math.atan(Math.sinh(Math.PI * (1 - 2 * fromTop)))));
+    }
+
+    private PageFile cut(Area area, Level level) {
+        List<Street> streets = new ArrayList<>();
+        for (StreetLine line : lines) {
+            boolean isShown =
+                    line.kind().compareTo(level.finest()) <= 0 || line.kind().compareTo(alwaysShown) <= 0;
+            if (!isShown || !line.extent().intersects(area)) {
+                continue;
+            }
+            int first = 0;
+            for (int point = 0; point < line.size(); point++) {
+                if (point == line.size() - 1 || !line.segment(point).intersects(area)) {
+                    List<Integer> encoded = encode(line, first, point, level);
+                    if (encoded.size() > 2) {
+                        streets.add(new Street(line.kindName(), level.hasNames() ? line.name() : "", encoded));
+                    }
+                    first = point + 1;
+                }
+            }
+        }
+        return PageFile.of("tile.json", JsonMapper.shared().writeValueAsBytes(new Tile(level.scale(), streets)));
+    }
+
+    private static List<Integer> encode(StreetLine line, int first, int last, Level level) {
+        double factor = (double) level.scale() / StreetLine.UNITS_PER_DEGREE;
+        List<Integer> encoded = new ArrayList<>();
+        int latitude = 0;
+        int longitude = 0;
+        for (int point = first; point <= last; point++) {
+            int north = (int) Math.round(line.latitude(point) * factor) - latitude;
+            int east = (int) Math.round(line.longitude(point) * factor) - longitude;
+            int step = Math.max(Math.abs(north), Math.abs(east));
+            if (point == first || step >= (point == last ? 1 : level.minStep())) {
+                encoded.add(north);
+                encoded.add(east);
+                latitude += north;
+                longitude += east;
+            }
+        }
+        return encoded;
+    }
+}
