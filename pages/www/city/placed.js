@@ -1,40 +1,89 @@
-/// A place that is asked for in a question: tapped on its map, or typed.
+/// A place that a form asks for: tapped on its map, or typed. The fields show it in the chosen datum; all else is WGS 84.
+import { city } from '../shared/city.js';
 import { draw, html } from '../shared/draw.js';
 import { aLine, later } from '../shared/later.js';
+import { cityCheck, isInCity } from '../shared/place/bounds.js';
+import { fromWgs84, toWgs84 } from '../shared/place/datum.js';
+import { words as placeWords } from '../shared/place/words.js';
+import { Sentence } from '../shared/words.js';
 import { stores } from './known.js';
 import { words } from './words.js';
 
 /** @typedef {import('../shared/map.js').Point} Point */
+/** @typedef {import('../shared/deed.js').Field} Field */
 
 const maps = later(() => import('../shared/map.js'), aLine);
+const AXES = /** @type {const} */ (['lat', 'lng']);
+/** Degrees to each side of a place that the map moves to. */
+const AROUND = 0.005;
 
-/** @type {Point | undefined} */
-let placed;
+/** The stored or tapped place, until other coordinates are typed. @type {Point | undefined} */
+let picked;
+/** @type {import('../shared/map.js').Spot[] | undefined} */
+let spots;
 /** @type {Point[] | undefined} */
-let seen;
+let fit;
+let check = cityCheck();
+
+/** @param {Point} [at] */
+const pin = at => { spots = at && [{ at, icon: 'pin' }]; };
+/** @param {Point} at */
+const around = ({ lat, lng }) => [-AROUND, AROUND].map(by => ({ lat: lat + by, lng: lng + by }));
+/** The form is in a dialog or on the page. @param {string} name @returns {HTMLInputElement | null} */
+const input = name => (document.querySelector('dialog') ?? document).querySelector(`[name=${name}]`);
 
 /** @param {Point} at */
-function place(at) {
-  placed = at;
-  for (const name of /** @type {const} */ (['lat', 'lng'])) /** @type {HTMLInputElement} */ (document.querySelector(`dialog [name=${name}]`)).value = at[name].toFixed(6);
-  draw();
+function pick(at) {
+  pin(picked = at);
+  const shown = fromWgs84(at, input('datum')?.value ?? 'wgs84');
+  for (const name of AXES) /** @type {HTMLInputElement} */ (input(name)).value = shown[name].toFixed(6);
 }
 
-/** @param {Point} [known] where it is so far */
+/** Undefined unless both coordinates are there. @param {{lat?: string, lng?: string, datum?: string}} answers */
+function read({ lat, lng, datum = input('datum')?.value ?? 'wgs84' }) {
+  const typed = { lat: Number(lat || NaN), lng: Number(lng || NaN) };
+  if (!(Math.abs(typed.lat) <= 90 && Math.abs(typed.lng) <= 180)) return undefined;
+  // Converting there and back would move a stored place a little at every save.
+  const shown = picked && fromWgs84(picked, datum);
+  return shown && AXES.every(name => Number(shown[name].toFixed(6)) === typed[name]) ? picked : toWgs84(typed, datum);
+}
+
+// Another datum rewrites the numbers of a picked place, and moves the pin of a typed one.
+addEventListener('change', ({ target }) => {
+  if (!input('lat') || ![...AXES, 'datum'].some(name => input(name) === target)) return;
+  if (picked && target === input('datum')) { pick(picked); return; }
+  const at = read({ lat: input('lat')?.value, lng: input('lng')?.value });
+  if (at !== picked) picked = undefined;
+  if (at && isInCity(at)) fit = around(at);
+  pin(at);
+  draw();
+});
+
+/** Call it once for each form. @param {Point} [known] the place so far */
 export function placeToAsk(known) {
-  placed = known;
-  seen = known && [{ lat: known.lat - 0.01, lng: known.lng - 0.01 }, { lat: known.lat + 0.01, lng: known.lng + 0.01 }];
-  /** @param {'lat' | 'lng'} name @param {string} label @param {number} most @returns {import('../shared/deed.js').Field} */
-  const field = (name, label, most) => ({ name, label, kind: 'number', step: 0.000001, min: -most, max: most, value: known?.[name].toFixed(6) });
+  pin(picked = known && { lat: known.lat, lng: known.lng });
+  fit = known && around(known);
+  check = cityCheck();
+  const hasDatums = city.country === 'CN';
+  const shown = known && fromWgs84(known, hasDatums ? city.datum : 'wgs84');
+  /** @param {'lat' | 'lng'} name @param {string} label @param {number} most @returns {Field} */
+  const field = (name, label, most) => ({ name, label, kind: 'number', step: /** @type {any} */ ('any'), min: -most, max: most, value: shown?.[name].toFixed(6) });
+  /** @type {Field} */
+  const datum = { name: 'datum', label: placeWords.datum, kind: 'choice', value: city.datum, options: Object.entries(placeWords.datums) };
   return {
     part: () => {
-      // Else the whole city, as soon as it is known.
-      seen ??= stores().value?.map(store => store.point);
-      return html`<p class="soft">${words.tapTheMap}</p>${maps(({ map }) => map(words.place, { fit: seen, spots: placed ? [{ at: placed, icon: 'pin' }] : undefined, onTap: place }, 'small'))}`;
+      // A new place starts from the stores, or from the city if it has none.
+      fit ??= stores().value?.map(store => store.point).filter(isInCity);
+      return html`<p class="soft">${words.tapTheMap}</p>${maps(({ map }) => map(words.place, { fit, spots, onTap: at => { pick(at); draw(); } }, 'small'))}`;
     },
-    fields: [field('lat', words.latitude, 90), field('lng', words.longitude, 180)],
+    fields: [field('lat', words.latitude, 90), field('lng', words.longitude, 180), ...(hasDatums ? [datum] : [])],
   };
 }
 
-/** @param {Record<string, string>} answers @returns {Point} */
-export const placeOf = ({ lat, lng }) => ({ lat: Number(lat), lng: Number(lng) });
+/** Throws a Sentence if a coordinate is missing, and the first time for a place outside the city. @param {Record<string, string>} answers @returns {Point} */
+export function placeOf(answers) {
+  const at = read(answers);
+  if (!at) throw new Sentence(placeWords.missing);
+  check(at, { isTyped: true });
+  return { lat: Number(at.lat.toFixed(7)), lng: Number(at.lng.toFixed(7)) };
+}

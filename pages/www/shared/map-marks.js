@@ -52,7 +52,7 @@ export function spotLayer(L, spot, colour) {
  * @param {any} L
  * @param {any} map
  * @param {any} names a group for them
- * @param {import('./map.js').Street[]} streets
+ * @param {import('./streets.js').Street[]} streets
  */
 export function nameStreets(L, map, names, streets) {
   names.clearLayers();
@@ -75,7 +75,7 @@ export function nameStreets(L, map, names, streets) {
   /** @type {any[]} */
   const taken = [];
   for (const [name, { at }] of [...best].sort(([, one], [, other]) => one.far - other.far)) {
-    const half = L.point(name.length * (/[\u2e80-\uffff]/.test(name) ? 8 : 4), 9);
+    const half = L.point(name.length * (/[\u2e80-\uffff]/.test(name) ? 8 : 4) + 6, 16);
     const room = L.bounds(at.subtract(half), at.add(half));
     // The nearer to the middle, the more it is wanted.
     if (taken.some(other => other.intersects(room))) continue;

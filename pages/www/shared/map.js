@@ -4,10 +4,17 @@
 ///
 /// is a part of a page like others. A list that is the same array as before is not drawn again: keep it while nothing
 /// has changed, and give another when something has. `fit` moves the view each time it is another array, so that
-/// nothing moves under whoever looks around. `.map` needs a height: give a class of your own as the last argument.
+/// nothing moves under whoever looks around. Without one, the map opens on the city.
+/// `.map` needs a height: give a class of your own as the last argument.
+import { city } from './city.js';
 import { html } from './draw.js';
-import { nameStreets, spotLayer } from './map-marks.js';
+import { inTurn } from './later.js';
+import { spotLayer } from './map-marks.js';
+import { addCredit, streetLayer } from './map-streets.js';
+import { about } from './streets.js';
 import { say } from './words.js';
+
+export { cornersOf, streets } from './streets.js';
 
 /**
  * @typedef {{lat: number, lng: number}} Point WGS 84
@@ -22,6 +29,8 @@ import { say } from './words.js';
 
 /** However near to each other the points lie, so much is seen around them. */
 const CLOSEST = 17;
+/** A city that does not fit at this zoom opens on its centre, so that streets are visible. */
+const CITY_ZOOM = 14;
 const HERE = new URL('.', import.meta.url);
 
 /** @param {URL} style */
@@ -41,26 +50,10 @@ const leaflet = () => (library ??= Promise.all([import(new URL('../lib/leaflet/l
 /** For later, where there may be no connection. @returns {Promise<boolean>} whether there can be a map */
 export const fetchLibrary = async () => Boolean(await leaflet());
 
-/** @typedef {{name: string, points: [number, number][]}} Street its points as latitude and longitude */
-
-/** @type {Promise<Street[]> | undefined} */
-let known;
-/** The lines of the city's streets; none where the operator has no file of them. @returns {Promise<Street[]>} */
-export const streets = () => (known ??= fetch('/map/streets.geojson').then(answer => (answer.ok ? answer.json() : { features: [] }), () => ({ features: [] }))
-  .then(({ features }) => features.flatMap((/** @type {any} */ { geometry, properties }) => (geometry.type === 'MultiLineString' ? geometry.coordinates : [geometry.coordinates])
-    .map((/** @type {[number, number][]} */ line) => ({ name: properties?.name ?? '', points: line.map(([lng, lat]) => [lat, lng]) })))));
-
 /** @typedef {{name: string, point: Point}} Corner */
 
-/** Where the street that an address names meets others. @param {string} address @returns {Promise<Corner[]>} */
-export async function cornersOf(address) {
-  const all = await streets();
-  const street = all.filter(({ name }) => name && address.toLowerCase().includes(name.toLowerCase()));
-  const names = new Set(street.map(({ name }) => name));
-  return street.flatMap(({ points }) => points.flatMap(([lat, lng]) => all
-    .filter(other => !names.has(other.name) && other.points.some(([y, x]) => Math.abs(y - lat) + Math.abs(x - lng) < 1e-6))
-    .slice(0, 1).map(({ name }) => ({ name, point: { lat, lng } }))));
-}
+/** Leaflet can leave a frame queued after a map is removed, which would draw on a canvas that is gone. @param {any} L @param {string} pane */
+const canvas = (L, pane) => new (L.Canvas.extend({ _redraw() { if (this._ctx) L.Canvas.prototype._redraw.call(this); } }))({ pane });
 
 const styles = getComputedStyle(document.documentElement);
 /** @param {string} name @returns {string} */
@@ -87,6 +80,13 @@ class MapElement extends HTMLElement {
   /** Whether the view is as the page wants it, and not as somebody has moved it. */
   #isOwn = false;
 
+  /** The map has no view, and takes no taps, until a place to show is known. */
+  #hasView = false;
+  /** The city's centre and bounds: undefined while loading. @type {{centre?: Point, bounds?: import('./streets.js').Box} | undefined} */
+  #city;
+  /** @type {ReturnType<typeof streetLayer> | null} */
+  #streets = null;
+
   /** @param {Picture} next */
   set picture(next) { this.#picture = next; this.#draw(); }
 
@@ -99,61 +99,84 @@ class MapElement extends HTMLElement {
     const box = document.createElement('div');
     box.setAttribute('role', 'application');
     box.setAttribute('aria-label', this.getAttribute('label') ?? '');
+    box.inert = true;
     this.append(box);
     const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
     const map = this.#map = L.map(box, {
-      preferCanvas: true, attributionControl: false, zoomControl: false, scrollWheelZoom: false, zoomSnap: 0.25, minZoom: 10, maxZoom: 19,
-      zoomAnimation: !isStill, markerZoomAnimation: !isStill, inertia: !isStill, center: [0, 0], zoom: 15,
+      renderer: canvas(L, 'overlayPane'), attributionControl: false, zoomControl: false, scrollWheelZoom: false, zoomSnap: 0.25, minZoom: 10, maxZoom: 19,
+      zoomAnimation: !isStill, markerZoomAnimation: !isStill, inertia: !isStill,
     });
     L.control.zoom({ position: 'bottomright', zoomInTitle: say.nearer, zoomOutTitle: say.farther }).addTo(map);
     // Whoever scrolls the page over the map is not caught by it.
     map.on('focus', () => map.scrollWheelZoom.enable()).on('blur', () => map.scrollWheelZoom.disable());
     map.on('click', (/** @type {any} */ { latlng }) => this.#picture.onTap?.({ lat: latlng.lat, lng: latlng.lng }));
     map.on('moveend', () => this.#rest());
-    map.on('zoomend', () => this.#groups.streets?.setStyle({ weight: this.#streetWidth() }));
     map.on('movestart', () => { this.#isOwn = this.#isFitting; });
     this.#size = new ResizeObserver(() => {
       map.invalidateSize({ pan: false });
       // As when a phone is turned; but where somebody has looked around, it stays.
       if (this.#isOwn) this.#drawn.fit = undefined;
-      this.#fit();
+      this.#draw();
     });
     this.#size.observe(box);
+    map.createPane('streets');
+    this.#streets = streetLayer(L, map, canvas(L, 'streets'), colour);
     this.#draw();
-    const lines = await streets();
-    if (this.#map !== map || !lines.length) return;
-    this.#groups.streets = L.featureGroup(lines.map(({ points }) => L.polyline(points, { interactive: false, color: colour('road'), weight: this.#streetWidth() }))).addTo(map);
-    this.#groups.names = L.layerGroup().addTo(map);
-    // All else is drawn already.
-    this.#groups.streets.bringToBack();
-    this.#rest();
+    const { centre, bounds } = city.centre ? city : await about() ?? {};
+    if (this.#map !== map) return;
+    this.#city = { centre, bounds };
+    this.#draw();
+    if (!centre) this.#sayNoMap();
+  }
+
+  async #sayNoMap() {
+    const texts = await inTurn(() => import('./place/words.js')).catch(() => null);
+    if (texts && this.#map && !this.#hasView) this.append(Object.assign(document.createElement('p'), { className: 'no-map', textContent: texts.words.noMap }));
   }
 
   disconnectedCallback() {
     this.#size?.disconnect();
+    // Otherwise Leaflet's timer would finish the zoom on the removed map.
+    if (this.#map) this.#map._animatingZoom = false;
     this.#map?.remove();
-    this.#map = null;
+    this.#map = this.#streets = null;
+    this.#hasView = false;
     this.#groups = {};
     this.#drawn = {};
     this.replaceChildren();
   }
 
-  #streetWidth() { return Math.min(14, Math.max(1, 6 * 2 ** (this.#map.getZoom() - 16))); }
-
   /** The view has come to rest. */
-  async #rest() {
+  #rest() {
     const { lat, lng } = this.#map.getCenter();
-    if (this.#drawn.fit || !this.#picture.fit) this.#picture.onMove?.({ lat, lng });
-    if (this.#groups.names) nameStreets(/** @type {any} */ (globalThis).L, this.#map, this.#groups.names, await streets());
+    this.#picture.onMove?.({ lat, lng });
+    this.#streets?.update();
+    addCredit(this);
   }
 
   #fit() {
-    const { fit } = this.#picture;
-    if (!fit?.length || fit === this.#drawn.fit || !this.#map.getSize().x || !this.#map.getSize().y) return;
-    this.#drawn.fit = fit;
+    const { fit, spots } = this.#picture;
+    const { centre, bounds } = this.#city ?? {};
+    // The page's own spots are the last resort.
+    const points = fit?.length || this.#hasView || centre || !this.#city ? fit : spots?.map(spot => spot.at);
+    if (!this.clientWidth || !this.clientHeight) return;
     this.#isFitting = true;
-    this.#map.fitBounds(fit.map(place), { padding: [36, 36], maxZoom: CLOSEST, animate: false });
+    if (points?.length && points !== this.#drawn.fit) {
+      this.#drawn.fit = points;
+      this.#open();
+      this.#map.fitBounds(points.map(place), { padding: [36, 36], maxZoom: CLOSEST, animate: false });
+    } else if (centre && !this.#hasView) {
+      const zoom = bounds ? this.#map.getBoundsZoom([[bounds.south, bounds.west], [bounds.north, bounds.east]]) : CITY_ZOOM;
+      this.#open();
+      this.#map.setView(centre, Math.min(CLOSEST, Math.max(CITY_ZOOM, zoom)));
+    }
     this.#isFitting = false;
+  }
+
+  #open() {
+    this.#hasView = true;
+    this.#map.getContainer().inert = false;
+    this.querySelector('.no-map')?.remove();
   }
 
   /** @param {boolean} [isAll] also what has not changed */
@@ -164,7 +187,8 @@ class MapElement extends HTMLElement {
     if (light !== this.#light) isAll = true;
     this.#light = light;
     this.#fit();
-    if (isAll) this.#groups.streets?.setStyle({ color: colour('road') });
+    if (!this.#hasView) return;
+    if (isAll) this.#streets?.paint();
     const { ground = EMPTY, lines = EMPTY, spots = EMPTY } = this.#picture;
     this.#replace('ground', ground, isAll, () => ground.map(make => make(L, colour)));
     this.#replace('lines', lines, isAll, () => lines.map(line => L.polyline(line.strokes?.map(stroke => stroke.map(place)) ?? line.points.map(place), { interactive: false, color: colour(line.colour ?? 'now'), weight: line.width ?? 6 })));

@@ -1,11 +1,17 @@
-/// The shortest way along the city's streets, worked out on the device: without a connection, too.
-import { streets } from './map.js';
+/// The shortest way along the city's streets, computed on the device from the tiles around the trip.
+import { PATHS, STREETS, streetsOf, tilesOf } from './streets.js';
 
 /** @typedef {import('./map.js').Point} Point */
 /** @typedef {{at: Point, beside: Map<Node, number>}} Node a crossing, or a bend, and how far the next ones are */
 
 /** Who stands farther from any street is somewhere else: then there is no line. In metres. */
 const NEAR = 300;
+/** Metres around the ends of a trip that are searched. The second is for a detour, such as to a bridge. */
+const MARGINS = [400, 2000];
+const MAX_TILES = 16;
+/** A network of fewer nodes is a path in a yard that is joined to no street. */
+const MIN_NODES = 50;
+const KEPT_NETWORKS = 3;
 
 /** @param {Point} one @param {Point} other */
 const metres = (one, other) => Math.hypot((one.lat - other.lat) * 111_195, (one.lng - other.lng) * 111_195 * Math.cos((one.lat * Math.PI) / 180));
@@ -17,10 +23,8 @@ function join(one, other) {
   other.beside.set(one, far);
 }
 
-/** @type {Promise<[Node, Node][]> | undefined} */
-let known;
-/** Each piece of a street, from one point to the next. Streets meet where they share a point. */
-const pieces = () => (known ??= streets().then(all => {
+/** Each piece of a street, from one point to the next. Streets meet where they share a point. @param {import('./streets.js').Street[]} streets */
+function piecesOf(streets) {
   /** @type {Map<string, Node>} */
   const nodes = new Map();
   const nodeAt = (/** @type {[number, number]} */ [lat, lng]) => {
@@ -29,12 +33,40 @@ const pieces = () => (known ??= streets().then(all => {
     nodes.set(key, node);
     return node;
   };
-  return all.flatMap(({ points }) => points.slice(1).map((point, before) => {
+  const pieces = streets.filter(({ kind }) => kind !== 'motorway').flatMap(({ points }) => points.slice(1).map((point, before) => {
     const piece = /** @type {[Node, Node]} */ ([nodeAt(/** @type {[number, number]} */ (points[before])), nodeAt(point)]);
     join(...piece);
     return piece;
   }));
-}));
+  /** The number of nodes that each node is connected to. @type {Map<Node, number>} */
+  const sizes = new Map();
+  let largest = 0;
+  for (const start of nodes.values()) {
+    if (sizes.has(start)) continue;
+    const connected = new Set([start]);
+    for (const node of connected) for (const next of node.beside.keys()) connected.add(next);
+    for (const node of connected) sizes.set(node, connected.size);
+    largest = Math.max(largest, connected.size);
+  }
+  return pieces.filter(([node]) => (sizes.get(node) ?? 0) >= Math.min(MIN_NODES, largest));
+}
+
+/** By their tiles, the oldest first. @type {Map<string, [Node, Node][]>} */
+const networks = new Map();
+
+/** A long trip uses streets only, without paths. @param {Point} from @param {Point} to @param {number} margin */
+async function networkAround(from, to, margin) {
+  const north = margin / 111_195;
+  const east = north / Math.cos((from.lat * Math.PI) / 180);
+  const box = { south: Math.min(from.lat, to.lat) - north, north: Math.max(from.lat, to.lat) + north, west: Math.min(from.lng, to.lng) - east, east: Math.max(from.lng, to.lng) + east };
+  const tiles = metres(from, to) < 50_000 && [PATHS, STREETS].map(level => tilesOf(box, level)).find(each => each.length <= MAX_TILES);
+  if (!tiles) return [];
+  const { streets, isComplete } = await streetsOf(tiles);
+  const pieces = networks.get(tiles.join()) ?? piecesOf(streets);
+  if (isComplete) networks.set(tiles.join(), pieces);
+  for (const old of [...networks.keys()].slice(0, -KEPT_NETWORKS)) networks.delete(old);
+  return pieces;
+}
 
 /** Where a line from a place meets a piece. @param {Point} place @param {[Node, Node]} piece @returns {Point} */
 function foot(place, [{ at: from }, { at: to }]) {
@@ -63,7 +95,15 @@ function onto(place, all) {
  * @returns {Promise<Point[]>} empty where the streets are not known
  */
 export async function wayAlong(from, to) {
-  const all = await pieces();
+  for (const margin of MARGINS) {
+    const way = shortest(from, to, await networkAround(from, to, margin));
+    if (way.length) return way;
+  }
+  return [];
+}
+
+/** @param {Point} from @param {Point} to @param {[Node, Node][]} all @returns {Point[]} */
+function shortest(from, to, all) {
   const begin = onto(from, all);
   const end = onto(to, all);
   if (!begin.piece || !end.piece) return [];

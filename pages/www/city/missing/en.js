@@ -71,6 +71,7 @@ export default {
   looking: 'Looking',
   countProjects: 'Count projects as if they had opened',
   curve: shares => `Who reaches one: ${shares.map((share, at) => (at ? `${share} with ${at} more` : `${share} now`)).join(', ')}`,
+  startsFrom: (start, today) => `The study starts from ${start} %, not from today's ${today} %: it counts planned projects, or the data has changed since it was made.`,
   goal: percent => `Goal ${percent} %`,
   oneMore: '1 more',
   moreReach: (count, more) => `${many(count, 'more outlet reaches', 'more outlets reach')} ${people(more)} more`,

@@ -92,7 +92,7 @@ export function missingPage() {
     ${as ? tables(({ table }) => table(map, help)) : html`${map && !map.cells.length ? noPeople() : picture(map, of.minutes, help, outlets(kind).value, openStudy(kind), at)}
     <div class="stack beside">
       ${point ? places(({ placePart }) => placePart(map, kind, point)) : nothing}
-      ${studyPart(kind)}
+      ${studyPart(kind, of.reachedPercent)}
       ${unmetPart(of, map)}
       ${districts(({ districtsPart }) => districtsPart(kind))}
       ${map?.people ? html`<section class="stack" aria-labelledby="worst"><h2 id="worst">${worst.length ? words.worst(kindName(kind)) : words.nobodyFar(kindName(kind))}</h2><ol class="list sites">${places(({ worstRow }) => worst.map(worstRow))}</ol></section>` : nothing}

@@ -13,9 +13,12 @@ const GOAL = 95;
 const WITHOUT = 5;
 const [LEFT, RIGHT, TOP, BOTTOM] = [24, 316, 16, 112];
 
+/** Rounded as the coverage is. @param {number} part @param {number} whole */
+const percent = (part, whole) => Math.round((1000 * part) / Math.max(1, whole)) / 10;
+
 /** What each one more adds: it rises less and less. @param {SiteStudy} study */
 function curve({ curve: points, people }) {
-  const shares = points.map(point => (100 * point.people) / Math.max(1, people));
+  const shares = points.map(point => percent(point.people, people));
   const lowest = Math.min(shares[0] ?? 0, GOAL) - 1;
   const most = Math.max(GOAL + 1, (shares.at(-1) ?? 0) + 1, lowest + 3);
   // Below the line there is room for where it begins.
@@ -43,13 +46,15 @@ function siteRow(study, site) {
       : html`<button aria-label=${`${words.begin}: ${site.name}`} @click=${() => begin({ category: study.category, title, point: site.point, studyId: study.studyId }, site.spaceId)}>${words.begin}</button>`}</li>`;
 }
 
-/** @param {SiteStudy} study */
-export function answer(study) {
+/** @param {SiteStudy} study @param {number} today the percentage that the page shows beside the study */
+export function answer(study, today) {
+  const start = percent(study.reachedBefore, study.people);
   const { walkBefore, walkAfter } = study;
   if (!study.sites.length) return html`<p class="note">${icon('search')}<span>${words.noneHelps(study.spaces)}</span></p>`;
   const left = study.people - (study.curve.at(-1)?.people ?? study.reachedBefore);
   return html`<p class="say">${walkBefore === undefined || walkAfter === undefined ? words.moreReach(study.sites.length, (study.curve.at(-1)?.people ?? study.reachedBefore) - study.reachedBefore) : words.walkLess(study.sites.length, walkBefore, walkAfter)}</p>
     ${curve(study)}
+    ${start === today ? nothing : html`<p class="soft">${words.startsFrom(start, today)}</p>`}
     <ol class="list sites">${study.sites.map(site => siteRow(study, site))}</ol>
     <p>${study.withinPercentOfBest ? words.belowBest(study.withinPercentOfBest) : words.isBest} ${left ? words.stillNone(left, study.minutes) : words.allReach(study.minutes)}
       ${study.sitesFor95Percent ? words.for95(study.sitesFor95Percent) : study.sitesFor95Percent === 0 ? nothing : words.notFor95}</p>

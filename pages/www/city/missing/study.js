@@ -35,8 +35,8 @@ function find(kind, event) {
 const AIMS = /** @type {const} */ (['reach', 'walk']);
 const sites = later(() => import('./sites.js'), aLine);
 
-/** @param {string} kind */
-export function studyPart(kind) {
+/** @param {string} kind @param {number} today the percentage of people who reach one */
+export function studyPart(kind, today) {
   const study = openStudy(kind);
   return html`<section class="stack" aria-labelledby="next"><h2 id="next">${words.next(kindName(kind))}</h2>
     <form class="row wrap" @submit=${(/** @type {SubmitEvent} */ event) => find(kind, event)}>
@@ -45,5 +45,5 @@ export function studyPart(kind) {
       <label class="tick"><input type="checkbox" name="counts" value="yes" checked><span>${words.countProjects}</span></label>
       <button class=${study ? 'push' : 'go push'} ?disabled=${isUnderWay('study')}>${icon('search')}${isUnderWay('study') ? words.looking : words.find}</button>
     </form>
-    ${study ? sites(({ answer }) => answer(study)) : nothing}</section>`;
+    ${study ? sites(({ answer }) => answer(study, today)) : nothing}</section>`;
 }

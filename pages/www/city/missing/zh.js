@@ -66,6 +66,7 @@ export default {
   looking: '正在找',
   countProjects: '已立项的当作开了',
   curve: (/** @type {string[]} */ shares) => `走得到的人：${shares.map((share, at) => (at ? `再开 ${at} 家 ${share}` : `现在 ${share}`)).join('，')}`,
+  startsFrom: (/** @type {number} */ start, /** @type {number} */ today) => `这次测算从 ${start} % 算起，不是现在的 ${today} %：它算上了计划中的项目，或者数据后来有了变化。`,
   goal: (/** @type {number} */ percent) => `目标 ${percent} %`,
   oneMore: '开 1 家',
   moreReach: (/** @type {number} */ count, /** @type {number} */ people) => `再开 ${count} 家，多 ${grouped(people)} 人走得到`,

@@ -1,0 +1,69 @@
+package io.yike.pages;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Leaflet and the gateway's `/map/`, for one page. Every tile has the same streets.
+final class PretendMap {
+
+    /// The tiles that the page has requested, as `zoom/x/y`.
+    final List<String> tiles = new CopyOnWriteArrayList<>();
+
+    private final List<Map<String, Object>> streets = new ArrayList<>();
+
+    /// Without a street, the gateway has no map.
+    ///
+    /// @param line in millionths of a degree: a latitude and a longitude, then the steps from point to point
+    void street(String kind, String name, Integer... line) {
+        streets.add(Map.of("kind", kind, "name", name, "line", List.of(line)));
+    }
+
+    void serve(Page page) {
+        page.route("**/lib/leaflet/leaflet.js", route -> send(route, "text/javascript", leaflet()));
+        page.route("**/map/about.json", route -> {
+            if (streets.isEmpty()) {
+                route.fulfill(new Route.FulfillOptions().setStatus(404));
+                return;
+            }
+            send(
+                    route,
+                    Map.of(
+                            "credit", "© OpenStreetMap contributors",
+                            "creditUrl", "https://www.openstreetmap.org/copyright",
+                            "version", "1",
+                            "centre", Map.of("lat", 41.15, "lng", -8.61),
+                            "bounds", Map.of("south", 41.1, "west", -8.7, "north", 41.2, "east", -8.5)));
+        });
+        page.route("**/map/tiles/**", route -> {
+            tiles.add(URI.create(route.request().url()).getPath().replaceAll("^/map/tiles/|\\.json$", ""));
+            send(route, Map.of("scale", 1_000_000, "streets", streets));
+        });
+    }
+
+    private static void send(Route route, Object json) {
+        send(route, "application/json", JsonMapper.shared().writeValueAsBytes(json));
+    }
+
+    private static void send(Route route, String type, byte[] body) {
+        route.fulfill(new Route.FulfillOptions().setContentType(type).setBodyBytes(body));
+    }
+
+    private static byte[] leaflet() {
+        try {
+            return new PathMatchingResourcePatternResolver()
+                    .getResources("classpath*:META-INF/resources/webjars/leaflet/*/dist/leaflet.js")[0]
+                    .getContentAsByteArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
