@@ -75,11 +75,11 @@ export function nameStreets(L, map, names, streets) {
   /** @type {any[]} */
   const taken = [];
   for (const [name, { at }] of [...best].sort(([, one], [, other]) => one.far - other.far)) {
-    const half = L.point(name.length * (/[\u2e80-\uffff]/.test(name) ? 8 : 4) + 6, 16);
+    const half = L.point(name.length * (/[\u2e80-\uffff]/.test(name) ? 8 : 4) + 6, map.getZoom() < 16.5 ? 32 : 16);
     const room = L.bounds(at.subtract(half), at.add(half));
     // The nearer to the middle, the more it is wanted.
     if (taken.some(other => other.intersects(room))) continue;
     taken.push(room);
-    names.addLayer(L.marker(map.containerPointToLatLng(at), { icon: L.divIcon({ className: 'street', html: named(name), iconSize: null }), interactive: false, keyboard: false }));
+    names.addLayer(L.marker(map.containerPointToLatLng(at), { icon: L.divIcon({ className: 'street', html: named(name), iconSize: null }), interactive: false, keyboard: false, zIndexOffset: -10_000 }));
   }
 }

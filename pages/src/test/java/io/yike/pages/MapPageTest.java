@@ -25,8 +25,7 @@ class MapPageTest extends PageTest {
     void opensOnTheCityWithItsStreetsAndTheirCredit() {
         map.street("street", "Rua das Flores", 41_160_000, -8_620_500, 0, 1_000);
         Page page = placeForm(PretendCity.PORTO, "undefined");
-        assertThat(page.locator("dialog").getByRole(AriaRole.LINK))
-                .hasText("© OpenStreetMap contributors");
+        assertThat(page.locator("dialog").getByRole(AriaRole.LINK)).hasText("© OpenStreetMap contributors");
 
         page.getByRole(AriaRole.APPLICATION).click();
 
@@ -75,8 +74,7 @@ class MapPageTest extends PageTest {
         assertThat(save(page).toString()).isEqualTo("{\"lat\":41.152,\"lng\":-8.6123457}");
         assertThat(page.evaluate("""
                         import('/0/city/placed.js').then(({ placeOf }) => placeOf({ lat: '41.152', lng: '' }))
-                          .catch(failure => failure.message)"""))
-                .isEqualTo("Tap the map, or enter both the latitude and the longitude.");
+                          .catch(failure => failure.message)""")).isEqualTo("Tap the map, or enter both the latitude and the longitude.");
     }
 
     @Test

@@ -61,7 +61,7 @@ final class PretendMap {
         try {
             return new PathMatchingResourcePatternResolver()
                     .getResources("classpath*:META-INF/resources/webjars/leaflet/*/dist/leaflet.js")[0]
-                    .getContentAsByteArray();
+                            .getContentAsByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -14,7 +14,16 @@ public enum RoadClass {
 
     /// The class of a way with these tags, or null if the way is not an existing street or path.
     public static @Nullable RoadClass of(Map<String, String> tags) {
-        return switch (tags.getOrDefault("highway", "")) {
+        RoadClass kind = ofHighway(tags.getOrDefault("highway", ""));
+        if (kind == null || !tags.getOrDefault("area", "").equals("yes")) {
+            return kind;
+        }
+        // The outline of a paved area is not a street. Named squares are kept, because addresses use them.
+        return tags.containsKey("name") ? PATH : null;
+    }
+
+    private static @Nullable RoadClass ofHighway(String highway) {
+        return switch (highway) {
             case "motorway", "motorway_link" -> MOTORWAY;
             case "trunk", "trunk_link", "primary", "primary_link" -> PRIMARY;
             case "secondary", "secondary_link", "tertiary", "tertiary_link" -> SECONDARY;

@@ -47,6 +47,14 @@ class ExtractTest {
     }
 
     @Test
+    void countsOnlyNamedSquaresAmongPavedAreas() {
+        assertThat(RoadClass.of(Map.of("highway", "pedestrian"))).isEqualTo(RoadClass.STREET);
+        assertThat(RoadClass.of(Map.of("highway", "pedestrian", "area", "yes"))).isNull();
+        assertThat(RoadClass.of(Map.of("highway", "pedestrian", "area", "yes", "name", "Praça")))
+                .isEqualTo(RoadClass.PATH);
+    }
+
+    @Test
     void keepsTheBoundsWithinTheAreaOfTheCut() throws IOException {
         Path cut = grid().box(new Box(41.145, -9, 42, -8)).write(file());
 
