@@ -85,10 +85,19 @@ logging:
     org.hibernate.validator.internal.metadata.aggregated.CascadingMetaDataBuilder: error
 
 yike:
+  city:
+    name: ${YIKE_CITY_NAME:}
+    country: ${YIKE_COUNTRY:CN}
+    currency: ${YIKE_CURRENCY:CNY}
+    zone: ${YIKE_ZONE:Asia/Shanghai}
+    languages: ${YIKE_LANGUAGES:zh,en}
+    centre: ${YIKE_CENTRE:}
+    bounds: ${YIKE_BOUNDS:}
+    datum: ${YIKE_DATUM:wgs84}
   log-format: ${YIKE_LOG_FORMAT:text}
   otlp-endpoint: ${YIKE_OTLP_ENDPOINT:}
   gateway:
-    issuer: ${YIKE_ISSUER_URI:http://127.0.0.1:8080}
+    issuer: ${YIKE_ISSUER_URI:${YIKE_PUBLIC_URL:http://127.0.0.1:8080}}
     jwk-set-uri: ${YIKE_JWK_SET_URI:http://127.0.0.1:8081/oauth2/jwks}
     trusted-proxies: ${YIKE_TRUSTED_PROXIES:}
     allowed-origins: ${YIKE_ALLOWED_ORIGINS:}
@@ -112,7 +121,6 @@ yike:
       token-uri: ${YIKE_PAGES_TOKEN_URI:}
       card-token: ${YIKE_PAGES_CARD_TOKEN:}
       help-phone: ${YIKE_PAGES_HELP_PHONE:}
-      zone: Asia/Shanghai
     docs:
       demo: ${YIKE_DOCS_DEMO:}
     pages:

@@ -50,9 +50,24 @@ function fill(known) {
 }
 fill({ gateway: location.origin });
 
-const [demo, events] = await Promise.all(['/docs/demo', '/docs/contracts/events'].map(async path => (await fetch(path)).json()));
+/** The examples are written for Shanghai; this puts in the currency, centre and a phone number of this city. */
+async function localise(city) {
+  const parsed = await fetch('/phone-numbers', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ text: city.phoneExample }) });
+  const phone = parsed.ok ? (await parsed.json()).e164 : undefined;
+  for (const example of document.querySelectorAll('pre')) {
+    const texts = document.createTreeWalker(example, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      texts.currentNode.data = texts.currentNode.data.replaceAll('"CNY"', `"${city.currency}"`)
+        .replace(/\+86\d{11}/g, number => phone ?? number)
+        .replace(/"lat":31\.\d+,"lng":121\.\d+/g, point => (city.centre ? `"lat":${city.centre.lat.toFixed(4)},"lng":${city.centre.lng.toFixed(4)}` : point));
+    }
+  }
+}
+
+const [demo, events, city] = await Promise.all(['/docs/demo', '/docs/contracts/events', '/city.json'].map(async path => (await fetch(path)).json()));
 fill(demo);
 const isLocal = Object.keys(demo).length > 0;
+if (!isLocal) await localise(city);
 for (const [id, isShown] of /** @type {const} */ ([['local', isLocal], ['yours', !isLocal]])) document.getElementById(id)?.toggleAttribute('hidden', !isShown);
 document.getElementById('types')?.append(...events.items.map((/** @type {{type: string, description: string, toldTo: string[], schema: string}} */ event) =>
   element('tr', {}, element('td', {}, element('a', { href: event.schema }, element('code', {}, event.type)), element('small', {}, event.description)), element('td', {}, event.toldTo.join(', ')))));

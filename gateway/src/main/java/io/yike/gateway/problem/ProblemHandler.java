@@ -14,6 +14,7 @@ import org.springframework.boot.webflux.error.ErrorWebExceptionHandler;
 import org.springframework.cloud.gateway.support.ServiceUnavailableException;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.security.authentication.AuthenticationServiceException;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.server.firewall.ServerExchangeRejectedException;
@@ -69,6 +70,7 @@ class ProblemHandler implements ErrorWebExceptionHandler {
                 Problem.unavailable(properties.retryAfter());
             case TimeoutException _ -> Problem.unavailable(properties.retryAfter());
             case IOException _ -> Problem.unavailable(properties.retryAfter());
+            case DataBufferLimitException _ -> Problem.tooLarge();
             case ResponseStatusException status -> problem(status);
             default -> isStopping() ? Problem.unavailable(properties.retryAfter()) : Problem.internal();
         };

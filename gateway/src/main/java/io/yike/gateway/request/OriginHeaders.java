@@ -2,6 +2,7 @@ package io.yike.gateway.request;
 
 import java.net.URI;
 import java.util.List;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
@@ -24,17 +25,22 @@ class OriginHeaders implements HttpHeadersFilter, Ordered {
             "X-Forwarded-Ssl",
             "X-Real-Ip");
 
-    private final Origins origins;
+    private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "[::1]");
 
-    OriginHeaders(Origins origins) {
+    private final Origins origins;
+    private final URI publicUrl;
+
+    OriginHeaders(Origins origins, @Value("${yike.gateway.session.public-url}") URI publicUrl) {
         this.origins = origins;
+        this.publicUrl = publicUrl;
     }
 
     @Override
     public HttpHeaders filter(HttpHeaders input, ServerWebExchange exchange) {
         ServerHttpRequest request = exchange.getRequest();
-        URI uri = request.getURI();
-        String scheme = origins.scheme(request);
+        boolean isPublic = cameThroughPublicUrl(request);
+        URI uri = isPublic ? publicUrl : request.getURI();
+        String scheme = isPublic ? "https" : origins.scheme(request);
         HttpHeaders headers = new HttpHeaders();
         headers.addAll(input);
         CLAIMS.forEach(headers::remove);
@@ -46,6 +52,16 @@ class OriginHeaders implements HttpHeadersFilter, Ordered {
         int port = uri.getPort() != -1 ? uri.getPort() : scheme.equals("https") ? 443 : 80;
         headers.set("X-Forwarded-Port", Integer.toString(port));
         return headers;
+    }
+
+    /// A proxy that terminates TLS often drops the port from `Host`, or replaces it with the gateway's loopback
+    /// address. Services would then redirect browsers to an address that does not exist.
+    private boolean cameThroughPublicUrl(ServerHttpRequest request) {
+        String host = request.getURI().getHost();
+        return "https".equals(publicUrl.getScheme())
+                && host != null
+                && (host.equalsIgnoreCase(publicUrl.getHost())
+                        || (LOOPBACK.contains(host) && origins.isFromTrustedProxy(request)));
     }
 
     @Override

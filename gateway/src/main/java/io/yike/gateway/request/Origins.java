@@ -56,6 +56,11 @@ public class Origins {
         return scheme == null ? "http" : scheme;
     }
 
+    boolean isFromTrustedProxy(ServerHttpRequest request) {
+        InetAddress address = connection(request);
+        return address != null && isTrusted(address);
+    }
+
     private boolean isTrusted(InetAddress address) {
         InetSocketAddress peer = new InetSocketAddress(address, 0);
         return trusted.stream().anyMatch(network -> network.matches(peer));

@@ -22,8 +22,8 @@ import org.springframework.validation.annotation.Validated;
 /// @param renewBefore how long before its end a token is replaced
 /// @param cardToken with which residents' pages pay, where the payment provider is a sandbox; empty: they pay at the
 /// door
-/// @param helpPhone where somebody helps residents; empty: nowhere
-/// @param zone the city's time zone, in which pages tell times
+/// @param helpPhone for residents, unless an operator has saved one at identity-service; empty: none
+/// @param zone overrides `yike.city.zone` at the gateway
 @Validated
 @ConfigurationProperties("yike.gateway.session")
 public record SessionProperties(
@@ -39,7 +39,7 @@ public record SessionProperties(
         @Pattern(regexp = "(\\+?[0-9]{3,15})?") @DefaultValue("")
         String helpPhone,
 
-        @NotNull @DefaultValue("Asia/Shanghai") ZoneId zone) {
+        @Nullable ZoneId zone) {
 
     /// An address on which the browser goes on.
     URI here(String path) {

@@ -2,6 +2,8 @@ package io.yike.gateway.session;
 
 import static org.springframework.web.reactive.function.server.RouterFunctions.route;
 
+import io.yike.facts.CityFacts;
+import io.yike.gateway.city.HelpPhone;
 import io.yike.gateway.problem.Problem;
 import io.yike.gateway.problem.ProblemException;
 import io.yike.gateway.routing.RateLimit;
@@ -44,6 +46,8 @@ class SessionRoutes {
     private final Issuer issuer;
     private final SignIns signIns;
     private final RateLimit rateLimit;
+    private final CityFacts city;
+    private final HelpPhone helpPhone;
 
     SessionRoutes(
             SessionProperties properties,
@@ -51,13 +55,17 @@ class SessionRoutes {
             Sessions sessions,
             Issuer issuer,
             SignIns signIns,
-            RateLimit rateLimit) {
+            RateLimit rateLimit,
+            CityFacts city,
+            HelpPhone helpPhone) {
         this.properties = properties;
         this.cookies = cookies;
         this.sessions = sessions;
         this.issuer = issuer;
         this.signIns = signIns;
         this.rateLimit = rateLimit;
+        this.city = city;
+        this.helpPhone = helpPhone;
     }
 
     @Bean
@@ -96,13 +104,11 @@ class SessionRoutes {
         }
         person.put("roles", claim(token, "roles"));
         person.put("parties", claim(token, "parties"));
-        person.put("timeZone", properties.zone().getId());
+        person.put("timeZone", city.zone().getId());
         if (!properties.cardToken().isEmpty()) {
             person.put("cardToken", properties.cardToken());
         }
-        if (!properties.helpPhone().isEmpty()) {
-            person.put("helpPhone", properties.helpPhone());
-        }
+        helpPhone.lastKnown().ifPresent(phone -> person.put("helpPhone", phone));
         return person;
     }
 

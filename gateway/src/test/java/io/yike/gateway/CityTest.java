@@ -1,0 +1,174 @@
+package io.yike.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.facts.CityFacts;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import tools.jackson.databind.JsonNode;
+
+/// The gateway of Porto, behind a proxy that terminates TLS on a port other than 443.
+@SpringBootTest(
+        webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+        properties = {
+            "YIKE_PUBLIC_URL=" + CityTest.PUBLIC_URL,
+            "YIKE_TRUSTED_PROXIES=127.0.0.0/8,::1/128",
+            "YIKE_PAGES_CLIENT_SECRET=secret",
+            "YIKE_PAGES_HELP_PHONE=+351222000000",
+            "YIKE_CITY_NAME=Porto",
+            "YIKE_COUNTRY=PT",
+            "YIKE_CURRENCY=EUR",
+            "YIKE_ZONE=Europe/Lisbon",
+            "YIKE_LANGUAGES=pt,en",
+            "YIKE_BOUNDS=41.1,-8.7,41.2,-8.5",
+            "yike.gateway.session.zone=Atlantic/Azores",
+            "yike.gateway.rate.redis-rest=1h"
+        })
+@DirtiesContext
+class CityTest {
+
+    static final String PUBLIC_URL = "https://porto.example:8443";
+
+    private static final Upstream IDENTITY = new Upstream();
+
+    @LocalServerPort
+    private int port;
+
+    @Autowired
+    private GatewayProperties properties;
+
+    @Autowired
+    private CityFacts city;
+
+    private Door door;
+
+    @DynamicPropertySource
+    static void addresses(DynamicPropertyRegistry registry) {
+        registry.add("YIKE_REDIS_URL", () -> Upstream.refusing().replace("http", "redis"));
+        registry.add("YIKE_JWK_SET_URI", () -> IDENTITY.uri() + "/oauth2/jwks");
+        registry.add("YIKE_IDENTITY_SERVICE_URIS", IDENTITY::uri);
+    }
+
+    @BeforeEach
+    void prepare() {
+        IDENTITY.forget();
+        door = new Door(port);
+    }
+
+    @AfterAll
+    static void close() {
+        IDENTITY.close();
+    }
+
+    @Test
+    void servesTheFactsWithoutALogin() {
+        JsonNode facts = door.get("/city.json").json();
+
+        assertThat(facts.path("name").asString()).isEqualTo("Porto");
+        assertThat(facts.path("currency").asString()).isEqualTo("EUR");
+        assertThat(facts.path("currencyDigits").asInt()).isEqualTo(2);
+        assertThat(facts.path("languages").toString()).isEqualTo("[\"pt\",\"en\"]");
+        assertThat(facts.at("/centre/lng").asDouble()).isEqualTo(-8.6);
+        assertThat(facts.path("bounds").propertyNames()).containsExactlyInAnyOrder("south", "west", "north", "east");
+        assertThat(facts.path("phoneExample").asString()).isEqualTo("912 345 678");
+    }
+
+    @Test
+    void prefersTheZoneSettingOfEarlierReleases() {
+        assertThat(city.zone().getId()).isEqualTo("Atlantic/Azores");
+    }
+
+    @Test
+    void prefersTheSavedHelpPhoneAndKeepsItDuringAnOutage() {
+        awaitHelpPhone("+351222000000");
+        IDENTITY.answers(200, "application/json", "{\"phone\": \"+351222111111\"}");
+        awaitHelpPhone("+351222111111");
+
+        IDENTITY.behaves(_ -> LockSupport.parkNanos(Duration.ofSeconds(4).toNanos()));
+        int before = IDENTITY.begun();
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+            assertThat(helpPhone()).isEqualTo("+351222111111");
+            return IDENTITY.begun() > before + 1;
+        });
+
+        IDENTITY.answers(200, "application/json", "{}");
+        awaitHelpPhone("+351222000000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"912 345 678,+351912345678", "00351 912 345 678,+351912345678", "+86 138 0013 8000,+8613800138000"})
+    void parsesPhoneNumbersForTheCitysCountry(String typed, String e164) {
+        assertThat(parse("{\"text\": \"" + typed + "\"}").json().path("e164").asString())
+                .isEqualTo(e164);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"text\": \"13800138000\"}", "{\"text\": \"call me\"}", "{\"text\": \"\"}", "{}", ""})
+    void refusesWhatIsNotAPhoneNumber(String body) {
+        Door.Answer answer = parse(body);
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.code()).isEqualTo("phone_invalid");
+    }
+
+    @Test
+    void refusesBrokenAndOversizedBodies() {
+        assertThat(parse("{\"text\": [").status()).isEqualTo(400);
+        assertThat(parse("{\"text\": \"" + "9".repeat(300_000) + "\"}").status())
+                .isEqualTo(413);
+    }
+
+    @Test
+    void needsOnlyThePublicUrlForALogin() {
+        Door.Answer start = door.get("/session/start?again=1");
+
+        assertThat(properties.issuer()).hasToString(PUBLIC_URL);
+        assertThat(start.header("Location")).startsWith(PUBLIC_URL + "/oauth2/authorize?");
+        assertThat(start.header("Set-Cookie")).startsWith("__Host-").contains("Secure");
+        assertThat(start.header("Strict-Transport-Security")).isNotEmpty();
+    }
+
+    /// As nginx does by default, this request has the gateway's own address as its `Host`.
+    @Test
+    void forwardsThePublicOriginWhenTheProxyDoesNot() {
+        door.get("/login");
+
+        assertThat(IDENTITY.asked())
+                .filteredOn(asked -> asked.path().equals("/login"))
+                .extracting(asked -> "%s://%s:%s"
+                        .formatted(
+                                asked.header("X-forwarded-proto"),
+                                asked.header("X-forwarded-host"),
+                                asked.header("X-forwarded-port")))
+                .containsExactly(PUBLIC_URL);
+    }
+
+    private Door.Answer parse(String body) {
+        return door.with("Content-Type", "application/json")
+                .post("/phone-numbers", body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String helpPhone() {
+        return door.get("/city.json").json().path("helpPhone").asString();
+    }
+
+    private void awaitHelpPhone(String number) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(20))
+                .until(() -> helpPhone().equals(number));
+    }
+}
