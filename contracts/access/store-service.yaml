@@ -14,6 +14,16 @@ store-service:
     any: {operator: keeps the city's stores}
   reviewStore:
     any: {operator: confirms where a store is and what it may sell}
+  proposeLicences:
+    own: {store: is the store, chain: of the chain}
+  getChainTrust:
+    any: {operator: decides which chains need no confirmation of each store}
+  setChainTrust:
+    any: {operator: decides which chains need no confirmation of each store}
+  getRestrictedCategories:
+    any: {operator: maintains the categories that require a licence}
+  setRestrictedCategories:
+    any: {operator: maintains the categories that require a licence}
   getAvailability:
     own: {store: is the store, chain: of the chain}
     any: {operator: keeps the city's stores, service: asks whether a store works}

@@ -14,7 +14,10 @@ info:
     `store:ID` sees and edits its own store, `chain:ID` the chain's stores, an operator all. Another's store or offer is 404.
 
     A store's **place** (address and point) and its **licences** count once an operator has confirmed them. What an operator
-    writes is confirmed; a chain proposes, and until `reviewStore` the confirmed ones hold; a till changes neither.
+    writes is confirmed; a chain proposes, and until `reviewStore` the confirmed ones hold. A store proposes its licences with
+    `proposeLicences`. The place of a **trusted chain**'s store is confirmed automatically; its licences are not.
+
+    An item needs the licence that it states and the licence that its category requires (`getRestrictedCategories`).
 
     Stock keeps `reserved` ≤ `onHand`. A count carries `countedAt`; what was sold or received after it is applied to it. A count
     below what is reserved frees the newest reservations that no store has accepted (those orders go to another store);
@@ -29,6 +32,10 @@ tags:
     description: Who they are, when they are open, how far they reach.
   - name: Items
     description: Price and stock of each item of a store.
+  - name: TrustedChains
+    description: Chains whose stores need no confirmation one by one.
+  - name: RestrictedCategories
+    description: Item categories that require a licence.
   - name: Imports
     description: Price and stock in bulk.
   - name: Assortment
@@ -234,6 +241,149 @@ paths:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               example: {type: 'urn:yike:problem:reason_required', title: A refusal needs its reason, status: 422, code: reason_required, fields: [{field: reason, code: reason_required}]}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/licence-proposal:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+    put:
+      tags: [Stores]
+      operationId: proposeLicences
+      summary: Propose a store's licences
+      description: >-
+        Submits the complete list of the store's licences for an operator's review (`reviewStore`). It replaces the licences of an earlier proposal;
+        a proposed place that is still waiting stays. The confirmed licences apply until the review. Sending the confirmed list withdraws the proposed licences.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LicenceProposal'}
+            example: {licences: [{licence: medicine, number: YP13101, validUntil: '2028-12-31'}]}
+      responses:
+        '200':
+          description: The store, with the proposal in `proposed`.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Store'}
+              example: {id: 0199b3a0-0000-7000-8000-00000000000a, name: Corner Shop Nanjing Road, address: 'Nanjing Road 12, Shanghai', point: {lat: 31.2304, lng: 121.4737, datum: wgs84}, timeZone: Asia/Shanghai, hours: {weekly: [{day: monday, opens: '07:00', closes: '23:00'}]}, capabilities: [], reach: {radiusMetres: 3000}, licences: [], confirmed: true, proposed: {address: 'Nanjing Road 12, Shanghai', point: {lat: 31.2304, lng: 121.4737, datum: wgs84}, licences: [{licence: medicine, number: YP13101, validUntil: '2028-12-31'}], state: waiting, proposedAt: '2026-11-23T09:00:00Z'}, preparationSeconds: 300, loadCap: 10, autoAccept: false, safetyStock: 1, availability: {state: open, openNow: true, since: '2026-11-23T08:00:00Z'}, version: 2, registeredAt: '2026-11-23T08:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: A kind of licence is listed twice (`duplicate_entry`).
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:duplicate_entry', title: An entry is there twice, status: 422, code: duplicate_entry, fields: [{field: 'licences[1]', code: duplicate_entry}]}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/trusted-chains/{chainId}:
+    parameters:
+      - name: chainId
+        in: path
+        required: true
+        description: The id of the chain's organisation.
+        schema: {type: string, format: uuid}
+        example: 0199b3a0-0000-7000-8000-0000000000c1
+    get:
+      tags: [TrustedChains]
+      operationId: getChainTrust
+      summary: Read whether a chain is trusted
+      description: A chain is not trusted until an operator marks it.
+      responses:
+        '200':
+          description: Whether the chain is trusted.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChainTrust'}
+              example: {trusted: true}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [TrustedChains]
+      operationId: setChainTrust
+      summary: Trust a chain, or stop trusting it
+      description: >-
+        The places of a trusted chain's stores are confirmed automatically, including those that are waiting now. Licences still need a review, and so does
+        moving a store that holds a licence. Refused proposals stay refused. Stores stay confirmed when the trust ends.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ChainTrust'}
+            example: {trusted: true}
+      responses:
+        '200':
+          description: Saved.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChainTrust'}
+              example: {trusted: true}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/restricted-categories:
+    get:
+      tags: [RestrictedCategories]
+      operationId: getRestrictedCategories
+      summary: Read the categories that require a licence
+      description: A new city has entries for medicine, alcohol and tobacco in Chinese, English and Portuguese.
+      responses:
+        '200':
+          description: The list.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RestrictedCategories'}
+              example: {groups: [{licence: alcohol, categories: ['*wine', 'vinho*']}], exceptions: [cooking wine]}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [RestrictedCategories]
+      operationId: setRestrictedCategories
+      summary: Replace the categories that require a licence
+      description: The new list applies to all items at once, including those already stored. Orders that were already offered to a store are not affected.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RestrictedCategories'}
+            example: {groups: [{licence: alcohol, categories: ['*wine', 'vinho*']}], exceptions: [cooking wine]}
+      responses:
+        '200':
+          description: Saved.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RestrictedCategories'}
+              example: {groups: [{licence: alcohol, categories: ['*wine', 'vinho*']}], exceptions: [cooking wine]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/availability:
@@ -1430,7 +1580,7 @@ components:
         registeredAt: {type: string, format: date-time}
     StoreProposal:
       type: object
-      description: The place and licences that the chain states, and what became of them; absent once they are confirmed.
+      description: The place and licences that the chain or the store proposed, and the state of their review; absent once they are confirmed.
       required: [address, point, licences, state, proposedAt]
       properties:
         address: {type: string}
@@ -1441,13 +1591,56 @@ components:
         state: {type: string, enum: [waiting, refused]}
         reason: {type: string, description: Why it was refused.}
         proposedAt: {type: string, format: date-time}
+    LicenceProposal:
+      type: object
+      additionalProperties: false
+      required: [licences]
+      properties:
+        licences:
+          type: array
+          description: All licences that the store holds, one of each kind.
+          maxItems: 6
+          items: {$ref: '#/components/schemas/HeldLicence'}
+    ChainTrust:
+      type: object
+      additionalProperties: false
+      required: [trusted]
+      properties:
+        trusted: {type: boolean}
+    RestrictedCategories:
+      type: object
+      additionalProperties: false
+      description: >-
+        An entry matches an item's whole category, or one part of it (parts are separated by `/`, `>`, `,`, `&`, "and" and the like). Case, accents and a plural s are ignored.
+        A `*` at the start or the end of an entry stands for any further words or Chinese characters. If several licences match, tobacco comes first, then medicine, then alcohol.
+      required: [groups, exceptions]
+      properties:
+        groups:
+          type: array
+          maxItems: 6
+          items: {$ref: '#/components/schemas/RestrictedCategoryGroup'}
+        exceptions:
+          type: array
+          description: Categories that require no licence although an entry of a group matches them.
+          maxItems: 300
+          items: {type: string, minLength: 1, maxLength: 62}
+    RestrictedCategoryGroup:
+      type: object
+      additionalProperties: false
+      required: [licence, categories]
+      properties:
+        licence: {$ref: '#/components/schemas/Licence'}
+        categories:
+          type: array
+          maxItems: 300
+          items: {type: string, minLength: 1, maxLength: 62}
     StoreReview:
       type: object
       additionalProperties: false
       required: [decision]
       properties:
         decision: {type: string, enum: [confirm, refuse]}
-        reason: {type: string, minLength: 1, maxLength: 500, description: For the chain; with `refuse`.}
+        reason: {type: string, minLength: 1, maxLength: 500, description: Shown to the chain and the store; with `refuse`.}
     StoreSummary:
       type: object
       required: [id, name, address, point, capabilities, availability, openNow]
@@ -1464,6 +1657,9 @@ components:
           items: {$ref: '#/components/schemas/Capability'}
         availability: {$ref: '#/components/schemas/AvailabilityState'}
         openNow: {type: boolean, description: By hours and availability.}
+        confirmed: {type: boolean, description: 'Whether its place is confirmed, so that it can get orders. Absent in a search by point.'}
+        waiting: {type: boolean, description: Whether its place or licences wait for an operator. Absent in a search by point.}
+        hasItemsOnSale: {type: boolean, description: 'Whether it is confirmed and has an item in stock that it may sell online, regardless of its hours. Up to a second old. Absent in a search by point.'}
     StorePage:
       type: object
       required: [items]
@@ -1523,6 +1719,14 @@ components:
         price: {$ref: '#/components/schemas/Money'}
         capability: {$ref: '#/components/schemas/Capability'}
         licence: {$ref: '#/components/schemas/Licence'}
+        categoryLicence:
+          $ref: '#/components/schemas/Licence'
+          description: The licence that its category requires, in addition to `licence`.
+        missingLicences:
+          type: array
+          description: Required licences that the store lacks today. The item is not sold while there are any.
+          items: {$ref: '#/components/schemas/Licence'}
+        counterOnly: {type: boolean, description: 'It is sold only in a counter order that the buyer picks up: tobacco in China.'}
         category: {type: string}
         picture: {type: string}
         photoId: {type: string, format: uuid, description: 'Of `POST /v1/photos`.'}

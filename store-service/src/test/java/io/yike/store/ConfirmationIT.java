@@ -142,6 +142,112 @@ class ConfirmationIT {
                 .isInstanceOf(DataIntegrityViolationException.class);
     }
 
+    @Test
+    void aStoreProposesItsLicenceAndSellsOnceItIsConfirmed() {
+        UUID store = city.store("Store", 0);
+        sellsAspirin(store);
+
+        Answer proposed = propose(store, 1, PHARMACY);
+
+        assertThat(proposed.text("/proposed/state")).isEqualTo("waiting");
+        assertThat(proposed.json().path("licences").size()).isZero();
+        assertThat(city.till(store).get("/v1/stores").json().at("/items/0/waiting").asBoolean()).isTrue();
+        Awaitility.await().untilAsserted(() -> assertThat(canHaveAspirin()).isEqualTo("licence_missing"));
+        assertThat(propose(store, 1, PHARMACY).code()).isEqualTo("stale");
+
+        review(store, 2, Map.of("decision", "refuse", "reason", "Unreadable"));
+        assertThat(propose(store, 3, PHARMACY).text("/proposed/state")).isEqualTo("waiting");
+        review(store, 4, Map.of("decision", "confirm"));
+
+        Awaitility.await().untilAsserted(() -> assertThat(canHaveAspirin()).isEmpty());
+    }
+
+    @Test
+    void proposingTheConfirmedLicencesWithdrawsTheProposalButNotAWaitingMove() {
+        UUID store = city.store("Store", 0, profile -> profile.put("chainId", chainId));
+        propose(store, 1, PHARMACY);
+
+        assertThat(propose(store, 2, List.of()).json().has("proposed")).isFalse();
+
+        edit(chain, store, 3, "address", "Elsewhere 9");
+        assertThat(propose(store, 4, List.of()).text("/proposed/address")).isEqualTo("Elsewhere 9");
+    }
+
+    @Test
+    void refusesMalformedProposalsAndTrust() {
+        UUID store = city.store("Store", 0);
+        ApiClient till = city.till(store).withHeader("If-Match", "\"1\"");
+        String proposal = "/v1/stores/" + store + "/licence-proposal";
+        String trust = "/v1/trusted-chains/" + chainId;
+        Map<String, Object> huge = Map.of("licences", "x".repeat(100_000));
+
+        assertThat(propose(store, 1, List.of(PHARMACY.getFirst(), PHARMACY.getFirst())).code()).isEqualTo("duplicate_entry");
+        assertThat(propose(store, 1, List.of(Map.of("licence", "medicine"))).status()).isEqualTo(400);
+        assertThat(till.put(proposal, huge).status()).isEqualTo(413);
+        assertThat(till.put(proposal, new byte[] {1}, "text/plain").status()).isEqualTo(415);
+        assertThat(city.operator().get("/v1/trusted-chains/none").status()).isEqualTo(400);
+        assertThat(city.operator().put(trust, Map.of()).status()).isEqualTo(400);
+        assertThat(city.operator().put(trust, huge).status()).isEqualTo(413);
+        assertThat(city.operator().put(trust, new byte[] {1}, "text/plain").status()).isEqualTo(415);
+    }
+
+    @Test
+    void aTrustedChainsStoreIsConfirmedAtOnceAndItsLicencesAreNot() {
+        trust(true);
+        Map<String, Object> profile = city.profile("New", 0);
+        profile.put("licences", PHARMACY);
+
+        Answer registered = chain.post("/v1/stores", profile);
+        UUID store = UUID.fromString(registered.text("/id"));
+        sellsAspirin(store);
+
+        assertThat(registered.json().path("confirmed").asBoolean()).isTrue();
+        assertThat(registered.text("/proposed/licences/0/licence")).isEqualTo("medicine");
+        Awaitility.await().untilAsserted(() -> assertThat(canHaveAspirin()).isEqualTo("licence_missing"));
+
+        Answer confirmed = review(store, registered.json().path("version").asInt(), Map.of("decision", "confirm"));
+        Answer moved = edit(chain, store, confirmed.json().path("version").asInt(), "address", "Elsewhere 9");
+
+        assertThat(moved.text("/address")).isEqualTo("Street 1");
+        assertThat(moved.text("/proposed/address")).isEqualTo("Elsewhere 9");
+    }
+
+    @Test
+    void trustConfirmsWaitingStoresButNoRefusedOnesAndCanBeEnded() {
+        UUID waiting = UUID.fromString(chain.post("/v1/stores", city.profile("Waiting", 0)).text("/id"));
+        UUID refused = UUID.fromString(chain.post("/v1/stores", city.profile("Refused", 0)).text("/id"));
+        review(refused, 1, Map.of("decision", "refuse", "reason", "No such shop"));
+
+        trust(true);
+        trust(true);
+
+        assertThat(city.operator().get("/v1/trusted-chains/" + chainId).json().path("trusted").asBoolean()).isTrue();
+        assertThat(isConfirmed(waiting)).isTrue();
+        assertThat(isConfirmed(refused)).isFalse();
+        Answer moved = edit(chain, waiting, 2, "address", "Elsewhere 9");
+        assertThat(moved.text("/address")).isEqualTo("Elsewhere 9");
+        assertThat(moved.json().has("proposed")).isFalse();
+
+        trust(false);
+
+        assertThat(isConfirmed(waiting)).isTrue();
+        assertThat(isConfirmed(UUID.fromString(chain.post("/v1/stores", city.profile("Later", 0)).text("/id")))).isFalse();
+    }
+
+    private void trust(boolean trusted) {
+        assertThat(city.operator().put("/v1/trusted-chains/" + chainId, Map.of("trusted", trusted)).status()).isEqualTo(200);
+    }
+
+    private boolean isConfirmed(UUID store) {
+        return city.till(store).get("/v1/stores").json().at("/items/0/confirmed").asBoolean();
+    }
+
+    private Answer propose(UUID store, int version, List<Map<String, Object>> licences) {
+        return city.till(store)
+                .withHeader("If-Match", "\"" + version + "\"")
+                .put("/v1/stores/" + store + "/licence-proposal", Map.of("licences", licences));
+    }
+
     private Answer edit(ApiClient editor, UUID store, int version, String field, Object value) {
         Map<String, Object> profile = city.profile("Store", 0);
         profile.put(field, value);

@@ -119,6 +119,25 @@ class StoreAccessIT {
                     .withHeader("If-Match", "\"1\"")
                     .post("/v1/stores/" + registered.text("/id") + "/review", Map.of("decision", "confirm"));
         });
+        BiFunction<OwnersCall, UUID, OwnersCall> propose = (call, id) -> call.withHeader("If-Match", "\"1\"")
+                .put("/v1/stores/" + id + "/licence-proposal", Map.of("licences", List.of()));
+        walk.on("proposeLicences")
+                .as(Role.STORE, () -> {
+                    UUID id = store(city);
+                    return propose.apply(by(StoreFixtures.till(id.toString())), id);
+                })
+                .as(Role.CHAIN, () -> propose.apply(by(chain), store(city)).not(Tokens.caller(Role.CHAIN, "chain:" + otherChain)))
+                .on("getChainTrust")
+                .as(Role.OPERATOR, () -> by(operator).get("/v1/trusted-chains/" + otherChain))
+                .on("setChainTrust")
+                .as(Role.OPERATOR, () -> by(operator).put("/v1/trusted-chains/" + UUID.randomUUID(), Map.of("trusted", true)))
+                .on("getRestrictedCategories")
+                .as(Role.OPERATOR, () -> by(operator).get("/v1/restricted-categories"))
+                .on("setRestrictedCategories")
+                .as(Role.OPERATOR, () -> {
+                    Answer list = api.as(operator).get("/v1/restricted-categories");
+                    return by(operator).withHeader("If-Match", list.header("ETag")).put("/v1/restricted-categories", list.as(Map.class));
+                });
         keepersAndServices(walk, city, "getAvailability", (call, id) -> call.get("/v1/stores/" + id + "/availability"));
         keepers(
                 walk,

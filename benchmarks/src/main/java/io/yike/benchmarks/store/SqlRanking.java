@@ -107,7 +107,7 @@ final class SqlRanking implements AutoCloseable {
                         .append('\t')
                         .append(item.available())
                         .append('\t')
-                        .append(item.licence() == null ? "\\N" : item.licence().name())
+                        .append(Objects.toString(item.restriction().stated(), "\\N"))
                         .append('\n');
             }
         }

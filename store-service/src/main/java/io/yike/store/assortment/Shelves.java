@@ -135,7 +135,7 @@ public final class Shelves {
         boolean sells(ShelfItem item) {
             return item.available() > outlet.store().profile().safetyStock()
                     && (item.capability() == null || offered.contains(item.capability()))
-                    && (item.licence() == null || held.contains(item.licence()));
+                    && item.restriction().allowsOnline(held);
         }
     }
 }

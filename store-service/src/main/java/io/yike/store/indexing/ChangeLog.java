@@ -2,6 +2,8 @@ package io.yike.store.indexing;
 
 import static io.yike.kit.wire.Words.constantOrNull;
 
+import io.yike.store.restricting.RestrictedCategories;
+import io.yike.store.restricting.RestrictionRules;
 import io.yike.kit.jdbc.Row;
 import io.yike.payments.Money;
 import io.yike.store.ranking.Label;
@@ -52,11 +54,13 @@ public class ChangeLog {
 
     private final JdbcClient jdbc;
     private final Stores stores;
+    private final RestrictedCategories restricted;
     private final TransactionTemplate oneSnapshot;
 
-    ChangeLog(JdbcClient jdbc, Stores stores, PlatformTransactionManager transactions) {
+    ChangeLog(JdbcClient jdbc, Stores stores, RestrictedCategories restricted, PlatformTransactionManager transactions) {
         this.jdbc = jdbc;
         this.stores = stores;
+        this.restricted = restricted;
         this.oneSnapshot = new TransactionTemplate(transactions);
         this.oneSnapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
         this.oneSnapshot.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -138,8 +142,9 @@ public class ChangeLog {
         }
     }
 
-    private static void shelve(JdbcClient.StatementSpec items, StoreMap into) {
-        try (Stream<Shelved> shelved = items.withFetchSize(ITEMS_AT_ONCE).query(Row.to(ChangeLog::shelved)).stream()) {
+    private void shelve(JdbcClient.StatementSpec items, StoreMap into) {
+        RestrictionRules rules = restricted.rules();
+        try (Stream<Shelved> shelved = items.withFetchSize(ITEMS_AT_ONCE).query(Row.to(row -> shelved(row, rules))).stream()) {
             shelved.forEach(item -> item.put(into));
         }
     }
@@ -158,7 +163,8 @@ public class ChangeLog {
         return new Standing(stores.store(row), (int) row.number("open_orders"));
     }
 
-    private static Shelved shelved(Row row) throws SQLException {
+    private static Shelved shelved(Row row, RestrictionRules rules) throws SQLException {
+        String category = row.findText("category").orElse(null);
         return new Shelved(
                 row.uuid("store_id"),
                 row.text("sku"),
@@ -167,11 +173,8 @@ public class ChangeLog {
                         new Money(row.number("price_amount"), row.text("price_currency")),
                         constantOrNull(
                                 Capability.class, row.findText("capability").orElse(null)),
-                        constantOrNull(Licence.class, row.findText("licence").orElse(null)),
-                        Label.of(
-                                row.text("name"),
-                                row.findText("category").orElse(null),
-                                row.findText("picture").orElse(null))));
+                        Label.of(row.text("name"), category, row.findText("picture").orElse(null)),
+                        rules.of(constantOrNull(Licence.class, row.findText("licence").orElse(null)), category)));
     }
 
     private record Standing(Store store, int openOrders) {

@@ -35,7 +35,7 @@ record Goods(@Nullable PassedOver reason, @Nullable Money price, SortedMap<Strin
             ShelfItem item = outlet.find(line.getKey());
             PassedOver unsellable = item == null
                     ? PassedOver.ITEM_NOT_CARRIED
-                    : Ranking.reasonAgainstSelling(item.capability(), item.licence(), outlet.store(), at);
+                    : Ranking.reasonAgainstSelling(item.capability(), item.restriction(), outlet.store(), at);
             int there = 0;
             if (item != null && unsellable == null) {
                 int spare = item.available() - outlet.store().profile().safetyStock();

@@ -1,5 +1,7 @@
 package io.yike.store.ranking;
 
+import java.time.Instant;
+import java.util.function.Predicate;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Store;
 import java.util.Map;
@@ -25,6 +27,16 @@ public record Outlet(Store store, int openOrders, Map<String, ShelfItem> shelf) 
         Availability said = store.availability();
         return openOrders < store.profile().loadCap()
                 && (said.state() == Availability.State.OPEN || said.until() != null);
+    }
+
+    /// Whether buyers can order any of its items while it is open.
+    public boolean hasItemsOnSale(Instant at) {
+        Predicate<ShelfItem> isOnSale = item -> item.available() > store.profile().safetyStock()
+                && (item.capability() == null || store.profile().capabilities().containsKey(item.capability()))
+                && item.restriction().allowsOnline(store, at);
+        return shelf instanceof Shelf packed
+                ? packed.anyMatch(isOnSale)
+                : shelf.values().stream().anyMatch(isOnSale);
     }
 
     public @Nullable ShelfItem find(String sku) {

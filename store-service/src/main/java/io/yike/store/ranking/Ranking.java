@@ -1,7 +1,7 @@
 package io.yike.store.ranking;
 
 import io.yike.store.registering.domain.Capability;
-import io.yike.store.registering.domain.Licence;
+import io.yike.store.registering.domain.Restriction;
 import io.yike.store.registering.domain.Profile;
 import io.yike.store.registering.domain.Store;
 import io.yike.travel.Coordinate;
@@ -422,11 +422,11 @@ public final class Ranking {
 
     /// Whether the store may sell an item with these needs at that time.
     public static @Nullable PassedOver reasonAgainstSelling(
-            @Nullable Capability capability, @Nullable Licence licence, Store store, Instant at) {
+            @Nullable Capability capability, Restriction restriction, Store store, Instant at) {
         if (capability != null && !store.offersAt(capability, at)) {
             return PassedOver.CAPABILITY_MISSING;
         }
-        return licence != null && !store.isLicensedAt(licence, at) ? PassedOver.LICENCE_MISSING : null;
+        return restriction.allowsOnline(store, at) ? null : PassedOver.LICENCE_MISSING;
     }
 
     private static Mode mode(Wanted wanted) {

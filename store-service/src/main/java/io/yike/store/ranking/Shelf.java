@@ -1,8 +1,9 @@
 package io.yike.store.ranking;
 
+import java.util.function.Predicate;
 import io.yike.payments.Money;
 import io.yike.store.registering.domain.Capability;
-import io.yike.store.registering.domain.Licence;
+import io.yike.store.registering.domain.Restriction;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
     private record Terms(
             String currency,
             @Nullable Capability capability,
-            @Nullable Licence licence) {}
+            Restriction restriction) {}
 
     /// Some neighbours, in the order of their numbers.
     private static final class Board {
@@ -71,8 +72,7 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
                     available[place],
                     new Money(prices[place], told.currency),
                     told.capability,
-                    told.licence,
-                    labels[place]);
+                    labels[place], told.restriction);
         }
 
         Board part(int from, int to) {
@@ -98,7 +98,7 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
         }
 
         void set(int place, int number, ShelfItem item) {
-            Terms told = new Terms(item.price().currency(), item.capability(), item.licence());
+            Terms told = new Terms(item.price().currency(), item.capability(), item.restriction());
             for (Terms known : terms) {
                 if (told.equals(known)) {
                     told = known;
@@ -187,6 +187,20 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
                 action.accept(articles.sku(board.numbers[place]), board.item(place));
             }
         }
+    }
+
+    /// Stops at the first match, whereas `values()` would unpack the whole shelf.
+    boolean anyMatch(Predicate<ShelfItem> wanted) {
+        AtomicReferenceArray<Board> read = boards;
+        for (int at = 0; at < read.length(); at++) {
+            Board board = read.get(at);
+            for (int place = 0; place < board.size(); place++) {
+                if (wanted.test(board.item(place))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Override

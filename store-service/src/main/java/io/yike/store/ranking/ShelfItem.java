@@ -1,5 +1,6 @@
 package io.yike.store.ranking;
 
+import io.yike.store.registering.domain.Restriction;
 import io.yike.payments.Money;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Licence;
@@ -12,10 +13,16 @@ public record ShelfItem(
         int available,
         Money price,
         @Nullable Capability capability,
-        @Nullable Licence licence,
-        Label label) {
+        Label label,
+        Restriction restriction) {
+
+    /// An item whose only restriction is the licence that it states.
+    public ShelfItem(
+            int available, Money price, @Nullable Capability capability, @Nullable Licence licence, Label label) {
+        this(available, price, capability, label, new Restriction(licence, null, false));
+    }
 
     ShelfItem with(Label shared) {
-        return new ShelfItem(available, price, capability, licence, shared);
+        return new ShelfItem(available, price, capability, shared, restriction);
     }
 }

@@ -1,5 +1,7 @@
 package io.yike.store.registering;
 
+import java.util.List;
+import java.util.Set;
 import io.yike.kit.jdbc.Row;
 import io.yike.store.registering.domain.Claim;
 import io.yike.travel.Coordinate;
@@ -12,7 +14,7 @@ import org.springframework.stereotype.Repository;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What chains claim of their stores and no operator has confirmed: one claim a store, the last.
+/// The places and licences that chains and stores proposed and no operator has confirmed: the latest per store.
 @Repository
 public class Claims {
 
@@ -41,6 +43,27 @@ public class Claims {
                         row.instant("claimed_at"),
                         row.findText("refused_because").orElse(null))))
                 .optional();
+    }
+
+    /// The chain's stores with a claim that waits, in the order in which they are to be locked.
+    List<UUID> listWaitingStores(UUID chainId) {
+        return jdbc.sql("""
+                        SELECT store_id FROM store_claim JOIN store ON store.id = store_id
+                         WHERE chain_id = :chain AND refused_because IS NULL
+                         ORDER BY store_id""")
+                .param("chain", chainId)
+                .query(Row.to(row -> row.uuid("store_id")))
+                .list();
+    }
+
+    /// Those of the stores that have a claim that waits.
+    public Set<UUID> waitingAmong(List<UUID> storeIds) {
+        return jdbc.sql("""
+                        SELECT store_id FROM store_claim
+                         WHERE store_id = ANY (CAST(:stores AS uuid[])) AND refused_because IS NULL""")
+                .param("stores", storeIds.stream().map(UUID::toString).toArray(String[]::new))
+                .query(Row.to(row -> row.uuid("store_id")))
+                .set();
     }
 
     void put(UUID storeId, Claim claim, Instant now) {

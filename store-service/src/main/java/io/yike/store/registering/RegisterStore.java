@@ -1,5 +1,6 @@
 package io.yike.store.registering;
 
+import io.yike.store.registering.domain.Licence;
 import io.yike.kit.id.Ids;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Claim;
@@ -22,12 +23,14 @@ public class RegisterStore {
 
     private final Stores stores;
     private final Claims claims;
+    private final TrustedChains trustedChains;
     private final Ids ids;
     private final Clock clock;
 
-    RegisterStore(Stores stores, Claims claims, Ids ids, Clock clock) {
+    RegisterStore(Stores stores, Claims claims, TrustedChains trustedChains, Ids ids, Clock clock) {
         this.stores = stores;
         this.claims = claims;
+        this.trustedChains = trustedChains;
         this.ids = ids;
         this.clock = clock;
     }
@@ -45,7 +48,7 @@ public class RegisterStore {
         Store store = new Store(ids.next(), unlicensed, open, 1, now);
         stores.add(store, null);
         claims.put(store.id(), claim, now);
-        return store;
+        return withTrustedPlace(store);
     }
 
     /// What became of an edit or a review.
@@ -84,7 +87,7 @@ public class RegisterStore {
                 if (!known && !claim.isSameAs(confirmed)) {
                     claims.put(storeId, claim, now);
                 }
-                yield new StoreEdit.Edited(save(store, profile.with(confirmed)));
+                yield new StoreEdit.Edited(withTrustedPlace(save(store, profile.with(confirmed))));
             }
             case Editor.Till _ -> {
                 if (!claim.isSamePlaceAs(confirmed)) {
@@ -98,7 +101,55 @@ public class RegisterStore {
         };
     }
 
-    /// An operator's decision about what the chain claims.
+    /// Submits the store's licences for review. A proposed place that still waits stays in the claim.
+    public StoreEdit proposeLicences(UUID storeId, long version, Map<Licence, Profile.HeldLicence> licences) {
+        Store store = stores.lock(storeId).orElseThrow();
+        if (store.version() != version) {
+            return new StoreEdit.Stale();
+        }
+        Claim current = Claim.of(store.profile());
+        boolean isConfirmed = stores.isConfirmed(storeId);
+        Claim place = claims.find(storeId)
+                .filter(unconfirmed -> unconfirmed.refusedBecause() == null || !isConfirmed)
+                .map(Claims.Unconfirmed::claim)
+                .orElse(current);
+        Claim claim = new Claim(place.address(), place.point(), licences);
+        if (isConfirmed && claim.isSameAs(current)) {
+            claims.remove(storeId);
+        } else {
+            claims.put(storeId, claim, clock.instant());
+        }
+        return new StoreEdit.Edited(save(store, store.profile()));
+    }
+
+    /// Confirms the waiting place of a store whose chain has just become trusted.
+    void confirmTrustedPlace(UUID storeId) {
+        withTrustedPlace(stores.lock(storeId).orElseThrow());
+    }
+
+    /// Confirms the place that a trusted chain claims; claimed licences keep waiting. A store that holds a
+    /// licence does not move this way, because a licence is issued for its premises.
+    private Store withTrustedPlace(Store store) {
+        UUID chainId = store.profile().chainId();
+        if (chainId == null || !store.profile().licences().isEmpty() || !trustedChains.contains(chainId)) {
+            return store;
+        }
+        Claim claim = claims.find(store.id())
+                .filter(unconfirmed -> unconfirmed.refusedBecause() == null)
+                .map(Claims.Unconfirmed::claim)
+                .orElse(null);
+        if (claim == null || (stores.isConfirmed(store.id()) && claim.isSamePlaceAs(Claim.of(store.profile())))) {
+            return store;
+        }
+        if (claim.licences().isEmpty()) {
+            claims.remove(store.id());
+        }
+        Store saved = save(store, store.profile().with(new Claim(claim.address(), claim.point(), Map.of())));
+        stores.confirm(saved, "trusted chain " + chainId);
+        return saved;
+    }
+
+    /// An operator's decision about what the chain or the store claims.
     ///
     /// @param refusal why not; null confirms it
     public StoreEdit review(UUID storeId, long version, @Nullable String refusal, String subject) {

@@ -103,6 +103,14 @@ public class Stores {
                 .single();
     }
 
+    /// Those of the stores whose place is confirmed.
+    public Set<UUID> confirmedAmong(List<UUID> storeIds) {
+        return jdbc.sql("SELECT id FROM store WHERE id = ANY (CAST(:stores AS uuid[])) AND confirmed_by IS NOT NULL")
+                .param("stores", texts(Set.copyOf(storeIds)))
+                .query(Row.to(row -> row.uuid("id")))
+                .set();
+    }
+
     public Optional<Store> find(UUID storeId) {
         return jdbc.sql("SELECT * FROM store WHERE id = :id")
                 .param("id", storeId)

@@ -1,5 +1,9 @@
 package io.yike.store.routing;
 
+import io.yike.store.registering.domain.Capability;
+import io.yike.store.routing.domain.RoutedOrder;
+import io.yike.store.stocking.domain.Item;
+import io.yike.store.restricting.RestrictedCategories;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.store.HappenedAt;
 import io.yike.store.indexing.StoreIndex;
@@ -52,6 +56,7 @@ public class AnswerOffer {
     private final Stores stores;
     private final StoreAccess access;
     private final Items items;
+    private final RestrictedCategories restricted;
     private final ReserveStock stock;
     private final StoreSearch search;
     private final Deadlines deadlines;
@@ -63,7 +68,7 @@ public class AnswerOffer {
             StoreIndex index,
             Stores stores,
             StoreAccess access,
-            Items items,
+            Items items, RestrictedCategories restricted,
             ReserveStock stock,
             StoreSearch search,
             Deadlines deadlines,
@@ -74,6 +79,7 @@ public class AnswerOffer {
         this.stores = stores;
         this.access = access;
         this.items = items;
+        this.restricted = restricted;
         this.stock = stock;
         this.search = search;
         this.deadlines = deadlines;
@@ -255,7 +261,7 @@ public class AnswerOffer {
                 open.offer().lines(),
                 before,
                 changes,
-                replacements(changes, store, now),
+                replacements(changes, open.routing().order(), store, now),
                 open.routing().order().atStorePrices());
     }
 
@@ -315,18 +321,13 @@ public class AnswerOffer {
         return ended;
     }
 
-    private Map<String, Replacement> replacements(List<LineChange> changes, Store store, Instant now) {
+    private Map<String, Replacement> replacements(List<LineChange> changes, RoutedOrder order, Store store, Instant now) {
         Map<String, Replacement> replacements = new HashMap<>();
         for (LineChange change : changes) {
             if (change.substitute() != null) {
                 items.find(store.id(), change.substitute().sku())
                         .filter(item -> item.sale().on()
-                                && Ranking.reasonAgainstSelling(
-                                                item.description().capability(),
-                                                item.description().licence(),
-                                                store,
-                                                now)
-                                        == null)
+                                && isOffered(item, store, now) && new LicenceCheck(restricted.rules(), order, store, now).allows(item))
                         .ifPresent(item -> replacements.put(
                                 item.sku(),
                                 new Replacement(
@@ -336,6 +337,11 @@ public class AnswerOffer {
             }
         }
         return replacements;
+    }
+
+    private static boolean isOffered(Item item, Store store, Instant now) {
+        Capability capability = item.description().capability();
+        return capability == null || store.offersAt(capability, now);
     }
 
     private static int positionOf(String sku, Offer offer, List<LineChange> changes) {

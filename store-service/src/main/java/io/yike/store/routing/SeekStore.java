@@ -1,5 +1,7 @@
 package io.yike.store.routing;
 
+import io.yike.store.restricting.RestrictedCategories;
+import io.yike.store.restricting.RestrictionRules;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.id.Ids;
 import io.yike.store.StoreSettings;
@@ -61,6 +63,7 @@ public class SeekStore {
     private final Candidates kept;
     private final Stores stores;
     private final Items items;
+    private final RestrictedCategories restricted;
     private final ReserveStock stock;
     private final EndRouting endRouting;
     private final StoreIndex index;
@@ -75,7 +78,7 @@ public class SeekStore {
             Routings routings,
             Candidates kept,
             Stores stores,
-            Items items,
+            Items items, RestrictedCategories restricted,
             ReserveStock stock,
             EndRouting endRouting,
             StoreIndex index,
@@ -89,6 +92,7 @@ public class SeekStore {
         this.kept = kept;
         this.stores = stores;
         this.items = items;
+        this.restricted = restricted;
         this.stock = stock;
         this.endRouting = endRouting;
         this.index = index;
@@ -238,7 +242,9 @@ public class SeekStore {
                 items.lock(store.id(), routing.order().pieces().keySet());
         for (int i = 0; i < candidates.size(); i++) {
             if (candidates.get(i).storeId().equals(store.id())) {
-                if (isDearer(routing.order(), candidates.get(i), shelf)) {
+                Map<String, Integer> pieces = routing.order().piecesWithout(candidates.get(i).missing());
+                if (!new LicenceCheck(restricted.rules(), routing.order(), store, now).allowsAll(shelf, pieces)
+                        || isDearer(routing.order(), candidates.get(i), shelf)) {
                     return false;
                 }
                 offer(routing, held.routeUntil(), store, shelf, offeredTo(candidates, i), i, now);
@@ -287,6 +293,7 @@ public class SeekStore {
         boolean later = offerAt != null && offerAt.isAfter(now);
         // Before the store is locked, for which the other orders wait that go to it at the same time.
         search.over(routing);
+        RestrictionRules rules = restricted.rules();
         Optional<Store> locked = stores.lock(candidate.storeId());
         if (locked.isEmpty()) {
             return PassedOver.STORE_CLOSED;
@@ -296,15 +303,19 @@ public class SeekStore {
         if (reason != null) {
             return reason;
         }
+        SortedMap<String, Integer> pieces = order.piecesWithout(candidate.missing());
         Reservation reservation = stock.reserve(
                 order.id(),
                 store.id(),
-                order.piecesWithout(candidate.missing()),
+                pieces,
                 store.profile().safetyStock(),
                 now);
         return switch (reservation) {
             case Reservation.NotCarried _ -> PassedOver.ITEM_NOT_CARRIED;
             case Reservation.SoldOut _ -> PassedOver.ITEM_SOLD_OUT;
+            case Reservation.Reserved reserved
+            when !new LicenceCheck(rules, order, store, now).allowsAll(reserved.items(), pieces) ->
+                PassedOver.LICENCE_MISSING;
             case Reservation.Reserved reserved
             when isDearer(order, candidate, reserved.items()) -> PassedOver.PRICE_HIGHER;
             case Reservation.Reserved reserved -> {

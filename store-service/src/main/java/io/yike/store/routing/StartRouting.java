@@ -1,5 +1,7 @@
 package io.yike.store.routing;
 
+import io.yike.store.restricting.RestrictedCategories;
+import io.yike.store.stocking.Items;
 import io.yike.kit.id.Ids;
 import io.yike.payments.Money;
 import io.yike.store.StoreSettings;
@@ -32,13 +34,15 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Begins an order's way to a store: remembered when it is placed, started when its payment is authorised. A
 /// counter order has its store; its goods are taken from the stock there, and what is missing is recorded, not
-/// refused.
+/// refused. Only a missing licence refuses it.
 @Service
 @Transactional
 public class StartRouting {
 
     private final Routings routings;
     private final Stores stores;
+    private final Items items;
+    private final RestrictedCategories restricted;
     private final ReserveStock stock;
     private final EndRouting endRouting;
     private final StoreSearch search;
@@ -49,7 +53,7 @@ public class StartRouting {
 
     StartRouting(
             Routings routings,
-            Stores stores,
+            Stores stores, Items items, RestrictedCategories restricted,
             ReserveStock stock,
             EndRouting endRouting,
             StoreSearch search,
@@ -59,6 +63,8 @@ public class StartRouting {
             Clock clock) {
         this.routings = routings;
         this.stores = stores;
+        this.items = items;
+        this.restricted = restricted;
         this.stock = stock;
         this.endRouting = endRouting;
         this.search = search;
@@ -109,6 +115,11 @@ public class StartRouting {
             return;
         }
         Store store = found.get();
+        Map<String, Item> carried = items.read(storeId, order.pieces().keySet());
+        if (!new LicenceCheck(restricted.rules(), order, store, now).allowsAll(carried, order.pieces())) {
+            endRouting.fail(routing, NobodyLeft.LICENCE_MISSING, List.of(), now);
+            return;
+        }
         Map<String, Money> prices = new HashMap<>();
         order.lines().forEach(line -> prices.put(line.sku(), line.unitPrice()));
         Map<String, Item> shelf = stock.reserveRegardless(order.id(), storeId, order.pieces(), prices, now);

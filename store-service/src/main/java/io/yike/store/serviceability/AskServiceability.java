@@ -75,7 +75,7 @@ public class AskServiceability {
     }
 
     /// Asks one store, for goods that are in the buyer's hands there: its hours, load and stock are not looked at, but
-    /// it must carry the items for their prices to be known, and reach the destination of a delivery.
+    /// it must carry the items, hold their licences, and reach the destination of a delivery.
     ///
     /// @param destination null for a pickup
     public Answer askCounter(
@@ -86,7 +86,7 @@ public class AskServiceability {
             @Nullable Window window) {
         if (index.map()
                 .find(storeId)
-                .filter(outlet -> outlet.shelf().keySet().containsAll(skus))
+                .filter(outlet -> reasonAgainstCounter(outlet, fulfilment, skus) == null)
                 .isEmpty()) {
             index.catchUp();
         }
@@ -101,9 +101,24 @@ public class AskServiceability {
                 && !outlet.store().profile().reach().covers(point, place)) {
             return new Answer.NotServiceable(List.of(candidate), NobodyLeft.OUT_OF_REACH);
         }
-        return skus.stream().allMatch(sku -> outlet.find(sku) != null)
+        NobodyLeft reason = reasonAgainstCounter(outlet, fulfilment, skus);
+        return reason == null
                 ? serviceable(List.of(candidate), candidate, outlet, skus)
-                : new Answer.NotServiceable(List.of(candidate), NobodyLeft.ITEM_NOT_CARRIED);
+                : new Answer.NotServiceable(List.of(candidate), reason);
+    }
+
+    private @Nullable NobodyLeft reasonAgainstCounter(Outlet outlet, Fulfilment fulfilment, Set<String> skus) {
+        boolean delivered = fulfilment == Fulfilment.DELIVERY;
+        NobodyLeft reason = null;
+        for (String sku : skus) {
+            ShelfItem item = outlet.find(sku);
+            if (item == null) {
+                reason = NobodyLeft.ITEM_NOT_CARRIED;
+            } else if (!item.restriction().allowsAtCounter(outlet.store(), delivered, clock.instant())) {
+                return NobodyLeft.LICENCE_MISSING;
+            }
+        }
+        return reason;
     }
 
     private static Answer serviceable(List<Candidate> candidates, Candidate first, Outlet outlet, Set<String> skus) {

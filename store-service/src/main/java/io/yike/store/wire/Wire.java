@@ -1,5 +1,7 @@
 package io.yike.store.wire;
 
+import io.yike.contracts.store.model.LicenceJson;
+import java.util.List;
 import io.yike.contracts.store.model.CapabilityJson;
 import io.yike.contracts.store.model.GeoPointJson;
 import io.yike.contracts.store.model.MoneyJson;
@@ -42,6 +44,15 @@ public final class Wire {
 
     public static CapabilityJson capability(Enum<?> capability) {
         return CapabilityJson.fromValue(Words.word(capability));
+    }
+
+    public static LicenceJson licence(Enum<?> licence) {
+        return LicenceJson.fromValue(Words.word(licence));
+    }
+
+    /// The `If-Match` of the request is out of date.
+    public static ProblemException stale() {
+        return new ProblemException(new Problem(412, "stale", "It was edited meanwhile", null, List.of(), null));
     }
 
     public static ProblemException refused(String field, String code, String title) {

@@ -300,7 +300,8 @@ class RankingExactnessTest {
             if (item.capability() != null && !store.offersAt(item.capability(), start)) {
                 return PassedOver.CAPABILITY_MISSING;
             }
-            return item.licence() != null && !store.isLicensedAt(item.licence(), start)
+            Licence licence = item.restriction().stated();
+            return licence != null && !store.isLicensedAt(licence, start)
                     ? PassedOver.LICENCE_MISSING
                     : null;
         }

@@ -259,7 +259,7 @@ final class StoreWire {
         return capabilities;
     }
 
-    private static Map<Licence, Profile.HeldLicence> licences(@Nullable List<HeldLicenceJson> wire) {
+    static Map<Licence, Profile.HeldLicence> licences(@Nullable List<HeldLicenceJson> wire) {
         Map<Licence, Profile.HeldLicence> licences = new EnumMap<>(Licence.class);
         for (int i = 0; wire != null && i < wire.size(); i++) {
             Licence licence = constant(Licence.class, wire.get(i).getLicence().getValue());

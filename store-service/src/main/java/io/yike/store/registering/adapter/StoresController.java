@@ -2,7 +2,13 @@ package io.yike.store.registering.adapter;
 
 import static io.yike.kit.wire.Words.constant;
 import static io.yike.store.wire.Wire.refused;
+import static io.yike.store.wire.Wire.stale;
 
+import io.yike.contracts.store.model.LicenceProposalJson;
+import io.yike.contracts.store.model.StoreSummaryJson;
+import io.yike.store.registering.domain.Licence;
+import java.util.Map;
+import java.util.Set;
 import io.yike.contracts.store.api.StoresApi;
 import io.yike.contracts.store.model.AvailabilityChangeJson;
 import io.yike.contracts.store.model.AvailabilityJson;
@@ -139,6 +145,17 @@ class StoresController implements StoresApi {
                 storeId, before.version(), refuses ? storeReview.getReason() : null, caller.subject()));
     }
 
+    @Override
+    public ResponseEntity<StoreJson> proposeLicences(String ifMatch, UUID storeId, LicenceProposalJson proposal) {
+        currentCaller.get().require(Role.STORE, Role.CHAIN);
+        Store before = access.own(storeId);
+        Map<Licence, Profile.HeldLicence> licences = StoreWire.licences(proposal.getLicences());
+        if (!EntityTag.matches(ifMatch, before.version())) {
+            throw stale();
+        }
+        return answer(registerStore.proposeLicences(storeId, before.version(), licences));
+    }
+
     private ResponseEntity<StoreJson> answer(RegisterStore.StoreEdit edit) {
         return switch (edit) {
             case RegisterStore.StoreEdit.Edited(Store store) ->
@@ -208,7 +225,22 @@ class StoresController implements StoresApi {
             }
             return ResponseEntity.ok(nearby(Wire.datum(datum).toWgs84(lat, lng), radiusMetres, filter, limit));
         }
-        return ResponseEntity.ok(own(filter, waiting, cursor == null ? null : Cursor.parse(cursor), limit));
+        return ResponseEntity.ok(withReadiness(own(filter, waiting, cursor == null ? null : Cursor.parse(cursor), limit)));
+    }
+
+    /// Adds to each store whether it is confirmed, waits for an operator, and has anything to sell.
+    private StorePageJson withReadiness(StorePageJson page) {
+        List<UUID> ids = page.getItems().stream().map(StoreSummaryJson::getId).toList();
+        Set<UUID> confirmed = stores.confirmedAmong(ids);
+        Set<UUID> waiting = claims.waitingAmong(ids);
+        Instant now = clock.instant();
+        for (StoreSummaryJson summary : page.getItems()) {
+            UUID id = summary.getId();
+            summary.setConfirmed(confirmed.contains(id));
+            summary.setWaiting(waiting.contains(id));
+            summary.setHasItemsOnSale(index.map().find(id).filter(outlet -> outlet.hasItemsOnSale(now)).isPresent());
+        }
+        return page;
     }
 
     private StorePageJson nearby(Coordinate place, int radiusMetres, Filter filter, int limit) {
@@ -265,9 +297,5 @@ class StoresController implements StoresApi {
 
     private static ProblemException chainRequired() {
         return refused("chainId", "chain_required", "Not a chain of the caller");
-    }
-
-    private static ProblemException stale() {
-        return new ProblemException(new Problem(412, "stale", "It was edited meanwhile", null, List.of(), null));
     }
 }

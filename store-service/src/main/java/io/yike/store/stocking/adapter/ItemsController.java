@@ -6,6 +6,11 @@ import static io.yike.kit.wire.Words.time;
 import static io.yike.kit.wire.Words.timeOrNull;
 import static io.yike.kit.wire.Words.word;
 
+import io.yike.store.restricting.RestrictedCategories;
+import io.yike.store.restricting.RestrictionRules;
+import java.time.Clock;
+import io.yike.store.registering.domain.Store;
+import io.yike.store.registering.domain.Restriction;
 import io.yike.contracts.store.api.ItemsApi;
 import io.yike.contracts.store.model.ItemAvailabilityChangeJson;
 import io.yike.contracts.store.model.ItemJson;
@@ -50,13 +55,17 @@ class ItemsController implements ItemsApi {
     private final Items items;
     private final SetItems setItems;
     private final StoreAccess access;
+    private final RestrictedCategories restricted;
     private final Idempotency idempotency;
+    private final Clock clock;
 
-    ItemsController(Items items, SetItems setItems, StoreAccess access, Idempotency idempotency) {
+    ItemsController(Items items, SetItems setItems, StoreAccess access, RestrictedCategories restricted, Idempotency idempotency, Clock clock) {
         this.items = items;
         this.setItems = setItems;
         this.access = access;
+        this.restricted = restricted;
         this.idempotency = idempotency;
+        this.clock = clock;
     }
 
     @Override
@@ -67,11 +76,12 @@ class ItemsController implements ItemsApi {
             @Nullable String barcode,
             @Nullable String cursor,
             Integer limit) {
-        access.own(storeId);
+        Store store = access.own(storeId);
         List<Item> found =
                 items.list(storeId, new Items.Search(shortage, q, barcode), TextCursor.parse(cursor), limit + 1);
+        RestrictionRules rules = restricted.rules();
         ItemPageJson page = new ItemPageJson(
-                found.stream().limit(limit).map(ItemsController::wire).toList());
+                found.stream().limit(limit).map(item -> wire(store, item, rules)).toList());
         if (found.size() > limit) {
             page.nextCursor(TextCursor.encode(found.get(limit - 1).sku()));
         }
@@ -80,14 +90,14 @@ class ItemsController implements ItemsApi {
 
     @Override
     public ResponseEntity<ItemJson> getItem(UUID storeId, String sku) {
-        access.own(storeId);
+        Store store = access.own(storeId);
         return ResponseEntity.ok(
-                wire(items.find(storeId, sku).orElseThrow(() -> new ProblemException(Problem.notFound()))));
+                wire(store, items.find(storeId, sku).orElseThrow(() -> new ProblemException(Problem.notFound()))));
     }
 
     @Override
     public ResponseEntity<ItemJson> setItem(UUID storeId, String sku, ItemSettingJson itemSetting) {
-        access.own(storeId);
+        Store store = access.own(storeId);
         ItemSetting setting = new ItemSetting(
                 sku,
                 new Statement(
@@ -118,15 +128,15 @@ class ItemsController implements ItemsApi {
                 itemSetting.getCountedAt() == null
                         ? null
                         : itemSetting.getCountedAt().toInstant());
-        return ResponseEntity.ok(wire(done(setItems.set(storeId, setting))));
+        return ResponseEntity.ok(wire(store, done(setItems.set(storeId, setting))));
     }
 
     @Override
     public ResponseEntity<ItemJson> changeItemAvailability(
             UUID storeId, String sku, ItemAvailabilityChangeJson change) {
-        access.own(storeId);
+        Store store = access.own(storeId);
         Instant happenedAt = instantOrNull("happenedAt", change.getHappenedAt());
-        return ResponseEntity.ok(wire(done(setItems.changeSale(storeId, sku, change.getOnSale(), happenedAt))));
+        return ResponseEntity.ok(wire(store, done(setItems.changeSale(storeId, sku, change.getOnSale(), happenedAt))));
     }
 
     @Override
@@ -140,21 +150,21 @@ class ItemsController implements ItemsApi {
     }
 
     private ResponseEntity<ItemJson> photographed(UUID storeId, String sku, @Nullable UUID photoId) {
-        access.own(storeId);
-        return ResponseEntity.ok(wire(done(setItems.changePhoto(storeId, sku, photoId))));
+        Store store = access.own(storeId);
+        return ResponseEntity.ok(wire(store, done(setItems.changePhoto(storeId, sku, photoId))));
     }
 
     @Override
     public ResponseEntity<ItemJson> adjustStock(
             String idempotencyKey, UUID storeId, String sku, StockAdjustmentJson stockAdjustment) {
-        access.own(storeId);
+        Store store = access.own(storeId);
         return idempotency.once(
                 "adjustStock",
                 idempotencyKey,
                 new OfItem(storeId, sku, stockAdjustment),
                 ItemJson.class,
                 () -> ResponseEntity.status(HttpStatus.CREATED)
-                        .body(wire(done(setItems.adjust(
+                        .body(wire(store, done(setItems.adjust(
                                 storeId,
                                 sku,
                                 stockAdjustment.getDelta(),
@@ -164,14 +174,14 @@ class ItemsController implements ItemsApi {
     @Override
     public ResponseEntity<ItemJson> countStock(
             String idempotencyKey, UUID storeId, String sku, StockCountJson stockCount) {
-        access.own(storeId);
+        Store store = access.own(storeId);
         return idempotency.once(
                 "countStock",
                 idempotencyKey,
                 new OfItem(storeId, sku, stockCount),
                 ItemJson.class,
                 () -> ResponseEntity.status(HttpStatus.CREATED)
-                        .body(wire(done(setItems.count(
+                        .body(wire(store, done(setItems.count(
                                 storeId,
                                 sku,
                                 stockCount.getQuantity(),
@@ -201,14 +211,22 @@ class ItemsController implements ItemsApi {
         };
     }
 
-    static ItemJson wire(Item item) {
+    private ItemJson wire(Store store, Item item) {
+        return wire(store, item, restricted.rules());
+    }
+
+    private ItemJson wire(Store store, Item item, RestrictionRules rules) {
         Description description = item.description();
+        Restriction restriction = rules.of(description.licence(), description.category());
         return new ItemJson()
                 .sku(item.sku())
                 .name(item.name())
                 .price(Wire.money(item.price()))
                 .capability(description.capability() == null ? null : Wire.capability(description.capability()))
-                .licence(description.licence() == null ? null : LicenceJson.fromValue(word(description.licence())))
+                .licence(description.licence() == null ? null : Wire.licence(description.licence()))
+                .categoryLicence(restriction.ofCategory() == null ? null : Wire.licence(restriction.ofCategory()))
+                .missingLicences(restriction.missingAt(store, clock.instant()).stream().map(Wire::licence).toList())
+                .counterOnly(restriction.counterOnly())
                 .category(description.category())
                 .picture(description.picture())
                 .photoId(item.photoId())

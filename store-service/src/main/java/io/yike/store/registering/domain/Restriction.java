@@ -1,0 +1,50 @@
+package io.yike.store.registering.domain;
+
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The legal conditions for selling one item.
+///
+/// @param stated the licence that the store entered for the item
+/// @param ofCategory the licence that the item's category requires; the store needs both
+/// @param counterOnly the item may only be handed over at the counter, and never ordered online
+public record Restriction(@Nullable Licence stated, @Nullable Licence ofCategory, boolean counterOnly) {
+
+    /// The required licences that the store lacks at that time.
+    public Set<Licence> missingAt(Store store, Instant at) {
+        Set<Licence> missing = EnumSet.noneOf(Licence.class);
+        if (stated != null && !store.isLicensedAt(stated, at)) {
+            missing.add(stated);
+        }
+        if (ofCategory != null && !store.isLicensedAt(ofCategory, at)) {
+            missing.add(ofCategory);
+        }
+        return missing;
+    }
+
+    /// Whether the store may show the item to buyers and fill routed orders with it.
+    public boolean allowsOnline(Store store, Instant at) {
+        return !counterOnly && isLicensed(store, at);
+    }
+
+    /// The same for a store whose valid licences are already known.
+    public boolean allowsOnline(Set<Licence> held) {
+        return !counterOnly
+                && (stated == null || held.contains(stated))
+                && (ofCategory == null || held.contains(ofCategory));
+    }
+
+    /// Whether the store may sell the item in a counter order.
+    ///
+    /// @param delivered a courier brings the order to the buyer
+    public boolean allowsAtCounter(Store store, boolean delivered, Instant at) {
+        return !(counterOnly && delivered) && isLicensed(store, at);
+    }
+
+    private boolean isLicensed(Store store, Instant at) {
+        return (stated == null || store.isLicensedAt(stated, at))
+                && (ofCategory == null || store.isLicensedAt(ofCategory, at));
+    }
+}

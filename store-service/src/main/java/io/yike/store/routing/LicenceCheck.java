@@ -1,0 +1,30 @@
+package io.yike.store.routing;
+
+import io.yike.store.ranking.Wanted;
+import io.yike.store.registering.domain.Restriction;
+import io.yike.store.registering.domain.Store;
+import io.yike.store.restricting.RestrictionRules;
+import io.yike.store.routing.domain.RoutedOrder;
+import io.yike.store.stocking.domain.Item;
+import java.time.Instant;
+import java.util.Map;
+
+/// Checks an order's items against the store's licences as they are in the database. The index may be a second
+/// behind, and stock may be held for a delivery window for days.
+record LicenceCheck(RestrictionRules rules, RoutedOrder order, Store store, Instant now) {
+
+    boolean allows(Item item) {
+        Restriction restriction =
+                rules.of(item.description().licence(), item.description().category());
+        return order.counterStoreId() == null
+                ? restriction.allowsOnline(store, now)
+                : restriction.allowsAtCounter(store, order.fulfilment() == Wanted.Fulfilment.DELIVERY, now);
+    }
+
+    /// Whether the store may sell every item of which it is to supply pieces.
+    boolean allowsAll(Map<String, Item> items, Map<String, Integer> pieces) {
+        return items.values().stream()
+                .filter(item -> pieces.getOrDefault(item.sku(), 0) > 0)
+                .allMatch(this::allows);
+    }
+}

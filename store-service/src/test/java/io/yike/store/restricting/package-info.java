@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.store.restricting;
+
+import org.jspecify.annotations.NullMarked;
