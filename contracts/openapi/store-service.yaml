@@ -760,7 +760,7 @@ paths:
 
         A table is read as people save it: separated text or an `.xlsx`, whatever the encoding, separator and line ends. What it is, is told from its content, not from the
         content type. Its heading names `sku` and any of `name`, `price`, `currency`, `onHand`, `countedAt`, `capability`, `licence`, `category`, `picture`,
-        `barcode`, `weightGrams`, `volumeMillilitres`, `cold`, `onSale`, in any letter case or by a common Chinese or English name (`条码`, `售价`, `库存`); `barcode` serves as `sku` where there is none. A column that is not
+        `barcode`, `weightGrams`, `volumeMillilitres`, `cold`, `onSale`, in any letter case or by a common Chinese, English or Portuguese name (`条码`, `售价`, `库存`); `barcode` serves as `sku` where there is none. A column that is not
         there changes nothing, an empty cell is an absent value, and other columns are ignored and named in the answer. A new item needs a name and a price.
 
         `application/x-ndjson` has one object per line with the same names, and prices in minor units.
@@ -768,6 +768,9 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/PriceUnit'}
         - {$ref: '#/components/parameters/FileCountedAt'}
+        - {$ref: '#/components/parameters/FileColumns'}
+        - {$ref: '#/components/parameters/FileDecimalMark'}
+        - {$ref: '#/components/parameters/FileEncoding'}
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
@@ -806,6 +809,9 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/PriceUnit'}
         - {$ref: '#/components/parameters/FileCountedAt'}
+        - {$ref: '#/components/parameters/FileColumns'}
+        - {$ref: '#/components/parameters/FileDecimalMark'}
+        - {$ref: '#/components/parameters/FileEncoding'}
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
@@ -1273,9 +1279,26 @@ components:
       name: priceUnit
       in: query
       description: >-
-        Of prices in a column that does not say it: `major` (yuan) or `minor` (fen). Absent, it is told from all prices of the file and from those that the store has; where they leave it open,
+        Of prices in a column that does not say it: `major` (euros, yuan) or `minor` (cents, fen). Absent, it is told from all prices of the file and from those that the store has; where they leave it open,
         the file is refused with `price_unit_unclear`.
       schema: {type: string, enum: [major, minor]}
+    FileColumns:
+      name: columns
+      in: query
+      description: >-
+        Assigns the file's columns by position, separated by commas: one of `reading.fields`, `ignore`, or `auto` to go by the heading. Columns after the last entry are `auto`.
+        With this parameter, a file with unknown, missing or repeated headings is read instead of refused, so that a dry run with `auto` returns its columns.
+      schema: {type: string, maxLength: 4000, pattern: '^[A-Za-z,]+$'}
+    FileDecimalMark:
+      name: decimalMark
+      in: query
+      description: "How to read a number such as `1.250`: `point` or `comma` is the decimal mark. Default: what the file's other numbers show, else the custom of the city's country."
+      schema: {type: string, pattern: '^(point|comma)$'}
+    FileEncoding:
+      name: encoding
+      in: query
+      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content and the city's country."
+      schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}
     FileCountedAt:
       name: countedAt
       in: query
@@ -1798,10 +1821,45 @@ components:
           description: The first hundred; all of them by `listImportErrors`.
           items: {$ref: '#/components/schemas/ImportError'}
         ignoredColumns: {type: array, items: {type: string}, description: Columns of the file that were not read.}
-        priceUnit: {type: string, enum: [major, minor], description: 'How its prices were read: `major` is yuan, `minor` fen. Absent without prices.'}
+        priceUnit: {type: string, enum: [major, minor], description: 'How its prices were read: `major` (euros, yuan) or `minor` (cents, fen). Absent without prices.'}
         changes: {$ref: '#/components/schemas/ImportChanges'}
+        reading: {$ref: '#/components/schemas/ItemFileReading'}
         startedAt: {type: string, format: date-time}
         finishedAt: {type: string, format: date-time}
+    ItemFileReading:
+      type: object
+      description: How the file was read.
+      required: [encodings, decimalMark, headingLine, fields, columns, sampleRows, skippedCount, skippedRows]
+      properties:
+        encoding: {type: string, description: Absent for a workbook.}
+        encodings: {type: array, items: {type: string}, description: Values for the parameter `encoding`; empty for a workbook.}
+        decimalMark: {type: string, description: '`point` or `comma`.'}
+        headingLine: {type: integer, format: int64, description: 'From 1; 0 if the file has no heading.'}
+        fields: {type: array, items: {type: string}, description: The fields that a column can be assigned to.}
+        columns: {type: array, items: {$ref: '#/components/schemas/ItemFileColumn'}, description: In the order of the file.}
+        sampleRows: {type: array, items: {$ref: '#/components/schemas/ItemFileSampleRow'}, description: 'The first five usable rows, and up to three later ones with letters outside ASCII.'}
+        skippedCount: {type: integer, format: int64, description: 'Rows that are not items, such as titles. Refused items are in `errors`.'}
+        skippedRows: {type: array, items: {$ref: '#/components/schemas/ItemFileSkippedRow'}, description: 'The first 1,000 of them.'}
+    ItemFileColumn:
+      type: object
+      required: [heading, example]
+      properties:
+        heading: {type: string, description: Empty if the column has none.}
+        field: {type: string, description: Absent if the column is ignored.}
+        example: {type: string, description: Its first value; empty if it has none.}
+    ItemFileSampleRow:
+      type: object
+      required: [line, values]
+      properties:
+        line: {type: integer, format: int64}
+        values: {type: object, additionalProperties: {type: string}, description: 'By field. Numbers have a decimal point and no grouping; `price` is in minor units.'}
+    ItemFileSkippedRow:
+      type: object
+      required: [line, reason, text]
+      properties:
+        line: {type: integer, format: int64}
+        reason: {type: string, description: 'For example `above_heading` or `repeated_heading`.'}
+        text: {type: string, description: The beginning of the row.}
     ImportChanges:
       type: object
       description: What an import would change; of a trial only.
