@@ -1,7 +1,7 @@
 store-service:
   registerStore:
     own: {chain: registers its own}
-    any: {operator: lets stores without a chain in}
+    any: {operator: lets stores without a chain in, service: registers an application that an operator confirmed}
   listStores:
     own: {store: is the store, chain: of the chain}
     any: {operator: keeps the city's stores}

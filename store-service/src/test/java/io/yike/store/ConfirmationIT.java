@@ -151,7 +151,12 @@ class ConfirmationIT {
 
         assertThat(proposed.text("/proposed/state")).isEqualTo("waiting");
         assertThat(proposed.json().path("licences").size()).isZero();
-        assertThat(city.till(store).get("/v1/stores").json().at("/items/0/waiting").asBoolean()).isTrue();
+        assertThat(city.till(store)
+                        .get("/v1/stores")
+                        .json()
+                        .at("/items/0/waiting")
+                        .asBoolean())
+                .isTrue();
         Awaitility.await().untilAsserted(() -> assertThat(canHaveAspirin()).isEqualTo("licence_missing"));
         assertThat(propose(store, 1, PHARMACY).code()).isEqualTo("stale");
 
@@ -181,14 +186,18 @@ class ConfirmationIT {
         String trust = "/v1/trusted-chains/" + chainId;
         Map<String, Object> huge = Map.of("licences", "x".repeat(100_000));
 
-        assertThat(propose(store, 1, List.of(PHARMACY.getFirst(), PHARMACY.getFirst())).code()).isEqualTo("duplicate_entry");
-        assertThat(propose(store, 1, List.of(Map.of("licence", "medicine"))).status()).isEqualTo(400);
+        assertThat(propose(store, 1, List.of(PHARMACY.getFirst(), PHARMACY.getFirst()))
+                        .code())
+                .isEqualTo("duplicate_entry");
+        assertThat(propose(store, 1, List.of(Map.of("licence", "medicine"))).status())
+                .isEqualTo(400);
         assertThat(till.put(proposal, huge).status()).isEqualTo(413);
         assertThat(till.put(proposal, new byte[] {1}, "text/plain").status()).isEqualTo(415);
         assertThat(city.operator().get("/v1/trusted-chains/none").status()).isEqualTo(400);
         assertThat(city.operator().put(trust, Map.of()).status()).isEqualTo(400);
         assertThat(city.operator().put(trust, huge).status()).isEqualTo(413);
-        assertThat(city.operator().put(trust, new byte[] {1}, "text/plain").status()).isEqualTo(415);
+        assertThat(city.operator().put(trust, new byte[] {1}, "text/plain").status())
+                .isEqualTo(415);
     }
 
     @Test
@@ -214,14 +223,21 @@ class ConfirmationIT {
 
     @Test
     void trustConfirmsWaitingStoresButNoRefusedOnesAndCanBeEnded() {
-        UUID waiting = UUID.fromString(chain.post("/v1/stores", city.profile("Waiting", 0)).text("/id"));
-        UUID refused = UUID.fromString(chain.post("/v1/stores", city.profile("Refused", 0)).text("/id"));
+        UUID waiting = UUID.fromString(
+                chain.post("/v1/stores", city.profile("Waiting", 0)).text("/id"));
+        UUID refused = UUID.fromString(
+                chain.post("/v1/stores", city.profile("Refused", 0)).text("/id"));
         review(refused, 1, Map.of("decision", "refuse", "reason", "No such shop"));
 
         trust(true);
         trust(true);
 
-        assertThat(city.operator().get("/v1/trusted-chains/" + chainId).json().path("trusted").asBoolean()).isTrue();
+        assertThat(city.operator()
+                        .get("/v1/trusted-chains/" + chainId)
+                        .json()
+                        .path("trusted")
+                        .asBoolean())
+                .isTrue();
         assertThat(isConfirmed(waiting)).isTrue();
         assertThat(isConfirmed(refused)).isFalse();
         Answer moved = edit(chain, waiting, 2, "address", "Elsewhere 9");
@@ -231,15 +247,31 @@ class ConfirmationIT {
         trust(false);
 
         assertThat(isConfirmed(waiting)).isTrue();
-        assertThat(isConfirmed(UUID.fromString(chain.post("/v1/stores", city.profile("Later", 0)).text("/id")))).isFalse();
+        assertThat(isConfirmed(UUID.fromString(
+                        chain.post("/v1/stores", city.profile("Later", 0)).text("/id"))))
+                .isFalse();
+    }
+
+    @Test
+    void theStoreOfAConfirmedApplicationNeedsNoSecondConfirmation() {
+        Answer registered = api.as(Tokens.service()).post("/v1/stores", city.profile("Applicant", 0));
+
+        assertThat(registered.json().path("confirmed").asBoolean()).isTrue();
     }
 
     private void trust(boolean trusted) {
-        assertThat(city.operator().put("/v1/trusted-chains/" + chainId, Map.of("trusted", trusted)).status()).isEqualTo(200);
+        assertThat(city.operator()
+                        .put("/v1/trusted-chains/" + chainId, Map.of("trusted", trusted))
+                        .status())
+                .isEqualTo(200);
     }
 
     private boolean isConfirmed(UUID store) {
-        return city.till(store).get("/v1/stores").json().at("/items/0/confirmed").asBoolean();
+        return city.till(store)
+                .get("/v1/stores")
+                .json()
+                .at("/items/0/confirmed")
+                .asBoolean();
     }
 
     private Answer propose(UUID store, int version, List<Map<String, Object>> licences) {

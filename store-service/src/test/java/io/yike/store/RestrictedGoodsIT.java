@@ -65,27 +65,35 @@ class RestrictedGoodsIT {
             TOBACCO  = 香烟; 烟草; 烟酒; 电子烟; Tobacco; Cigarettes; E-cigarettes; Wine and tobacco; Tabaco; Cigarros
             """)
     void theDefaultsRecogniseRestrictedCategories(Licence licence, String names) {
-        assertThat(names.split("; ", -1)).allSatisfy(name ->
-                assertThat(categories.rules().of(null, name).ofCategory()).as(name).isEqualTo(licence));
+        assertThat(names.split("; ", -1))
+                .allSatisfy(name -> assertThat(categories.rules().of(null, name).ofCategory())
+                        .as(name)
+                        .isEqualTo(licence));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "酒水饮料; 酒水/饮料; 酒水饮料/矿泉水; 烟酒饮料/矿泉水; 料酒; 调味料酒; 酒精棉片; 酒具; 无醇啤酒; 山药; 药妆; 烟花; 烟熏食品; 蟑螂药",
-        "Medicated plasters; Medicine cabinets; Wine glasses; Wine vinegar; Ginger beer; Non-alcoholic beer; Swine",
-        "Alcohol wipes; White spirit; Origin; Sale; Drugstore; Drinks; Snacks; Breakfast; Fresh food; Household",
-        "Parafarmácia; Vinagre de vinho; Copos de vinho; Cerveja sem álcool; Bebidas não alcoólicas; Álcool gel; ---"
-    })
+    @ValueSource(
+            strings = {
+                "酒水饮料; 酒水/饮料; 酒水饮料/矿泉水; 烟酒饮料/矿泉水; 料酒; 调味料酒; 酒精棉片; 酒具; 无醇啤酒; 山药; 药妆; 烟花; 烟熏食品; 蟑螂药",
+                "Medicated plasters; Medicine cabinets; Wine glasses; Wine vinegar; Ginger beer; Non-alcoholic beer; Swine",
+                "Alcohol wipes; White spirit; Origin; Sale; Drugstore; Drinks; Snacks; Breakfast; Fresh food; Household",
+                "Parafarmácia; Vinagre de vinho; Copos de vinho; Cerveja sem álcool; Bebidas não alcoólicas; Álcool gel; ---"
+            })
     void theDefaultsLeaveSimilarCategoriesAlone(String names) {
-        assertThat(names.split("; ", -1)).allSatisfy(name ->
-                assertThat(categories.rules().of(null, name).ofCategory()).as(name).isNull());
+        assertThat(names.split("; ", -1))
+                .allSatisfy(name -> assertThat(categories.rules().of(null, name).ofCategory())
+                        .as(name)
+                        .isNull());
     }
 
     @Test
     void importedMedicineIsSoldOnlyWithTheLicence() {
         UUID store = licensed();
-        city.till(store).post("/v1/stores/" + store + "/imports",
-                "sku,name,price,onHand,category\nibu,布洛芬,1500,9,药品\n".getBytes(UTF_8), "text/csv");
+        city.till(store)
+                .post(
+                        "/v1/stores/" + store + "/imports",
+                        "sku,name,price,onHand,category\nibu,布洛芬,1500,9,药品\n".getBytes(UTF_8),
+                        "text/csv");
 
         JsonNode item = city.item(store, "ibu");
         assertThat(item.path("categoryLicence").asString()).isEqualTo("medicine");
@@ -110,9 +118,7 @@ class RestrictedGoodsIT {
         jdbc.sql("""
                         INSERT INTO item (store_id, sku, name, price_amount, price_currency, licence, category, on_hand,
                                           reserved, shortage, updated_at)
-                        VALUES (:store, 'red', 'Tinto', 900, 'CNY', 'food', 'Vinhos', 9, 0, 0, now())""")
-                .param("store", store)
-                .update();
+                        VALUES (:store, 'red', 'Tinto', 900, 'CNY', 'food', 'Vinhos', 9, 0, 0, now())""").param("store", store).update();
 
         await().untilAsserted(() -> assertThat(quote("red")).isEqualTo("licence_missing"));
     }
@@ -123,7 +129,9 @@ class RestrictedGoodsIT {
         stock(store, "red", "Wine");
 
         assertThat(counterQuote(store, "red", "pickup")).isEqualTo("licence_missing");
-        assertThat(city.awaitRouting(counterOrder(store, "red", "pickup"), "failed").toString()).contains("licence_missing");
+        assertThat(city.awaitRouting(counterOrder(store, "red", "pickup"), "failed")
+                        .toString())
+                .contains("licence_missing");
         assertThat(city.stockOf(store, "red")).isEqualTo("9/0/0");
     }
 
@@ -148,8 +156,18 @@ class RestrictedGoodsIT {
         stock(store, "beer", "啤酒");
         UUID offer = city.awaitOffer(city.place(List.of(city.line(1, "juice", 1, true))), store);
 
-        Answer answer = city.till(store).post("/v1/offers/" + offer + "/accept", Map.of("lines",
-                List.of(Map.of("line", 1, "quantity", 0, "substitute", Map.of("sku", "beer", "quantity", 1)))));
+        Answer answer = city.till(store)
+                .post(
+                        "/v1/offers/" + offer + "/accept",
+                        Map.of(
+                                "lines",
+                                List.of(Map.of(
+                                        "line",
+                                        1,
+                                        "quantity",
+                                        0,
+                                        "substitute",
+                                        Map.of("sku", "beer", "quantity", 1)))));
 
         assertThat(answer.code()).isEqualTo("substitute_not_sellable");
     }
@@ -194,7 +212,8 @@ class RestrictedGoodsIT {
 
     @Test
     void refusesAMalformedList() {
-        ApiClient operator = city.operator().withHeader("If-Match", city.operator().get(LIST).header("ETag"));
+        ApiClient operator =
+                city.operator().withHeader("If-Match", city.operator().get(LIST).header("ETag"));
 
         assertThat(operator.put(LIST, list("*")).text("/fields/0/field")).isEqualTo("groups[0].categories[0]");
         assertThat(operator.put(LIST, list("x".repeat(100_000))).status()).isEqualTo(413);
@@ -202,7 +221,11 @@ class RestrictedGoodsIT {
     }
 
     private static Map<String, Object> list(String entry) {
-        return Map.of("groups", List.of(Map.of("licence", "publications", "categories", List.of(entry))), "exceptions", List.of());
+        return Map.of(
+                "groups",
+                List.of(Map.of("licence", "publications", "categories", List.of(entry))),
+                "exceptions",
+                List.of());
     }
 
     private Answer save(String tag, Object list) {
@@ -216,17 +239,26 @@ class RestrictedGoodsIT {
     private void setLicences(UUID store, String... kinds) {
         Map<String, Object> profile = city.profile("Store", 0);
         profile.put("licences", licences(kinds));
-        assertThat(city.operator().withHeader("If-Match", "\"1\"").put("/v1/stores/" + store, profile).status()).isEqualTo(200);
+        assertThat(city.operator()
+                        .withHeader("If-Match", "\"1\"")
+                        .put("/v1/stores/" + store, profile)
+                        .status())
+                .isEqualTo(200);
     }
 
     private static List<Map<String, String>> licences(String... kinds) {
-        return Arrays.stream(kinds).map(kind -> Map.of("licence", kind, "number", "L-1")).toList();
+        return Arrays.stream(kinds)
+                .map(kind -> Map.of("licence", kind, "number", "L-1"))
+                .toList();
     }
 
     private void stock(UUID store, String sku, String category) {
         Map<String, Object> item = new LinkedHashMap<>(StoreFixtures.item(sku, 900, 9));
         item.put("category", category);
-        assertThat(city.till(store).put("/v1/stores/" + store + "/items/" + sku, item).status()).isEqualTo(200);
+        assertThat(city.till(store)
+                        .put("/v1/stores/" + store + "/items/" + sku, item)
+                        .status())
+                .isEqualTo(200);
     }
 
     private UUID counterOrder(UUID store, String sku, String fulfilment) {
@@ -257,12 +289,18 @@ class RestrictedGoodsIT {
     }
 
     private String assortment() {
-        Answer answer = city.operator().get("/v1/assortment?lat=" + city.point(0).get("lat") + "&lng=" + city.point(0).get("lng"));
+        Answer answer = city.operator()
+                .get("/v1/assortment?lat=" + city.point(0).get("lat") + "&lng="
+                        + city.point(0).get("lng"));
         assertThat(answer.status()).isEqualTo(200);
         return answer.body();
     }
 
     private boolean hasItemsOnSale(UUID store) {
-        return city.till(store).get("/v1/stores").json().at("/items/0/hasItemsOnSale").asBoolean();
+        return city.till(store)
+                .get("/v1/stores")
+                .json()
+                .at("/items/0/hasItemsOnSale")
+                .asBoolean();
     }
 }

@@ -82,6 +82,7 @@ class StoreAccessIT {
                         Role.CHAIN,
                         () -> by(chain).post("/v1/stores", profile(city)).naming("chainId", otherChain))
                 .as(Role.OPERATOR, () -> by(operator).post("/v1/stores", profile(city)))
+                .as(Role.SERVICE, () -> by(service).post("/v1/stores", profile(city)))
                 .on("listStores")
                 .as(Role.STORE, () -> {
                     UUID id = store(city);
@@ -126,17 +127,24 @@ class StoreAccessIT {
                     UUID id = store(city);
                     return propose.apply(by(StoreFixtures.till(id.toString())), id);
                 })
-                .as(Role.CHAIN, () -> propose.apply(by(chain), store(city)).not(Tokens.caller(Role.CHAIN, "chain:" + otherChain)))
+                .as(
+                        Role.CHAIN,
+                        () -> propose.apply(by(chain), store(city))
+                                .not(Tokens.caller(Role.CHAIN, "chain:" + otherChain)))
                 .on("getChainTrust")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/trusted-chains/" + otherChain))
                 .on("setChainTrust")
-                .as(Role.OPERATOR, () -> by(operator).put("/v1/trusted-chains/" + UUID.randomUUID(), Map.of("trusted", true)))
+                .as(
+                        Role.OPERATOR,
+                        () -> by(operator).put("/v1/trusted-chains/" + UUID.randomUUID(), Map.of("trusted", true)))
                 .on("getRestrictedCategories")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/restricted-categories"))
                 .on("setRestrictedCategories")
                 .as(Role.OPERATOR, () -> {
                     Answer list = api.as(operator).get("/v1/restricted-categories");
-                    return by(operator).withHeader("If-Match", list.header("ETag")).put("/v1/restricted-categories", list.as(Map.class));
+                    return by(operator)
+                            .withHeader("If-Match", list.header("ETag"))
+                            .put("/v1/restricted-categories", list.as(Map.class));
                 });
         keepersAndServices(walk, city, "getAvailability", (call, id) -> call.get("/v1/stores/" + id + "/availability"));
         keepers(

@@ -2,8 +2,6 @@ package io.yike.store.indexing;
 
 import static io.yike.kit.wire.Words.constantOrNull;
 
-import io.yike.store.restricting.RestrictedCategories;
-import io.yike.store.restricting.RestrictionRules;
 import io.yike.kit.jdbc.Row;
 import io.yike.payments.Money;
 import io.yike.store.ranking.Label;
@@ -13,6 +11,8 @@ import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Licence;
 import io.yike.store.registering.domain.Store;
+import io.yike.store.restricting.RestrictedCategories;
+import io.yike.store.restricting.RestrictionRules;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -57,7 +57,8 @@ public class ChangeLog {
     private final RestrictedCategories restricted;
     private final TransactionTemplate oneSnapshot;
 
-    ChangeLog(JdbcClient jdbc, Stores stores, RestrictedCategories restricted, PlatformTransactionManager transactions) {
+    ChangeLog(
+            JdbcClient jdbc, Stores stores, RestrictedCategories restricted, PlatformTransactionManager transactions) {
         this.jdbc = jdbc;
         this.stores = stores;
         this.restricted = restricted;
@@ -144,7 +145,8 @@ public class ChangeLog {
 
     private void shelve(JdbcClient.StatementSpec items, StoreMap into) {
         RestrictionRules rules = restricted.rules();
-        try (Stream<Shelved> shelved = items.withFetchSize(ITEMS_AT_ONCE).query(Row.to(row -> shelved(row, rules))).stream()) {
+        try (Stream<Shelved> shelved =
+                items.withFetchSize(ITEMS_AT_ONCE).query(Row.to(row -> shelved(row, rules))).stream()) {
             shelved.forEach(item -> item.put(into));
         }
     }
@@ -173,8 +175,14 @@ public class ChangeLog {
                         new Money(row.number("price_amount"), row.text("price_currency")),
                         constantOrNull(
                                 Capability.class, row.findText("capability").orElse(null)),
-                        Label.of(row.text("name"), category, row.findText("picture").orElse(null)),
-                        rules.of(constantOrNull(Licence.class, row.findText("licence").orElse(null)), category)));
+                        Label.of(
+                                row.text("name"),
+                                category,
+                                row.findText("picture").orElse(null)),
+                        rules.of(
+                                constantOrNull(
+                                        Licence.class, row.findText("licence").orElse(null)),
+                                category)));
     }
 
     private record Standing(Store store, int openOrders) {

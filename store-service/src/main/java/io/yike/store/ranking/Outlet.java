@@ -1,11 +1,11 @@
 package io.yike.store.ranking;
 
-import java.time.Instant;
-import java.util.function.Predicate;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Store;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A store with its shelf, as ranking sees it.
@@ -31,7 +31,8 @@ public record Outlet(Store store, int openOrders, Map<String, ShelfItem> shelf) 
 
     /// Whether buyers can order any of its items while it is open.
     public boolean hasItemsOnSale(Instant at) {
-        Predicate<ShelfItem> isOnSale = item -> item.available() > store.profile().safetyStock()
+        Predicate<ShelfItem> isOnSale = item -> item.available()
+                        > store.profile().safetyStock()
                 && (item.capability() == null || store.profile().capabilities().containsKey(item.capability()))
                 && item.restriction().allowsOnline(store, at);
         return shelf instanceof Shelf packed

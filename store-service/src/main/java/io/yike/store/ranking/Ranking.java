@@ -1,8 +1,8 @@
 package io.yike.store.ranking;
 
 import io.yike.store.registering.domain.Capability;
-import io.yike.store.registering.domain.Restriction;
 import io.yike.store.registering.domain.Profile;
+import io.yike.store.registering.domain.Restriction;
 import io.yike.store.registering.domain.Store;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Mode;

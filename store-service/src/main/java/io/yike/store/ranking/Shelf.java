@@ -1,6 +1,5 @@
 package io.yike.store.ranking;
 
-import java.util.function.Predicate;
 import io.yike.payments.Money;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Restriction;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The items of a store by SKU. An item takes some 25 bytes and its label, which stores share; it becomes an object
@@ -32,10 +32,7 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
     }
 
     /// What many items have in common.
-    private record Terms(
-            String currency,
-            @Nullable Capability capability,
-            Restriction restriction) {}
+    private record Terms(String currency, @Nullable Capability capability, Restriction restriction) {}
 
     /// Some neighbours, in the order of their numbers.
     private static final class Board {
@@ -72,7 +69,8 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
                     available[place],
                     new Money(prices[place], told.currency),
                     told.capability,
-                    labels[place], told.restriction);
+                    labels[place],
+                    told.restriction);
         }
 
         Board part(int from, int to) {

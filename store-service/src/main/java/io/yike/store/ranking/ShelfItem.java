@@ -1,20 +1,16 @@
 package io.yike.store.ranking;
 
-import io.yike.store.registering.domain.Restriction;
 import io.yike.payments.Money;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Licence;
+import io.yike.store.registering.domain.Restriction;
 import org.jspecify.annotations.Nullable;
 
 /// One item as ranking sees it.
 ///
 /// @param available on hand and not reserved, the safety stock included
 public record ShelfItem(
-        int available,
-        Money price,
-        @Nullable Capability capability,
-        Label label,
-        Restriction restriction) {
+        int available, Money price, @Nullable Capability capability, Label label, Restriction restriction) {
 
     /// An item whose only restriction is the licence that it states.
     public ShelfItem(

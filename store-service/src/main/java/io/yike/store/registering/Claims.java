@@ -1,12 +1,12 @@
 package io.yike.store.registering;
 
-import java.util.List;
-import java.util.Set;
 import io.yike.kit.jdbc.Row;
 import io.yike.store.registering.domain.Claim;
 import io.yike.travel.Coordinate;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -1,9 +1,9 @@
 package io.yike.store.registering;
 
-import io.yike.store.registering.domain.Licence;
 import io.yike.kit.id.Ids;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Claim;
+import io.yike.store.registering.domain.Licence;
 import io.yike.store.registering.domain.Profile;
 import io.yike.store.registering.domain.Store;
 import java.time.Clock;

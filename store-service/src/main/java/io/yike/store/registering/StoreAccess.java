@@ -76,7 +76,7 @@ public class StoreAccess {
     /// @param before of the store until now; null for none
     public Optional<Chain> chainFor(@Nullable UUID named, @Nullable UUID before, boolean registering) {
         Caller caller = currentCaller.get();
-        if (caller.has(Role.OPERATOR)) {
+        if (caller.has(Role.OPERATOR) || (registering && caller.has(Role.SERVICE))) {
             return Optional.of(new Chain(named));
         }
         if (!registering) {

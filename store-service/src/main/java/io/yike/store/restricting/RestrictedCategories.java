@@ -36,6 +36,8 @@ public class RestrictedCategories {
         this.clock = clock;
     }
 
+    /// The stored list.
+    ///
     /// @param version grows with each edit; the list's ETag
     public record Versioned(CategoryList list, long version) {}
 
@@ -93,7 +95,8 @@ public class RestrictedCategories {
         // Without the lock, an item committed during this transaction could be indexed under the old list and
         // be missed by the statements below.
         jdbc.sql("LOCK TABLE item IN SHARE MODE").update();
-        String[] affected = jdbc.sql("SELECT DISTINCT category FROM item WHERE category IS NOT NULL")
+        String[] affected = jdbc
+                .sql("SELECT DISTINCT category FROM item WHERE category IS NOT NULL")
                 .query(Row.to(row -> row.text("category")))
                 .list()
                 .stream()

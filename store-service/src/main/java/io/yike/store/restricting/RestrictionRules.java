@@ -22,8 +22,8 @@ public final class RestrictionRules {
             .toList();
 
     /// Separates the levels of "Drinks > Wine" and the members of "Beer, wine and spirits".
-    private static final Pattern SEPARATOR = Pattern.compile("[/\\\\>|,;:&+()_、·›»→和及与]"
-            + "|\\s(?:[-–—]|and|or|e|ou)\\s|(?<=\\p{IsHan})[-–—\\s]+(?=\\p{IsHan})");
+    private static final Pattern SEPARATOR = Pattern.compile(
+            "[/\\\\>|,;:&+()_、·›»→和及与]" + "|\\s(?:[-–—]|and|or|e|ou)\\s|(?<=\\p{IsHan})[-–—\\s]+(?=\\p{IsHan})");
 
     /// Categories are free text, so the cache needs a limit.
     private static final int MOST_CACHED = 20_000;
@@ -44,6 +44,8 @@ public final class RestrictionRules {
         return entries.stream().map(CategoryPattern::of).toList();
     }
 
+    /// The conditions for an item of this category.
+    ///
     /// @param stated the licence that the store entered for the item
     public Restriction of(@Nullable Licence stated, @Nullable String category) {
         Licence ofCategory = category == null ? null : licenceOf(category).orElse(null);
@@ -71,7 +73,8 @@ public final class RestrictionRules {
                 .toList();
         return STRICTEST_FIRST.stream()
                 .filter(licence -> patterns.getOrDefault(licence, List.of()).stream()
-                        .anyMatch(pattern -> pattern.names(whole) || parts.stream().anyMatch(pattern::matches)))
+                        .anyMatch(pattern ->
+                                pattern.names(whole) || parts.stream().anyMatch(pattern::matches)))
                 .findFirst();
     }
 }

@@ -1,17 +1,14 @@
 package io.yike.store.routing;
 
-import io.yike.store.registering.domain.Capability;
-import io.yike.store.routing.domain.RoutedOrder;
-import io.yike.store.stocking.domain.Item;
-import io.yike.store.restricting.RestrictedCategories;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.store.HappenedAt;
 import io.yike.store.indexing.StoreIndex;
 import io.yike.store.ranking.Outlet;
-import io.yike.store.ranking.Ranking;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.Stores;
+import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Store;
+import io.yike.store.restricting.RestrictedCategories;
 import io.yike.store.routing.RoutingFacts.Fact;
 import io.yike.store.routing.Routings.Open;
 import io.yike.store.routing.domain.Answer;
@@ -22,6 +19,7 @@ import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.PackedLine;
 import io.yike.store.routing.domain.Packing;
 import io.yike.store.routing.domain.Packing.Replacement;
+import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState.Accepted;
 import io.yike.store.routing.domain.RoutingState.Offering;
@@ -30,6 +28,7 @@ import io.yike.store.routing.domain.RoutingState.Seeking;
 import io.yike.store.stocking.Items;
 import io.yike.store.stocking.ReserveStock;
 import io.yike.store.stocking.ReserveStock.Reservation;
+import io.yike.store.stocking.domain.Item;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +67,8 @@ public class AnswerOffer {
             StoreIndex index,
             Stores stores,
             StoreAccess access,
-            Items items, RestrictedCategories restricted,
+            Items items,
+            RestrictedCategories restricted,
             ReserveStock stock,
             StoreSearch search,
             Deadlines deadlines,
@@ -321,13 +321,15 @@ public class AnswerOffer {
         return ended;
     }
 
-    private Map<String, Replacement> replacements(List<LineChange> changes, RoutedOrder order, Store store, Instant now) {
+    private Map<String, Replacement> replacements(
+            List<LineChange> changes, RoutedOrder order, Store store, Instant now) {
         Map<String, Replacement> replacements = new HashMap<>();
         for (LineChange change : changes) {
             if (change.substitute() != null) {
                 items.find(store.id(), change.substitute().sku())
                         .filter(item -> item.sale().on()
-                                && isOffered(item, store, now) && new LicenceCheck(restricted.rules(), order, store, now).allows(item))
+                                && isOffered(item, store, now)
+                                && new LicenceCheck(restricted.rules(), order, store, now).allows(item))
                         .ifPresent(item -> replacements.put(
                                 item.sku(),
                                 new Replacement(

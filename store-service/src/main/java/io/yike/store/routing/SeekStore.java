@@ -1,7 +1,5 @@
 package io.yike.store.routing;
 
-import io.yike.store.restricting.RestrictedCategories;
-import io.yike.store.restricting.RestrictionRules;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.id.Ids;
 import io.yike.store.StoreSettings;
@@ -14,6 +12,8 @@ import io.yike.store.ranking.Ranking;
 import io.yike.store.ranking.Wanted;
 import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Store;
+import io.yike.store.restricting.RestrictedCategories;
+import io.yike.store.restricting.RestrictionRules;
 import io.yike.store.routing.RoutingFacts.Fact;
 import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.OfferedLine;
@@ -78,7 +78,8 @@ public class SeekStore {
             Routings routings,
             Candidates kept,
             Stores stores,
-            Items items, RestrictedCategories restricted,
+            Items items,
+            RestrictedCategories restricted,
             ReserveStock stock,
             EndRouting endRouting,
             StoreIndex index,
@@ -242,7 +243,8 @@ public class SeekStore {
                 items.lock(store.id(), routing.order().pieces().keySet());
         for (int i = 0; i < candidates.size(); i++) {
             if (candidates.get(i).storeId().equals(store.id())) {
-                Map<String, Integer> pieces = routing.order().piecesWithout(candidates.get(i).missing());
+                Map<String, Integer> pieces =
+                        routing.order().piecesWithout(candidates.get(i).missing());
                 if (!new LicenceCheck(restricted.rules(), routing.order(), store, now).allowsAll(shelf, pieces)
                         || isDearer(routing.order(), candidates.get(i), shelf)) {
                     return false;
@@ -304,12 +306,8 @@ public class SeekStore {
             return reason;
         }
         SortedMap<String, Integer> pieces = order.piecesWithout(candidate.missing());
-        Reservation reservation = stock.reserve(
-                order.id(),
-                store.id(),
-                pieces,
-                store.profile().safetyStock(),
-                now);
+        Reservation reservation =
+                stock.reserve(order.id(), store.id(), pieces, store.profile().safetyStock(), now);
         return switch (reservation) {
             case Reservation.NotCarried _ -> PassedOver.ITEM_NOT_CARRIED;
             case Reservation.SoldOut _ -> PassedOver.ITEM_SOLD_OUT;

@@ -1,7 +1,5 @@
 package io.yike.store.routing;
 
-import io.yike.store.restricting.RestrictedCategories;
-import io.yike.store.stocking.Items;
 import io.yike.kit.id.Ids;
 import io.yike.payments.Money;
 import io.yike.store.StoreSettings;
@@ -12,12 +10,14 @@ import io.yike.store.ranking.Ranking;
 import io.yike.store.ranking.Wanted;
 import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Store;
+import io.yike.store.restricting.RestrictedCategories;
 import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState.Accepted;
 import io.yike.store.routing.domain.RoutingState.AwaitingPayment;
 import io.yike.store.routing.domain.RoutingState.Seeking;
+import io.yike.store.stocking.Items;
 import io.yike.store.stocking.ReserveStock;
 import io.yike.store.stocking.domain.Item;
 import java.time.Clock;
@@ -53,7 +53,9 @@ public class StartRouting {
 
     StartRouting(
             Routings routings,
-            Stores stores, Items items, RestrictedCategories restricted,
+            Stores stores,
+            Items items,
+            RestrictedCategories restricted,
             ReserveStock stock,
             EndRouting endRouting,
             StoreSearch search,

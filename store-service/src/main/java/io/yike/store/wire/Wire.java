@@ -1,9 +1,8 @@
 package io.yike.store.wire;
 
-import io.yike.contracts.store.model.LicenceJson;
-import java.util.List;
 import io.yike.contracts.store.model.CapabilityJson;
 import io.yike.contracts.store.model.GeoPointJson;
+import io.yike.contracts.store.model.LicenceJson;
 import io.yike.contracts.store.model.MoneyJson;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
@@ -12,6 +11,7 @@ import io.yike.kit.wire.Words;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
+import java.util.List;
 
 /// Places, times and money as the contract has them.
 public final class Wire {

@@ -301,9 +301,7 @@ class RankingExactnessTest {
                 return PassedOver.CAPABILITY_MISSING;
             }
             Licence licence = item.restriction().stated();
-            return licence != null && !store.isLicensedAt(licence, start)
-                    ? PassedOver.LICENCE_MISSING
-                    : null;
+            return licence != null && !store.isLicensedAt(licence, start) ? PassedOver.LICENCE_MISSING : null;
         }
 
         Candidate judged(TravelTimes engine) {

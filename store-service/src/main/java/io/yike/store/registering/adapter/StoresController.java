@@ -4,19 +4,16 @@ import static io.yike.kit.wire.Words.constant;
 import static io.yike.store.wire.Wire.refused;
 import static io.yike.store.wire.Wire.stale;
 
-import io.yike.contracts.store.model.LicenceProposalJson;
-import io.yike.contracts.store.model.StoreSummaryJson;
-import io.yike.store.registering.domain.Licence;
-import java.util.Map;
-import java.util.Set;
 import io.yike.contracts.store.api.StoresApi;
 import io.yike.contracts.store.model.AvailabilityChangeJson;
 import io.yike.contracts.store.model.AvailabilityJson;
 import io.yike.contracts.store.model.CapabilityJson;
+import io.yike.contracts.store.model.LicenceProposalJson;
 import io.yike.contracts.store.model.StoreJson;
 import io.yike.contracts.store.model.StorePageJson;
 import io.yike.contracts.store.model.StoreProfileJson;
 import io.yike.contracts.store.model.StoreReviewJson;
+import io.yike.contracts.store.model.StoreSummaryJson;
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
@@ -35,6 +32,7 @@ import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Availability.State;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Claim;
+import io.yike.store.registering.domain.Licence;
 import io.yike.store.registering.domain.Profile;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.wire.Wire;
@@ -46,7 +44,9 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -91,12 +91,14 @@ class StoresController implements StoresApi {
 
     @Override
     public ResponseEntity<StoreJson> registerStore(String idempotencyKey, StoreProfileJson storeProfile) {
-        currentCaller.get().require(Role.CHAIN, Role.OPERATOR);
+        Caller caller = currentCaller.get();
+        caller.require(Role.CHAIN, Role.OPERATOR, Role.SERVICE);
         return idempotency.once("registerStore", idempotencyKey, storeProfile, StoreJson.class, () -> {
             StoreAccess.Chain chain =
                     access.chainFor(storeProfile.getChainId(), null, true).orElseThrow(StoresController::chainRequired);
-            Store store = registerStore.register(
-                    StoreWire.profile(storeProfile, chain.id(), null), access.editor(chain.id()));
+            // A service registers an application that an operator has already confirmed.
+            Editor by = caller.has(Role.SERVICE) ? new Editor.Operator(caller.subject()) : access.editor(chain.id());
+            Store store = registerStore.register(StoreWire.profile(storeProfile, chain.id(), null), by);
             return ResponseEntity.created(URI.create("/v1/stores/" + store.id()))
                     .eTag(EntityTag.of(store.version()))
                     .body(wire(store));
@@ -225,7 +227,8 @@ class StoresController implements StoresApi {
             }
             return ResponseEntity.ok(nearby(Wire.datum(datum).toWgs84(lat, lng), radiusMetres, filter, limit));
         }
-        return ResponseEntity.ok(withReadiness(own(filter, waiting, cursor == null ? null : Cursor.parse(cursor), limit)));
+        return ResponseEntity.ok(
+                withReadiness(own(filter, waiting, cursor == null ? null : Cursor.parse(cursor), limit)));
     }
 
     /// Adds to each store whether it is confirmed, waits for an operator, and has anything to sell.
@@ -238,7 +241,10 @@ class StoresController implements StoresApi {
             UUID id = summary.getId();
             summary.setConfirmed(confirmed.contains(id));
             summary.setWaiting(waiting.contains(id));
-            summary.setHasItemsOnSale(index.map().find(id).filter(outlet -> outlet.hasItemsOnSale(now)).isPresent());
+            summary.setHasItemsOnSale(index.map()
+                    .find(id)
+                    .filter(outlet -> outlet.hasItemsOnSale(now))
+                    .isPresent());
         }
         return page;
     }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param stated the licence that the store entered for the item
 /// @param ofCategory the licence that the item's category requires; the store needs both
 /// @param counterOnly the item may only be handed over at the counter, and never ordered online
-public record Restriction(@Nullable Licence stated, @Nullable Licence ofCategory, boolean counterOnly) {
+public record Restriction(
+        @Nullable Licence stated, @Nullable Licence ofCategory, boolean counterOnly) {
 
     /// The required licences that the store lacks at that time.
     public Set<Licence> missingAt(Store store, Instant at) {

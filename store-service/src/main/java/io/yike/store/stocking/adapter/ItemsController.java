@@ -4,20 +4,13 @@ import static io.yike.kit.wire.Words.constant;
 import static io.yike.kit.wire.Words.instantOrNull;
 import static io.yike.kit.wire.Words.time;
 import static io.yike.kit.wire.Words.timeOrNull;
-import static io.yike.kit.wire.Words.word;
 
-import io.yike.store.restricting.RestrictedCategories;
-import io.yike.store.restricting.RestrictionRules;
-import java.time.Clock;
-import io.yike.store.registering.domain.Store;
-import io.yike.store.registering.domain.Restriction;
 import io.yike.contracts.store.api.ItemsApi;
 import io.yike.contracts.store.model.ItemAvailabilityChangeJson;
 import io.yike.contracts.store.model.ItemJson;
 import io.yike.contracts.store.model.ItemPageJson;
 import io.yike.contracts.store.model.ItemPhotoJson;
 import io.yike.contracts.store.model.ItemSettingJson;
-import io.yike.contracts.store.model.LicenceJson;
 import io.yike.contracts.store.model.StockAdjustmentJson;
 import io.yike.contracts.store.model.StockCountJson;
 import io.yike.kit.idempotency.Idempotency;
@@ -28,6 +21,10 @@ import io.yike.payments.Money;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Licence;
+import io.yike.store.registering.domain.Restriction;
+import io.yike.store.registering.domain.Store;
+import io.yike.store.restricting.RestrictedCategories;
+import io.yike.store.restricting.RestrictionRules;
 import io.yike.store.stocking.ItemDecision;
 import io.yike.store.stocking.ItemRefusal;
 import io.yike.store.stocking.ItemSetting;
@@ -39,6 +36,7 @@ import io.yike.store.stocking.domain.Statement;
 import io.yike.store.stocking.domain.Statement.Stated;
 import io.yike.store.wire.TextCursor;
 import io.yike.store.wire.Wire;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -59,7 +57,13 @@ class ItemsController implements ItemsApi {
     private final Idempotency idempotency;
     private final Clock clock;
 
-    ItemsController(Items items, SetItems setItems, StoreAccess access, RestrictedCategories restricted, Idempotency idempotency, Clock clock) {
+    ItemsController(
+            Items items,
+            SetItems setItems,
+            StoreAccess access,
+            RestrictedCategories restricted,
+            Idempotency idempotency,
+            Clock clock) {
         this.items = items;
         this.setItems = setItems;
         this.access = access;
@@ -80,8 +84,10 @@ class ItemsController implements ItemsApi {
         List<Item> found =
                 items.list(storeId, new Items.Search(shortage, q, barcode), TextCursor.parse(cursor), limit + 1);
         RestrictionRules rules = restricted.rules();
-        ItemPageJson page = new ItemPageJson(
-                found.stream().limit(limit).map(item -> wire(store, item, rules)).toList());
+        ItemPageJson page = new ItemPageJson(found.stream()
+                .limit(limit)
+                .map(item -> wire(store, item, rules))
+                .toList());
         if (found.size() > limit) {
             page.nextCursor(TextCursor.encode(found.get(limit - 1).sku()));
         }
@@ -164,11 +170,13 @@ class ItemsController implements ItemsApi {
                 new OfItem(storeId, sku, stockAdjustment),
                 ItemJson.class,
                 () -> ResponseEntity.status(HttpStatus.CREATED)
-                        .body(wire(store, done(setItems.adjust(
-                                storeId,
-                                sku,
-                                stockAdjustment.getDelta(),
-                                stockAdjustment.getReason().getValue())))));
+                        .body(wire(
+                                store,
+                                done(setItems.adjust(
+                                        storeId,
+                                        sku,
+                                        stockAdjustment.getDelta(),
+                                        stockAdjustment.getReason().getValue())))));
     }
 
     @Override
@@ -181,11 +189,13 @@ class ItemsController implements ItemsApi {
                 new OfItem(storeId, sku, stockCount),
                 ItemJson.class,
                 () -> ResponseEntity.status(HttpStatus.CREATED)
-                        .body(wire(store, done(setItems.count(
-                                storeId,
-                                sku,
-                                stockCount.getQuantity(),
-                                stockCount.getCountedAt().toInstant())))));
+                        .body(wire(
+                                store,
+                                done(setItems.count(
+                                        storeId,
+                                        sku,
+                                        stockCount.getQuantity(),
+                                        stockCount.getCountedAt().toInstant())))));
     }
 
     private static Item done(ItemDecision decision) {
@@ -225,7 +235,9 @@ class ItemsController implements ItemsApi {
                 .capability(description.capability() == null ? null : Wire.capability(description.capability()))
                 .licence(description.licence() == null ? null : Wire.licence(description.licence()))
                 .categoryLicence(restriction.ofCategory() == null ? null : Wire.licence(restriction.ofCategory()))
-                .missingLicences(restriction.missingAt(store, clock.instant()).stream().map(Wire::licence).toList())
+                .missingLicences(restriction.missingAt(store, clock.instant()).stream()
+                        .map(Wire::licence)
+                        .toList())
                 .counterOnly(restriction.counterOnly())
                 .category(description.category())
                 .picture(description.picture())
