@@ -11,6 +11,12 @@ recycling-service:
     any: {operator: decides where points are}
   registerDevice:
     any: {operator: puts devices into bins}
+  listPointDevices:
+    any: {operator: maintains the devices}
+  retireBinDevice:
+    any: {operator: maintains the devices}
+  getRecyclingServices:
+    everybody: to see which services the city offers
   reportReadings:
     own: {device: is the device}
   getSigningKey:
@@ -61,6 +67,10 @@ recycling-service:
     any: {operator: knows how many crews there are}
   listPickupSlots:
     everybody: to see when there is room
+  openWeeklyPickupSlots:
+    any: {operator: schedules the pickups}
+  editPickupSlot:
+    any: {operator: schedules the pickups}
   closePickupSlot:
     any: {operator: knows when a crew is ill}
   quotePickup:
@@ -155,5 +165,7 @@ recycling-service:
     public: open data
   setPrice:
     any: {operator: decides what a kilogram is worth}
+  setCurrentMaterialPrice:
+    any: {operator: sets the prices}
   listPrices:
     everybody: to know what a kilogram is worth

@@ -44,7 +44,27 @@ tags:
     description: Who had what when, from the resident to the plant.
   - name: Figures
     description: What the city collects, as an API and as open data.
+  - name: RecyclingSetup
+    description: Which recycling services the city has set up.
 paths:
+  /v1/recycling-services:
+    get:
+      tags: [RecyclingSetup]
+      operationId: getRecyclingServices
+      summary: Get the available recycling services
+      description: >-
+        Any token. Clients use it to offer residents only what the city can carry out, and to show operators what is missing.
+      responses:
+        '200':
+          description: The services as of now.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecyclingServices'}
+              example: {points: true, dropOffs: false, pickups: true, missing: [device], itemsWithoutCrew: [fridge], slotsWithoutCrew: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/recycling-points:
     post:
       tags: [Points]
@@ -219,6 +239,47 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422': {$ref: '#/components/responses/DeviceRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [Points]
+      operationId: listPointDevices
+      summary: List the devices of a recycling point
+      description: >-
+        Role `operator`. At most one device per bin. Retired devices are not listed.
+      responses:
+        '200':
+          description: The devices.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecyclingDeviceList'}
+              example: {items: [{deviceId: 01937f3c-0000-7000-8000-00000000b201, pointId: 01937f3c-0000-7000-8000-00000000b101, material: plastic, registeredAt: '2026-11-20T08:00:00Z'}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/devices/{deviceId}/retire:
+    parameters:
+      - {$ref: '#/components/parameters/DeviceId'}
+    post:
+      tags: [Points]
+      operationId: retireBinDevice
+      summary: Retire a device
+      description: >-
+        Role `operator`. The device's reports are refused from then on, and no code opens its bin until another device is registered. Repeating the request changes nothing.
+      responses:
+        '200':
+          description: Retired.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecyclingDevice'}
+              example: {deviceId: 01937f3c-0000-7000-8000-00000000b201, pointId: 01937f3c-0000-7000-8000-00000000b101, material: plastic, registeredAt: '2026-11-20T08:00:00Z', retiredAt: '2026-11-23T10:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/devices/{deviceId}/readings:
@@ -707,6 +768,37 @@ paths:
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/material-prices/{material}:
+    parameters:
+      - {name: material, in: path, required: true, description: The material., schema: {$ref: '#/components/schemas/Material'}, example: plastic}
+    put:
+      tags: [Prices]
+      operationId: setCurrentMaterialPrice
+      summary: Set a material's price with immediate effect
+      description: >-
+        Role `operator`. The previous price ends now, and earlier weigh-ins keep it. Refused with `valid_from_not_last` while a future price is scheduled.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CurrentMaterialPrice'}
+            example: {perKilogram: {amount: 120, currency: CNY}}
+      responses:
+        '200':
+          description: Set.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MaterialPrice'}
+              examples:
+                shown: {$ref: '#/components/examples/Price'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/PriceRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/pickup-items/{itemCode}:
     parameters:
       - {$ref: '#/components/parameters/ItemCode'}
@@ -856,6 +948,67 @@ paths:
                 shown: {$ref: '#/components/examples/PickupSlots'}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-slots/open-weekly:
+    post:
+      tags: [Pickups]
+      operationId: openWeeklyPickupSlots
+      summary: Open slots by a weekly pattern
+      description: >-
+        Role `operator`. Opens a slot on each of the given weekdays from now until `weeks` weeks from now, in the city's time zone. A slot with the same start and end that exists already, open or closed, is left as it is, so the request can be repeated to extend the pattern.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WeeklyPickupSlots'}
+            example: {days: [tue, sat], start: '09:00', end: '13:00', capacity: 8, weeks: 4}
+      responses:
+        '200':
+          description: The slots that this request opened, soonest first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupSlotList'}
+              examples:
+                shown: {$ref: '#/components/examples/PickupSlots'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/WeeklySlotsRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-slots/{slotId}:
+    parameters:
+      - {$ref: '#/components/parameters/SlotId'}
+    put:
+      tags: [Pickups]
+      operationId: editPickupSlot
+      summary: Change a slot's capacity, or close or reopen it
+      description: >-
+        Role `operator`. Booked pickups stay in the slot. A slot's times cannot change.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PickupSlotEdit'}
+            example: {capacity: 8, closed: false}
+      responses:
+        '200':
+          description: Changed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupSlot'}
+              examples:
+                shown: {$ref: '#/components/examples/PickupSlot'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/SlotEditConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/pickup-slots/{slotId}/close:
@@ -2023,6 +2176,20 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:slot_in_past', title: 'A slot begins in the future', status: 422, code: slot_in_past, fields: [{field: 'window.start', code: slot_in_past}]}
+    WeeklySlotsRefused:
+      description: >-
+        `slot_too_short`: a slot lasts less than 30 minutes; `slot_too_far`: the last slot is further ahead than the city allows (90 days by default). No slot is opened.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:slot_too_short', title: 'A slot lasts 30 minutes to 24 hours', status: 422, code: slot_too_short, fields: [{field: 'end', code: slot_too_short}]}
+    SlotEditConflict:
+      description: >-
+        `capacity_below_booked`: the slot has more pickups than the new capacity.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:capacity_below_booked', title: 'The slot has more pickups than that', status: 409, code: capacity_below_booked}
     PickupRefused:
       description: >-
         `item_unknown`: not in the catalogue, or not in this condition; `too_many_items`: more than 20 in all; `slot_unknown`; `slot_too_soon`: it begins within two hours, or has begun; `resident_required`: the token is not of exactly one resident, and none is named; `mandate_required`: the one who is named does not let the caller act for them; `nothing_to_change`; `idempotency_key_reused`.
@@ -2305,6 +2472,8 @@ components:
         lastReportedAt: {type: string, format: date-time}
         ageSeconds: {type: integer, format: int64}
         fullAt: {$ref: '#/components/schemas/FullAt'}
+        hasDevice: {type: boolean, description: The bin has a device that is not retired.}
+        opensByCode: {type: boolean, description: 'Residents can get a code for the bin during opening hours: it has a device, and its material has a price.'}
     RecyclingPoint:
       type: object
       required: [pointId, name, place, streams, hours, registeredAt]
@@ -2336,6 +2505,27 @@ components:
         pointId: {type: string, format: uuid}
         material: {$ref: '#/components/schemas/Material'}
         registeredAt: {type: string, format: date-time}
+        retiredAt: {type: string, format: date-time}
+    RecyclingDeviceList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/RecyclingDevice'}}
+    RecyclingSetupStep:
+      type: string
+      description: >-
+        Bulky pickups need a `plant`, a `crew` that can carry at least one item, an `item` in the catalogue, and a `slot` that can be booked and overlaps a crew's shift. Drop-offs need a `point`, a `device` in one of its bins, and a `price` for the material of such a bin.
+      enum: [plant, crew, item, slot, point, device, price]
+    RecyclingServices:
+      type: object
+      required: [points, dropOffs, pickups, missing, itemsWithoutCrew, slotsWithoutCrew]
+      properties:
+        points: {type: boolean, description: The city has at least one recycling point.}
+        dropOffs: {type: boolean, description: At least one bin opens by code.}
+        pickups: {type: boolean, description: 'A bulky pickup can be booked, and a crew can collect it.'}
+        missing: {type: array, description: The setup steps that are not done., items: {$ref: '#/components/schemas/RecyclingSetupStep'}}
+        itemsWithoutCrew: {type: array, description: Codes of catalogue items for which no crew has the skills and the vehicle., items: {type: string}}
+        slotsWithoutCrew: {type: array, description: Upcoming slots that overlap the shift of no crew that does pickups., items: {type: string, format: uuid}}
     SigningKey:
       type: object
       required: [deviceId, algorithm, key]
@@ -2552,6 +2742,13 @@ components:
         perKilogram: {$ref: '#/components/schemas/Money'}
         validFrom: {type: string, format: date-time}
         perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit of each bottle or can, beside the weight.'}
+    CurrentMaterialPrice:
+      type: object
+      additionalProperties: false
+      required: [perKilogram]
+      properties:
+        perKilogram: {$ref: '#/components/schemas/Money'}
+        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit per bottle or can, paid in addition to the weight. Default: none.'}
     MaterialPrice:
       type: object
       required: [material, perKilogram, validFrom]
@@ -2625,6 +2822,25 @@ components:
         capacity: {type: integer, format: int32}
         free: {type: integer, format: int32}
         closed: {type: boolean}
+        bookableUntil: {type: string, format: date-time, description: 'Pickups must be requested before this time. Default: two hours before the start.'}
+    PickupSlotEdit:
+      type: object
+      additionalProperties: false
+      required: [capacity, closed]
+      properties:
+        capacity: {type: integer, format: int32, minimum: 1, maximum: 1000, description: Maximum number of pickups.}
+        closed: {type: boolean, description: A closed slot takes no new bookings.}
+    WeeklyPickupSlots:
+      type: object
+      additionalProperties: false
+      description: Each slot runs from `start` to `end`. If `end` is not after `start`, the slot ends on the next day.
+      required: [days, start, end, capacity, weeks]
+      properties:
+        days: {type: array, minItems: 1, maxItems: 7, items: {$ref: '#/components/schemas/Day'}}
+        start: {$ref: '#/components/schemas/ClockTime'}
+        end: {$ref: '#/components/schemas/ClockTime'}
+        capacity: {type: integer, format: int32, minimum: 1, maximum: 1000, description: Maximum number of pickups in each slot.}
+        weeks: {type: integer, format: int32, minimum: 1, maximum: 12, description: How many weeks ahead slots are opened.}
     PickupSlotList:
       type: object
       required: [items]
@@ -2893,6 +3109,7 @@ components:
         line: {type: integer, format: int32}
         name: {type: string}
         quantity: {type: integer, format: int32}
+        price: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'This line''s part of `dueAtDoor`, which is not due if the crew leaves the line behind.'}
     Stop:
       type: object
       description: Of a point with what is in its bins, or of a pickup with its items.
@@ -2910,6 +3127,7 @@ components:
         standing: {$ref: '#/components/schemas/Standing', description: 'Where the items stand, and whether there is a lift.'}
         materials: {type: array, items: {$ref: '#/components/schemas/Material'}}
         items: {type: array, items: {$ref: '#/components/schemas/StopItem'}}
+        dueAtDoor: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'What the resident pays the crew. Absent if the pickup is free, prepaid or was not collected.'}
         plannedAt: {type: string, format: date-time, description: When the work there is to begin.}
         state: {type: string, enum: [planned, arrived, finished, dropped], description: '`dropped`: it was planned otherwise.'}
         outcome: {$ref: '#/components/schemas/StopOutcome'}

@@ -51,6 +51,7 @@ class RecyclingAccessIT {
         city.priced();
         AccessWalk walk = new AccessWalk(api);
         points(walk, city);
+        setup(walk, city);
         devices(walk, city);
         residents(walk, city);
         operators(walk, city);
@@ -77,6 +78,35 @@ class RecyclingAccessIT {
                                 .post(
                                         "/v1/recycling-points/" + city.point() + "/devices",
                                         Map.of("material", "paper")));
+    }
+
+    private static void setup(AccessWalk walk, City city) {
+        Map<String, Object> weekly =
+                Map.of("days", List.of("sat"), "start", "09:00", "end", "13:00", "capacity", 8, "weeks", 1);
+        walk.on("getRecyclingServices")
+                .asEverybody(() -> by(Tokens.nobody()).get("/v1/recycling-services"))
+                .on("setCurrentMaterialPrice")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(OPERATOR).put("/v1/material-prices/metal", Map.of("perKilogram", City.money(80))))
+                .on("listPointDevices")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(OPERATOR)
+                                .get("/v1/recycling-points/" + city.bin().pointId() + "/devices"))
+                .on("retireBinDevice")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(OPERATOR).post("/v1/devices/" + city.bin().deviceId() + "/retire"))
+                .on("openWeeklyPickupSlots")
+                .as(Role.OPERATOR, () -> by(OPERATOR).post("/v1/pickup-slots/open-weekly", weekly))
+                .on("editPickupSlot")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(OPERATOR)
+                                .put(
+                                        "/v1/pickup-slots/" + city.slot(Duration.ofDays(3), 1),
+                                        Map.of("capacity", 2, "closed", false)));
     }
 
     private static void devices(AccessWalk walk, City city) {

@@ -10,7 +10,6 @@ import io.yike.recycling.collecting.domain.Plant;
 import io.yike.recycling.collecting.domain.Skill;
 import io.yike.recycling.collecting.domain.Stop;
 import io.yike.recycling.pickups.Pickups;
-import io.yike.recycling.pickups.domain.ItemKind;
 import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.PickupState;
 import io.yike.recycling.points.Points;
@@ -337,12 +336,9 @@ class GatherWork {
 
     private static Set<Skill> skills(Pickup pickup) {
         Set<Skill> skills = new HashSet<>();
-        pickup.lines().forEach(line -> {
-            skills.add(line.kind() == ItemKind.APPLIANCE ? Skill.APPLIANCE : Skill.BULKY);
-            if (line.twoPersons() || pickup.standing().assisted()) {
-                skills.add(Skill.TWO_PERSONS);
-            }
-        });
+        pickup.lines()
+                .forEach(line -> skills.addAll(Skill.neededFor(
+                        line.kind(), line.twoPersons() || pickup.standing().assisted())));
         return skills;
     }
 

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -69,6 +70,14 @@ public class Prices {
                 .param("at", Row.utc(at))
                 .query(Row.to(Prices::price))
                 .optional();
+    }
+
+    /// The materials that have a price at that time.
+    public Set<Material> listPricedMaterials(Instant at) {
+        return Set.copyOf(jdbc.sql("SELECT material FROM material_price WHERE valid @> :at::timestamptz")
+                .param("at", Row.utc(at))
+                .query(Row.to(row -> Words.constant(Material.class, row.text("material"))))
+                .list());
     }
 
     /// By material, the latest first.

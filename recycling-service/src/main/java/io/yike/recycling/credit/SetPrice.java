@@ -6,6 +6,7 @@ import io.yike.recycling.points.domain.Material;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -31,10 +32,15 @@ public class SetPrice {
         record ValidFromNotLast() implements Answer {}
     }
 
+    /// Sets the price.
+    ///
+    /// @param from when it takes effect; null for now
     @Transactional
-    public Answer set(Material material, Money perKilogram, Money perPiece, Instant validFrom) {
+    public Answer set(Material material, Money perKilogram, Money perPiece, @Nullable Instant from) {
         Optional<Price> latest = prices.findLatestLocked(material);
-        if (validFrom.isBefore(clock.instant())) {
+        Instant now = clock.instant();
+        Instant validFrom = from == null ? now : from;
+        if (validFrom.isBefore(now)) {
             return new Answer.ValidFromPast();
         }
         if (latest.isPresent() && !latest.get().validFrom().isBefore(validFrom)) {

@@ -53,6 +53,37 @@ public class Slots {
                 .update();
     }
 
+    /// Reopens a closed slot. Does nothing to an open one.
+    public void reopen(UUID slotId) {
+        jdbc.sql("UPDATE pickup_slot SET closed_at = NULL WHERE slot_id = :id")
+                .param("id", slotId)
+                .update();
+    }
+
+    public void setCapacity(UUID slotId, int capacity) {
+        jdbc.sql("UPDATE pickup_slot SET capacity = :capacity WHERE slot_id = :id")
+                .param("capacity", capacity)
+                .param("id", slotId)
+                .update();
+    }
+
+    /// Serializes weekly patterns until the transaction ends, so that two requests cannot open a slot twice.
+    /// A unique index cannot do this: single slots with equal times are allowed.
+    public void lockSchedule() {
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('yike.recycling.slots'))")
+                .query((_, _) -> true)
+                .list();
+    }
+
+    /// Whether a slot, open or closed, has exactly these times.
+    public boolean exists(Instant start, Instant end) {
+        return jdbc.sql("SELECT EXISTS (SELECT FROM pickup_slot WHERE starts_at = :start AND ends_at = :end)")
+                .param("start", Row.utc(start))
+                .param("end", Row.utc(end))
+                .query(Boolean.class)
+                .single();
+    }
+
     /// Those that begin after then, soonest first.
     public List<Slot> listAfter(Instant then, int limit) {
         return jdbc.sql("SELECT * FROM pickup_slot WHERE starts_at > :then ORDER BY starts_at, slot_id LIMIT :limit")

@@ -208,6 +208,36 @@ public class Points {
                 .optional();
     }
 
+    /// The devices in these bins that are not retired.
+    public List<Device> listDevices(Collection<UUID> binIds) {
+        return jdbc.sql("SELECT * FROM device WHERE bin_id = ANY (:ids) AND retired_at IS NULL ORDER BY bin_id")
+                .param("ids", binIds.toArray(UUID[]::new))
+                .query(Row.to(Points::device))
+                .list();
+    }
+
+    /// Empty if there is no such device. A retired device keeps its first retirement time.
+    public Optional<Device> retireDevice(UUID deviceId, Instant at) {
+        return jdbc.sql("""
+                UPDATE device SET retired_at = coalesce(retired_at, greatest(:at, registered_at))
+                WHERE device_id = :id RETURNING *
+                """)
+                .param("at", Row.utc(at))
+                .param("id", deviceId)
+                .query(Row.to(Points::device))
+                .optional();
+    }
+
+    /// The materials of all bins that have a device, at points that are not retired.
+    public List<Material> listMaterialsWithDevice() {
+        return jdbc.sql("""
+                SELECT DISTINCT material FROM bin JOIN device d USING (bin_id) JOIN recycling_point p USING (point_id)
+                WHERE d.retired_at IS NULL AND p.retired_at IS NULL
+                """)
+                .query(Row.to(row -> Words.constant(Material.class, row.text("material"))))
+                .list();
+    }
+
     /// Whether a device is in the bin now.
     public boolean hasDevice(UUID binId) {
         return jdbc.sql("SELECT EXISTS (SELECT FROM device WHERE bin_id = :binId AND retired_at IS NULL)")

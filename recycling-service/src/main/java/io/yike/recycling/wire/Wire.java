@@ -1,5 +1,6 @@
 package io.yike.recycling.wire;
 
+import io.yike.contracts.recycling.model.DayJson;
 import io.yike.contracts.recycling.model.GeoPointJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.MoneyJson;
@@ -14,9 +15,11 @@ import io.yike.recycling.pickups.domain.HappenedAt;
 import io.yike.recycling.points.domain.Material;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,17 @@ public final class Wire {
 
     public static Material material(MaterialJson material) {
         return Words.constant(Material.class, material.getValue());
+    }
+
+    public static DayOfWeek day(DayJson day) {
+        return Stream.of(DayOfWeek.values())
+                .filter(one -> day(one) == day)
+                .findAny()
+                .orElseThrow();
+    }
+
+    public static DayJson day(DayOfWeek day) {
+        return DayJson.fromValue(day.name().substring(0, 3).toLowerCase(Locale.ROOT));
     }
 
     public static MoneyJson money(Money money) {

@@ -207,7 +207,9 @@ final class CrewWire {
         }
         if (pickup != null) {
             var standing = pickup.standing();
+            var due = pickup.dueAtDoor();
             answer.name(pickup.door().contact())
+                    .dueAtDoor(due.map(Wire::money).orElse(null))
                     .address(pickup.door().address())
                     .itemPhotoIds(pickup.door().photoIds())
                     .note(standing.note())
@@ -217,7 +219,8 @@ final class CrewWire {
                             StandingJson.WhereEnum.fromValue(Words.word(standing.where())),
                             standing.assisted()))
                     .items(pickup.lines().stream()
-                            .map(line -> new StopItemJson(line.number(), line.name(), line.quantity()))
+                            .map(line -> new StopItemJson(line.number(), line.name(), line.quantity())
+                                    .price(due.isPresent() ? Wire.money(line.price()) : null))
                             .toList());
         }
         return answer;

@@ -1,6 +1,7 @@
 package io.yike.recycling.collecting.domain;
 
 import io.yike.kit.time.Opening;
+import io.yike.recycling.pickups.domain.CatalogueItem;
 import io.yike.recycling.points.domain.Material;
 import io.yike.travel.Coordinate;
 import java.time.Instant;
@@ -49,6 +50,28 @@ public record Crew(
         return overnight > 0 && minute < (overnight + shift.opensMinute()) / 2
                 ? local.toLocalDate().minusDays(1)
                 : local.toLocalDate();
+    }
+
+    /// Whether the crew collects bulky items or appliances, and not only the contents of bins.
+    public boolean doesPickups() {
+        return skills.contains(Skill.BULKY) || skills.contains(Skill.APPLIANCE);
+    }
+
+    /// Whether the crew has the skills and the vehicle for one such item.
+    public boolean canCarry(CatalogueItem item) {
+        return skills.containsAll(Skill.neededFor(item.kind(), item.twoPersons()))
+                && maxKilograms * 1000L >= item.grams()
+                && maxLitres >= item.litres();
+    }
+
+    /// Whether one of the crew's daily shifts overlaps the period.
+    public boolean worksDuring(Instant start, Instant end, ZoneId zone) {
+        return LocalDate.ofInstant(start, zone)
+                .minusDays(1)
+                .datesUntil(LocalDate.ofInstant(end, zone).plusDays(1))
+                .map(date -> new CityDay(date, zone))
+                .anyMatch(day -> day.at(shift.opensMinute() * 60L).isBefore(end)
+                        && day.at(shift.endMinute() * 60L).isAfter(start));
     }
 
     /// Where the crew stands today.

@@ -1,8 +1,17 @@
 package io.yike.recycling.collecting.domain;
 
+import io.yike.recycling.pickups.domain.ItemKind;
+import java.util.Set;
+
 /// What a crew can load beside materials.
 public enum Skill {
     BULKY,
     APPLIANCE,
-    TWO_PERSONS
+    TWO_PERSONS;
+
+    /// The skills that a crew needs to collect an item.
+    public static Set<Skill> neededFor(ItemKind kind, boolean twoPersons) {
+        Skill ofKind = kind == ItemKind.APPLIANCE ? APPLIANCE : BULKY;
+        return twoPersons ? Set.of(ofKind, TWO_PERSONS) : Set.of(ofKind);
+    }
 }

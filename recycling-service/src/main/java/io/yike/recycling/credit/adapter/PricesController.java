@@ -1,6 +1,8 @@
 package io.yike.recycling.credit.adapter;
 
 import io.yike.contracts.recycling.api.PricesApi;
+import io.yike.contracts.recycling.model.CurrentMaterialPriceJson;
+import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.MaterialPriceJson;
 import io.yike.contracts.recycling.model.MaterialPriceListJson;
 import io.yike.contracts.recycling.model.MoneyJson;
@@ -16,6 +18,8 @@ import io.yike.recycling.credit.SetPrice;
 import io.yike.recycling.credit.domain.Price;
 import io.yike.recycling.wire.Wire;
 import java.net.URI;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -47,22 +51,40 @@ class PricesController implements PricesApi {
     @Override
     public ResponseEntity<MaterialPriceJson> setPrice(String idempotencyKey, NewMaterialPriceJson request) {
         currentCaller.get().require(Role.OPERATOR);
-        return idempotency.once("setPrice", idempotencyKey, request, MaterialPriceJson.class, () -> {
-            MoneyJson perPiece = request.getPerPiece();
-            var outcome = setPrice.set(
-                    Wire.material(request.getMaterial()),
-                    amount(request.getPerKilogram(), "perKilogram"),
-                    perPiece == null ? Money.zero(settings.currency()) : amount(perPiece, "perPiece"),
-                    request.getValidFrom().toInstant());
-            return switch (outcome) {
-                case SetPrice.Answer.Set(Price price) ->
-                    ResponseEntity.created(URI.create("/v1/material-prices")).body(answer(price));
-                case SetPrice.Answer.ValidFromPast _ ->
-                    throw Wire.rule("valid_from_past", "A price begins in the future", "validFrom");
-                case SetPrice.Answer.ValidFromNotLast _ ->
-                    throw Wire.rule("valid_from_not_last", "A later price is set already", "validFrom");
-            };
-        });
+        return idempotency.once(
+                "setPrice",
+                idempotencyKey,
+                request,
+                MaterialPriceJson.class,
+                () -> ResponseEntity.created(URI.create("/v1/material-prices"))
+                        .body(set(
+                                request.getMaterial(),
+                                request.getPerKilogram(),
+                                request.getPerPiece(),
+                                request.getValidFrom().toInstant())));
+    }
+
+    @Override
+    public ResponseEntity<MaterialPriceJson> setCurrentMaterialPrice(
+            MaterialJson material, CurrentMaterialPriceJson request) {
+        currentCaller.get().require(Role.OPERATOR);
+        return ResponseEntity.ok(set(material, request.getPerKilogram(), request.getPerPiece(), null));
+    }
+
+    private MaterialPriceJson set(
+            MaterialJson material, MoneyJson perKilogram, @Nullable MoneyJson perPiece, @Nullable Instant validFrom) {
+        var outcome = setPrice.set(
+                Wire.material(material),
+                amount(perKilogram, "perKilogram"),
+                perPiece == null ? Money.zero(settings.currency()) : amount(perPiece, "perPiece"),
+                validFrom);
+        return switch (outcome) {
+            case SetPrice.Answer.Set(Price price) -> answer(price);
+            case SetPrice.Answer.ValidFromPast _ ->
+                throw Wire.rule("valid_from_past", "A price begins in the future", "validFrom");
+            case SetPrice.Answer.ValidFromNotLast _ ->
+                throw Wire.rule("valid_from_not_last", "A later price is set already", "validFrom");
+        };
     }
 
     private Money amount(MoneyJson given, String field) {

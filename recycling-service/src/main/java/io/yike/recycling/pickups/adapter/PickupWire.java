@@ -38,6 +38,7 @@ import io.yike.recycling.pickups.domain.Slot;
 import io.yike.recycling.pickups.domain.Standing;
 import io.yike.recycling.pickups.domain.Standing.Where;
 import io.yike.recycling.wire.Wire;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,17 +77,18 @@ final class PickupWire {
                 photoIds == null ? List.of() : photoIds);
     }
 
-    static ProblemException refusal(OpenSlot.SlotFault reason) {
+    static ProblemException refusal(OpenSlot.SlotFault reason, String startField, String endField) {
         return switch (reason) {
-            case SLOT_IN_PAST -> Wire.rule(Words.word(reason), "A slot begins in the future", "window.start");
-            case SLOT_TOO_SHORT -> Wire.rule(Words.word(reason), "A slot lasts 30 minutes to 24 hours", "window.end");
-            case SLOT_TOO_FAR -> Wire.rule(Words.word(reason), "Slots are opened 90 days ahead", "window.start");
+            case SLOT_IN_PAST -> Wire.rule(Words.word(reason), "A slot begins in the future", startField);
+            case SLOT_TOO_SHORT -> Wire.rule(Words.word(reason), "A slot lasts 30 minutes to 24 hours", endField);
+            case SLOT_TOO_FAR -> Wire.rule(Words.word(reason), "Slots are opened 90 days ahead", startField);
         };
     }
 
-    static PickupSlotJson answer(Slot slot) {
+    static PickupSlotJson answer(Slot slot, Duration lead) {
         return new PickupSlotJson(
-                slot.id(), window(slot.start(), slot.end()), slot.capacity(), slot.free(), slot.closed());
+                        slot.id(), window(slot.start(), slot.end()), slot.capacity(), slot.free(), slot.closed())
+                .bookableUntil(Words.time(slot.start().minus(lead)));
     }
 
     private static TimeWindowJson window(Instant start, Instant end) {

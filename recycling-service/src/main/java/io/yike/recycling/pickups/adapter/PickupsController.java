@@ -16,12 +16,14 @@ import io.yike.contracts.recycling.model.PickupOutcomeReportJson;
 import io.yike.contracts.recycling.model.PickupPageJson;
 import io.yike.contracts.recycling.model.PickupPaymentStateJson;
 import io.yike.contracts.recycling.model.PickupQuoteJson;
+import io.yike.contracts.recycling.model.PickupSlotEditJson;
 import io.yike.contracts.recycling.model.PickupSlotJson;
 import io.yike.contracts.recycling.model.PickupSlotListJson;
 import io.yike.contracts.recycling.model.PickupStateJson;
 import io.yike.contracts.recycling.model.PickupTermsJson;
 import io.yike.contracts.recycling.model.PickupWishJson;
 import io.yike.contracts.recycling.model.StandingJson;
+import io.yike.contracts.recycling.model.WeeklyPickupSlotsJson;
 import io.yike.contracts.recycling.model.WishedItemJson;
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.idempotency.Idempotency;
@@ -60,6 +62,7 @@ import io.yike.recycling.pickups.domain.Quote;
 import io.yike.recycling.pickups.domain.Slot;
 import io.yike.recycling.pickups.domain.Terms;
 import io.yike.recycling.pickups.domain.Visit;
+import io.yike.recycling.pickups.domain.WeeklyPattern;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
 import java.net.URI;
@@ -70,6 +73,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -213,8 +217,9 @@ class PickupsController implements PickupsApi {
                     request.getCapacity());
             return switch (outcome) {
                 case OpenSlot.Answer.Opened(Slot slot) ->
-                    ResponseEntity.created(URI.create("/v1/pickup-slots")).body(PickupWire.answer(slot));
-                case OpenSlot.Answer.Denied(OpenSlot.SlotFault reason) -> throw PickupWire.refusal(reason);
+                    ResponseEntity.created(URI.create("/v1/pickup-slots")).body(answer(slot));
+                case OpenSlot.Answer.Denied(OpenSlot.SlotFault reason) ->
+                    throw PickupWire.refusal(reason, "window.start", "window.end");
             };
         });
     }
@@ -222,14 +227,40 @@ class PickupsController implements PickupsApi {
     @Override
     public ResponseEntity<PickupSlotListJson> listPickupSlots() {
         return ResponseEntity.ok(new PickupSlotListJson(slots.listAfter(clock.instant(), MOST_SLOTS).stream()
-                .map(PickupWire::answer)
+                .map(this::answer)
                 .toList()));
     }
 
     @Override
     public ResponseEntity<PickupSlotJson> closePickupSlot(UUID slotId) {
         currentCaller.get().require(Role.OPERATOR);
-        return ResponseEntity.ok(openSlot.close(slotId).map(PickupWire::answer).orElseThrow(Access::notFound));
+        return ResponseEntity.ok(answer(openSlot.close(slotId).orElseThrow(Access::notFound)));
+    }
+
+    @Override
+    public ResponseEntity<PickupSlotListJson> openWeeklyPickupSlots(WeeklyPickupSlotsJson request) {
+        currentCaller.get().require(Role.OPERATOR);
+        var pattern = new WeeklyPattern(
+                request.getDays().stream().map(Wire::day).collect(Collectors.toUnmodifiableSet()),
+                Wire.opening("start", request.getStart(), request.getEnd()));
+        return switch (openSlot.openWeekly(pattern, request.getWeeks(), request.getCapacity())) {
+            case OpenSlot.WeeklyAnswer.Opened(List<Slot> opened) ->
+                ResponseEntity.ok(
+                        new PickupSlotListJson(opened.stream().map(this::answer).toList()));
+            case OpenSlot.WeeklyAnswer.Denied(OpenSlot.SlotFault reason) ->
+                throw PickupWire.refusal(reason, "weeks", "end");
+        };
+    }
+
+    @Override
+    public ResponseEntity<PickupSlotJson> editPickupSlot(UUID slotId, PickupSlotEditJson request) {
+        currentCaller.get().require(Role.OPERATOR);
+        return switch (openSlot.edit(slotId, request.getCapacity(), request.getClosed())) {
+            case OpenSlot.EditAnswer.Edited(Slot slot) -> ResponseEntity.ok(answer(slot));
+            case OpenSlot.EditAnswer.NotFound _ -> throw Access.notFound();
+            case OpenSlot.EditAnswer.CapacityBelowBooked _ ->
+                throw Wire.conflict("capacity_below_booked", "The slot has more pickups than that");
+        };
     }
 
     // ---- pickups
@@ -391,6 +422,10 @@ class PickupsController implements PickupsApi {
             case PickupAnswer.Granted(var pickup) -> pickup;
             case PickupAnswer.Denied(PickupRefusal why, Integer item) -> throw PickupWire.refusal(why, item);
         };
+    }
+
+    private PickupSlotJson answer(Slot slot) {
+        return PickupWire.answer(slot, settings.pickups().lead());
     }
 
     private PickupJson answer(Pickup pickup) {

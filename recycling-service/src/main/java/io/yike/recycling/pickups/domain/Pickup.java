@@ -316,6 +316,17 @@ public record Pickup(
                 .reduce(price, Money::minus);
     }
 
+    /// What the resident pays the crew. Empty if the pickup is free, prepaid or was not collected.
+    public Optional<Money> dueAtDoor() {
+        boolean isPayable = state instanceof PickupState.Booked
+                || state instanceof PickupState.Missed
+                || state instanceof PickupState.Collected;
+        return payment()
+                .filter(how -> isPayable && how == Payment.AT_DOOR)
+                .map(_ -> due())
+                .filter(Money::isPositive);
+    }
+
     /// What the lines that were taken bring.
     public Money earned() {
         return lines.stream()

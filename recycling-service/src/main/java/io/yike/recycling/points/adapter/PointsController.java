@@ -2,7 +2,6 @@ package io.yike.recycling.points.adapter;
 
 import io.yike.contracts.recycling.api.PointsApi;
 import io.yike.contracts.recycling.model.BinStreamJson;
-import io.yike.contracts.recycling.model.DayJson;
 import io.yike.contracts.recycling.model.FullAtJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.NewDeviceJson;
@@ -10,6 +9,7 @@ import io.yike.contracts.recycling.model.NewPointJson;
 import io.yike.contracts.recycling.model.PointEditJson;
 import io.yike.contracts.recycling.model.PointHoursJson;
 import io.yike.contracts.recycling.model.RecyclingDeviceJson;
+import io.yike.contracts.recycling.model.RecyclingDeviceListJson;
 import io.yike.contracts.recycling.model.RecyclingPointJson;
 import io.yike.contracts.recycling.model.RecyclingPointPageJson;
 import io.yike.kit.http.EntityTag;
@@ -22,11 +22,14 @@ import io.yike.kit.security.Role;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.wire.Words;
+import io.yike.recycling.credit.Prices;
 import io.yike.recycling.forecast.Forecast;
 import io.yike.recycling.points.Points;
 import io.yike.recycling.points.RegisterDevice;
 import io.yike.recycling.points.RegisterPoint;
 import io.yike.recycling.points.domain.Bin;
+import io.yike.recycling.points.domain.Device;
+import io.yike.recycling.points.domain.Material;
 import io.yike.recycling.points.domain.RecyclingPoint;
 import io.yike.recycling.telemetry.ForecastFullness;
 import io.yike.recycling.telemetry.Readings;
@@ -39,14 +42,14 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -55,6 +58,7 @@ import org.springframework.web.bind.annotation.RestController;
 class PointsController implements PointsApi {
 
     private final Points points;
+    private final Prices prices;
     private final Readings states;
     private final ForecastFullness forecastFullness;
     private final RegisterPoint registerPoint;
@@ -65,6 +69,7 @@ class PointsController implements PointsApi {
 
     PointsController(
             Points points,
+            Prices prices,
             Readings states,
             ForecastFullness forecastFullness,
             RegisterPoint registerPoint,
@@ -73,6 +78,7 @@ class PointsController implements PointsApi {
             CurrentCaller currentCaller,
             Clock clock) {
         this.points = points;
+        this.prices = prices;
         this.states = states;
         this.forecastFullness = forecastFullness;
         this.registerPoint = registerPoint;
@@ -98,7 +104,7 @@ class PointsController implements PointsApi {
                 case RegisterPoint.Answer.Registered(var point) ->
                     ResponseEntity.created(URI.create("/v1/recycling-points/" + point.id()))
                             .eTag(EntityTag.of(point.version()))
-                            .body(answer(point, Map.of(), _ -> Optional.empty()));
+                            .body(answer(point, Map.of(), equipment(List.of(point)), _ -> Optional.empty()));
                 case RegisterPoint.Answer.MaterialTwice(int index) ->
                     throw Wire.rule(
                             "material_twice", "A material stands there twice", "streams[" + index + "].material");
@@ -111,7 +117,7 @@ class PointsController implements PointsApi {
         for (int index = 0; given != null && index < given.size(); index++) {
             PointHoursJson one = given.get(index);
             String field = "hours[" + index + "]";
-            weekly.computeIfAbsent(day(one.getDay()), _ -> new ArrayList<>())
+            weekly.computeIfAbsent(Wire.day(one.getDay()), _ -> new ArrayList<>())
                     .add(Wire.opening(field + ".opens", one.getOpens(), one.getCloses()));
             if (new OpeningHours(weekly, Map.of()).overlap()) {
                 throw Wire.rule("hours_overlap", "Opening hours overlap", field);
@@ -152,8 +158,9 @@ class PointsController implements PointsApi {
                 .flatMap(point -> point.bins().stream())
                 .map(Bin::id)
                 .toList());
+        var equipment = equipment(page.items());
         return ResponseEntity.ok(new RecyclingPointPageJson(page.items().stream()
-                        .map(point -> answer(point, known, _ -> Optional.empty()))
+                        .map(point -> answer(point, known, equipment, _ -> Optional.empty()))
                         .toList())
                 .nextCursor(page.nextCursor()));
     }
@@ -165,7 +172,9 @@ class PointsController implements PointsApi {
 
     private ResponseEntity<RecyclingPointJson> read(RecyclingPoint point) {
         var known = states.of(point.bins().stream().map(Bin::id).toList());
-        return ResponseEntity.ok().eTag(EntityTag.of(point.version())).body(answer(point, known, forecastFullness::of));
+        return ResponseEntity.ok()
+                .eTag(EntityTag.of(point.version()))
+                .body(answer(point, known, equipment(List.of(point)), forecastFullness::of));
     }
 
     @Override
@@ -184,20 +193,71 @@ class PointsController implements PointsApi {
                             .orElseThrow(() ->
                                     Wire.rule("material_unknown", "The point does not take this material", "material"));
                     return ResponseEntity.created(URI.create("/v1/devices/" + device.id()))
-                            .body(new RecyclingDeviceJson(
-                                    device.id(), pointId, request.getMaterial(), Words.time(device.registeredAt())));
+                            .body(answer(device));
                 });
     }
 
+    @Override
+    public ResponseEntity<RecyclingDeviceListJson> listPointDevices(UUID pointId) {
+        currentCaller.get().require(Role.OPERATOR);
+        var point = points.find(pointId).orElseThrow(Access::notFound);
+        return ResponseEntity.ok(new RecyclingDeviceListJson(
+                devices(List.of(point)).stream().map(this::answer).toList()));
+    }
+
+    @Override
+    public ResponseEntity<RecyclingDeviceJson> retireBinDevice(UUID deviceId) {
+        currentCaller.get().require(Role.OPERATOR);
+        return ResponseEntity.ok(
+                answer(points.retireDevice(deviceId, clock.instant()).orElseThrow(Access::notFound)));
+    }
+
+    private RecyclingDeviceJson answer(Device device) {
+        Bin bin = points.getBin(device.binId());
+        return new RecyclingDeviceJson(
+                        device.id(), bin.pointId(), Wire.material(bin.material()), Words.time(device.registeredAt()))
+                .retiredAt(Words.timeOrNull(device.retiredAt()));
+    }
+
+    private List<Device> devices(List<RecyclingPoint> listed) {
+        return points.listDevices(listed.stream()
+                .flatMap(point -> point.bins().stream())
+                .map(Bin::id)
+                .toList());
+    }
+
+    /// What a bin needs before a code can open it.
+    private record Equipment(Set<UUID> binsWithDevice, Set<Material> pricedMaterials) {
+
+        boolean hasDevice(Bin bin) {
+            return binsWithDevice.contains(bin.id());
+        }
+
+        boolean opensByCode(Bin bin) {
+            return hasDevice(bin) && pricedMaterials.contains(bin.material());
+        }
+    }
+
+    private Equipment equipment(List<RecyclingPoint> listed) {
+        return new Equipment(
+                devices(listed).stream().map(Device::binId).collect(Collectors.toUnmodifiableSet()),
+                prices.listPricedMaterials(clock.instant()));
+    }
+
     private RecyclingPointJson answer(
-            RecyclingPoint point, Map<UUID, BinState> known, Function<BinState, Optional<Forecast>> forecast) {
+            RecyclingPoint point,
+            Map<UUID, BinState> known,
+            Equipment equipment,
+            Function<BinState, Optional<Forecast>> forecast) {
         Instant now = clock.instant();
         return new RecyclingPointJson(
                         point.id(),
                         point.name(),
                         Wire.point(point.place()),
                         point.bins().stream()
-                                .map(bin -> stream(bin, Optional.ofNullable(known.get(bin.id())), forecast, now))
+                                .map(bin -> stream(bin, Optional.ofNullable(known.get(bin.id())), forecast, now)
+                                        .hasDevice(equipment.hasDevice(bin))
+                                        .opensByCode(equipment.opensByCode(bin)))
                                 .toList(),
                         hours(point.hours()),
                         Words.time(point.registeredAt()))
@@ -227,23 +287,12 @@ class PointsController implements PointsApi {
         return stream;
     }
 
-    private static DayOfWeek day(DayJson day) {
-        return Arrays.stream(DayOfWeek.values())
-                .filter(one -> word(one).equals(day.getValue()))
-                .findAny()
-                .orElseThrow();
-    }
-
-    private static String word(DayOfWeek day) {
-        return day.name().substring(0, 3).toLowerCase(Locale.ROOT);
-    }
-
     private static List<PointHoursJson> hours(OpeningHours hours) {
         return hours.weekly().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .flatMap(day -> day.getValue().stream()
                         .map(opening -> new PointHoursJson(
-                                DayJson.fromValue(word(day.getKey())),
+                                Wire.day(day.getKey()),
                                 Words.clock(opening.opensMinute()),
                                 Words.clock(opening.closesMinute()))))
                 .toList();

@@ -1,0 +1,89 @@
+package io.yike.recycling.setup;
+
+import io.yike.recycling.RecyclingSettings;
+import io.yike.recycling.collecting.Crews;
+import io.yike.recycling.collecting.domain.Crew;
+import io.yike.recycling.credit.Prices;
+import io.yike.recycling.pickups.Catalogue;
+import io.yike.recycling.pickups.Slots;
+import io.yike.recycling.pickups.domain.CatalogueItem;
+import io.yike.recycling.pickups.domain.Slot;
+import io.yike.recycling.points.Points;
+import io.yike.recycling.points.domain.Material;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/// Derives the setup status from what is stored, so that the status cannot go stale.
+@Component
+class CheckSetup {
+
+    /// As many as `listPickupSlots` returns.
+    private static final int MOST_SLOTS = 200;
+
+    private final Crews crews;
+    private final Catalogue catalogue;
+    private final Slots slots;
+    private final Points points;
+    private final Prices prices;
+    private final RecyclingSettings settings;
+    private final Clock clock;
+
+    CheckSetup(
+            Crews crews,
+            Catalogue catalogue,
+            Slots slots,
+            Points points,
+            Prices prices,
+            RecyclingSettings settings,
+            Clock clock) {
+        this.crews = crews;
+        this.catalogue = catalogue;
+        this.slots = slots;
+        this.points = points;
+        this.prices = prices;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    SetupStatus check() {
+        Instant now = clock.instant();
+        List<Crew> pickupCrews =
+                crews.listCrews().stream().filter(Crew::doesPickups).toList();
+        List<CatalogueItem> items = catalogue.list();
+        List<String> itemsWithoutCrew = items.stream()
+                .filter(item -> pickupCrews.stream().noneMatch(crew -> crew.canCarry(item)))
+                .map(CatalogueItem::code)
+                .toList();
+        List<Slot> free = slots.listFreeAfter(now.plus(settings.pickups().lead()), MOST_SLOTS);
+        List<Material> withDevice = points.listMaterialsWithDevice();
+        Set<Material> priced = prices.listPricedMaterials(now);
+        // A step is checked against another only once that one is done, so the order does not matter.
+        List<SetupStep> missing = Stream.of(SetupStep.values())
+                .filter(step -> switch (step) {
+                    case PLANT -> crews.listPlants().isEmpty();
+                    case CREW -> items.isEmpty() ? pickupCrews.isEmpty() : itemsWithoutCrew.size() == items.size();
+                    case ITEM -> items.isEmpty();
+                    case SLOT -> free.stream().noneMatch(slot -> pickupCrews.isEmpty() || isStaffed(slot, pickupCrews));
+                    case POINT -> points.list(null, null, 1).isEmpty();
+                    case DEVICE -> withDevice.isEmpty();
+                    case PRICE -> withDevice.isEmpty() ? priced.isEmpty() : Collections.disjoint(withDevice, priced);
+                })
+                .toList();
+        return new SetupStatus(
+                missing,
+                itemsWithoutCrew,
+                slots.listAfter(now, MOST_SLOTS).stream()
+                        .filter(slot -> !isStaffed(slot, pickupCrews))
+                        .map(Slot::id)
+                        .toList());
+    }
+
+    private boolean isStaffed(Slot slot, List<Crew> pickupCrews) {
+        return pickupCrews.stream().anyMatch(crew -> crew.worksDuring(slot.start(), slot.end(), settings.zone()));
+    }
+}
