@@ -105,7 +105,10 @@ let crewReadAt = 0;
 
 export async function look() {
   if (Date.now() - crewReadAt > CREW_EVERY || !route.crew) {
+    const plantId = route.crew?.plantId;
     route.crew = await ask('GET', `/v1/crews/${route.id}`);
+    // An operator may have moved the crew to another plant.
+    if (route.crew?.plantId !== plantId) route.plant = null;
     crewReadAt = Date.now();
   }
   /** @type {CrewRoute} */

@@ -4,7 +4,7 @@ import { TOLD_FOR, dial, draw, html, icon, nothing, tell } from '../shared/draw.
 import { wayTo } from '../shared/maps.js';
 import { heldOf, put, undo } from '../shared/outbox.js';
 import { camera, photosOf } from '../shared/photo.js';
-import { clock, say } from '../shared/words.js';
+import { clock, money, say } from '../shared/words.js';
 import { goOn, minutesTo, route, stateOf, stops } from './route.js';
 import { words } from './words.js';
 
@@ -47,6 +47,15 @@ function burdens(stop) {
 /** What the resident photographed; without a connection, nothing. @param {Stop} stop */
 const photos = stop => (stop.itemPhotoIds?.length ? html`<div class="row wrap photos">${photosOf(stop.itemPhotoIds, words.photoOfIt)}</div>` : nothing);
 
+/** What the resident pays the crew, less the price of lines that stay behind. @param {Stop} stop */
+function payment({ pickupId, dueAtDoor, items = [] }) {
+  const trouble = said.isInTrouble ? said.trouble : '';
+  if (!pickupId) return nothing;
+  const left = trouble === 'partly' ? items.filter(item => said.left.includes(item.line)) : [];
+  const amount = dueAtDoor && (!trouble || trouble === 'partly') ? left.reduce((rest, item) => rest - (item.price?.amount ?? 0), dueAtDoor.amount) : 0;
+  return dueAtDoor && amount ? html`<p class="note hot">${icon('till')}<span><b>${words.collectPayment(money({ ...dueAtDoor, amount }))}</b></span></p>` : html`<p class="soft">${words.noPayment}</p>`;
+}
+
 /** @param {Stop} stop */
 function card(stop) {
   const minutes = minutesTo(stop);
@@ -59,6 +68,7 @@ function card(stop) {
     ${burdens(stop)}
     ${stop.note ? html`<p class="note">${icon('bell')}<span>${stop.note}</span></p>` : nothing}
     <ul class="list items">${stop.items?.length ? stop.items.map(item => html`<li><b>${item.quantity}</b><span class="grow">${item.name}</span></li>`) : stop.materials.map(material => html`<li>${icon('again')}<span class="grow">${words.materials[material]}</span></li>`)}</ul>
+    ${payment(stop)}
     ${photos(stop)}
     ${isHere ? nothing : wayTo(stop.place, placeOf(stop))}
   </section>`;

@@ -47,6 +47,8 @@ export default {
   nobodyHelps: '居民不能帮忙搬',
   photoOfIt: '居民拍的照片',
   materials: { paper: '纸', plastic: '塑料', metal: '金属', glass: '玻璃', textiles: '衣物', bulky: '大件', appliance: '电器' },
+  collectPayment: (/** @type {string} */ amount) => `向居民收 ${amount}`,
+  noPayment: '不用收钱',
   here: '到了',
 
   weight: '重量，公斤',

@@ -6,6 +6,7 @@ import { recall } from '../offline.js';
 import { here, later, me, open } from '../shared/frame.js';
 import { followNews, known, lookAgain, renew } from '../shared/known.js';
 import { pickupList } from './pickups.js';
+import { notOffered, withServices } from './services.js';
 import { words } from './words.js';
 
 const credit = later(() => import('./credit.js'));
@@ -24,12 +25,13 @@ function home() {
   return {
     title: words.away,
     back: '/resident/',
-    content: html`${pickupList()}
+    content: html`${pickupList()}${withServices(offered => html`
+      ${offered.pickups || offered.points ? '' : offered.missing.includes('item') ? notOffered(words.nothingOffered, words.nothingOfferedWhy) : notOffered(words.noPickups, words.noPickupsWhy)}
       <nav class="stack doors" aria-label=${words.away}>
-        ${door('fetch/what', 'chair', words.fetched, words.fetchedWhy)}
-        ${door('points', 'again', words.dropOff, words.dropOffWhy)}
-        ${me.isAgent ? '' : door('credit', 'till', balance ? `${words.credit} ${money(balance)}` : words.credit, words.creditWhy)}
-      </nav>`,
+        ${offered.pickups ? door('fetch/what', 'chair', words.fetched, words.fetchedWhy) : ''}
+        ${offered.points ? door('points', 'again', words.dropOff, offered.dropOffs ? words.dropOffWhy : words.findBins) : ''}
+        ${me.isAgent || !(offered.dropOffs || offered.pickups || balance?.amount) ? '' : door('credit', 'till', balance ? `${words.credit} ${money(balance)}` : words.credit, words.creditWhy)}
+      </nav>`)}`,
   };
 }
 

@@ -1,6 +1,7 @@
 /// Having something fetched, a question at a time: what, when, from where, photos, and whether all is right.
 import { insist, now } from '../../shared/api.js';
 import { draw, html, icon, nothing } from '../../shared/draw.js';
+import { cityCheck } from '../../shared/place/bounds.js';
 import { date, money, say } from '../../shared/words.js';
 import { keep, recall } from '../offline.js';
 import { attempt, deed, submits, whyRefused } from '../shared/deed.js';
@@ -11,6 +12,7 @@ import { known, learn, renew, shown } from '../shared/known.js';
 import { photoField } from '../shared/photos.js';
 import { locate, place } from '../shared/place.js';
 import { dayAndSpan, dayWord, span } from '../shared/when.js';
+import { notOffered, services, withServices } from './services.js';
 import { album, change, forgetWish, price, standing, theWish } from './wish.js';
 import { words } from './words.js';
 
@@ -29,18 +31,27 @@ export const costText = terms => (terms.price.amount ? words.costs(money(terms.p
 function onwards(step, mayGoOn) {
   const quote = price();
   return html`<section class="card end">${quote ? html`<p class="row"><span class="grow">${quote.lines.map(line => words.line(line.name, line.quantity)).join(words.comma)}</span><b>${costText(quote)}</b></p>` : nothing}
-    <button class="go big" ?disabled=${!mayGoOn}>${words.next}</button></section>`;
+    ${step === 'where' ? whyRefused() : nothing}<button class="go big" ?disabled=${!mayGoOn}>${words.next}</button></section>`;
+}
+
+const checkInCity = cityCheck();
+
+/** A place outside the city gets a warning first. @param {Step} step */
+async function leave(step) {
+  const { point } = theWish();
+  if (step === 'where' && point) checkInCity(point);
+  go(`fetch/${STEPS[STEPS.indexOf(step) + 1]}`);
 }
 
 /** @param {Step} step @param {boolean} mayGoOn @param {Part} content */
-const question = (step, mayGoOn, content) => html`<form class="stack question" @submit=${(/** @type {Event} */ event) => { event.preventDefault(); go(`fetch/${STEPS[STEPS.indexOf(step) + 1]}`); }}>
+const question = (step, mayGoOn, content) => html`<form class="stack question" @submit=${submits(() => leave(step))}>
   <p class="soft">${words.step(STEPS.indexOf(step) + 1, STEPS.length)}</p>${content}${onwards(step, mayGoOn)}</form>`;
 
 /** @param {PickupItem} item */
 function itemCard(item) {
   const { items } = theWish();
   const wished = items.find(each => each.code === item.code);
-  const put = (/** @type {Partial<import('./wish.js').Item> | null} */ next) => change({ items: [...items.filter(each => each.code !== item.code), ...(next ? [{ code: item.code, condition: /** @type {const} */ ('working'), quantity: 1, ...wished, ...next }] : [])] });
+  const put = (/** @type {Partial<import('./wish.js').Item> | null} */ next) => change({ items: [...items.filter(each => each.code !== item.code), ...(next ? [{ code: item.code, condition: item.terms[0].condition, quantity: 1, ...wished, ...next }] : [])] });
   if (!wished) {
     return html`<li><span class="grow"><b>${item.name}</b><small class="line">${item.terms.map(terms => `${words.conditions[terms.condition]} ${costText(terms)}`).join(' · ')}</small></span>
       <button type="button" class="square" aria-label=${words.add(item.name)} @click=${() => put({})}>${icon('plus')}</button></li>`;
@@ -51,10 +62,10 @@ function itemCard(item) {
   </div></li>`;
 }
 
-const what = () => shown('/v1/pickup-items', ({ items }) => question('what', theWish().items.length > 0, html`<h2>${words.whatGoes}</h2><ul class="card list">${items.map(itemCard)}</ul>`));
+const what = () => shown('/v1/pickup-items', (/** @type {{items: PickupItem[]}} */ { items }) => question('what', theWish().items.length > 0, html`<h2>${words.whatGoes}</h2><ul class="card list">${items.filter(item => !services()?.itemsWithoutCrew.includes(item.code)).map(itemCard)}</ul>`));
 
-/** Crews know what they fetch two hours before. @param {Slot} slot */
-export const mayBeChosen = slot => !slot.closed && Date.parse(slot.window.start) > now() + 2 * 3_600_000;
+/** @param {Slot} slot */
+export const mayBeChosen = slot => !slot.closed && Date.parse(slot.bookableUntil ?? slot.window.start) > now() && !services()?.slotsWithoutCrew.includes(slot.slotId);
 
 const time = () => shown('/v1/pickup-slots', (/** @type {{items: Slot[]}} */ { items }) => {
   const open = items.filter(mayBeChosen);
@@ -118,7 +129,7 @@ function check() {
     <ul class="card list">
       ${answer(words.what, html`${(quote?.lines ?? []).map(line => html`<span class="line">${words.line(line.name, line.quantity)}${words.comma}${words.conditions[line.condition]}</span>`)}`, 'what')}
       ${answer(words.when, slot ? dayAndSpan(slot.window.start, slot.window.end) : '—', 'when')}
-      ${answer(words.at, html`${wish.address}<small class="line">${words.wheres[wish.where]}${wish.where === 'kerbside' ? '' : `，${words.floorOf(wish.floor, wish.lift)}`}</small>`, 'where')}
+      ${answer(words.at, html`${wish.address}<small class="line">${words.wheres[wish.where]}${wish.where === 'kerbside' ? '' : `${say.comma}${words.floorOf(wish.floor, wish.lift)}`}</small>`, 'where')}
       ${answer(words.photoCount(wish.photoIds.length), nothing, 'photos')}
     </ul>
     <section class="card end">${quote ? sums(quote) : nothing}${whyRefused()}
@@ -137,7 +148,7 @@ export function fetchView(name) {
   const step = STEPS.find(each => each === name) ?? 'what';
   const at = STEPS.indexOf(step);
   const content = { what, when: time, where, photos, check }[step];
-  return { title: words.fetched, back: at ? `#/fetch/${STEPS[at - 1]}` : '#/', content: content() };
+  return { title: words.fetched, back: at ? `#/fetch/${STEPS[at - 1]}` : '#/', content: withServices(({ pickups }) => (pickups ? content() : notOffered(words.noPickups, words.noPickupsWhy))) };
 }
 
 /** Begins anew with the same, where an earlier one came to nothing. @param {import('../../types.js').Pickup} pickup */

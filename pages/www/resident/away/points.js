@@ -12,6 +12,7 @@ import { locate, metresTo, place, walkMinutes } from '../shared/place.js';
 import { minutesTo } from '../shared/when.js';
 import { words as ours } from '../shared/words.js';
 import { isOpen } from './hours.js';
+import { notOffered, services } from './services.js';
 import { words } from './words.js';
 
 /** @typedef {import('../../types.js').RecyclingPoint} Point */
@@ -65,7 +66,7 @@ export function pointsView() {
   return {
     title: words.points,
     back: '#/',
-    content: html`
+    content: services()?.points === false ? notOffered(words.noPointsYet, words.nothingOfferedWhy) : html`
       ${choice(words.whatTo, 'material', [/** @type {const} */ (['', words.everything]), ...MATERIALS.map(each => /** @type {const} */ ([each, words.materials[each]]))], material ?? '', next => go(`points/${next}`, true))}
       ${place.point ? nothing : html`<p class="row wrap soft"><span class="grow">${place.isHidden ? ours.noPlace : ours.whereAreYou}</span><button @click=${locate}>${icon('pin')}${ours.nearMe}</button></p>`}
       ${shownWhole(material ? `/v1/recycling-points?material=${material}` : '/v1/recycling-points', (/** @type {Point[]} */ points) => {
@@ -88,7 +89,7 @@ const openBin = (point, material) => attempt(async () => {
 });
 
 /** @param {WeighIn | undefined} weighed */
-const outcome = weighed => html`<section class="card" role="status"><h2>${weighed ? words.weighed(String(Math.round(weighed.weightGrams / 10) / 100), money(weighed.credited)) : words.binClosed}</h2>
+const outcome = weighed => html`<section class="card" role="status"><h2>${weighed ? words.weighed((weighed.weightGrams / 1000).toLocaleString(say.language, { maximumFractionDigits: 2 }), money(weighed.credited)) : words.binClosed}</h2>
   ${weighed ? html`<p>${weighed.state === 'held' ? words.isHeld : weighed.state === 'refused' ? words.isRefused : words.isCredited}</p><div class="pair"><button @click=${() => { keep('drop', null); renew(); }}>${words.another}</button><a class="button" href="#/credit">${words.credit}</a></div>` : nothing}</section>`;
 
 /** From the code to what it was worth. @param {NonNullable<ReturnType<typeof lastDrop>>} last */
@@ -112,16 +113,16 @@ export function pointView(id) {
     small: found && distance(found),
     back: '#/points',
     content: last?.pointId === id ? dropPart(last) : shown(`/v1/recycling-points/${id}`, (/** @type {Point} */ point) => {
-      const material = /** @type {Material} */ (point.streams.find(each => each.material === here()[2])?.material ?? point.streams[0]?.material);
+      const { material, opensByCode } = point.streams.find(each => each.material === here()[2]) ?? point.streams.find(each => each.opensByCode) ?? point.streams[0];
       const prices = known('/v1/material-prices')?.items ?? [];
       const price = (/** @type {Material} */ each) => prices.find((/** @type {{material: Material, validFrom: string}} */ one) => one.material === each && Date.parse(one.validFrom) <= now());
       const isElsewhere = last && Date.parse(last.validUntil) > now();
       return html`
         ${isElsewhere ? html`<p class="note">${icon('key')}<span>${words.codeElsewhere(last.name)}</span><a class="button" href="#/point/${last.pointId}">${words.seeCode}</a></p>` : nothing}
         ${choice(words.whatTo, 'material', point.streams.map(stream => /** @type {const} */ ([stream.material, html`<b class="grow">${words.materials[stream.material]}<small>${words.fills[fill(stream)]}</small></b>
-          <small>${price(stream.material) ? words.worth(money(price(stream.material).perKilogram)) : ''}${price(stream.material)?.perPiece ? html`<br>${words.worthPiece(money(price(stream.material).perPiece))}` : ''}</small>`])), material, next => go(`point/${id}/${next}`, true), 'stack')}
-        ${COUNTED.includes(material) && !me.isAgent ? counter(words.howManyPieces, pieces, 0, 200, next => { pieces = next; draw(); }, { less: words.oneLess, more: words.oneMore }) : nothing}
-        ${me.isAgent ? html`<p class="note">${icon('user')}<span>${words.onlyThemselves}</span></p>` : html`${whyRefused()}<button class="go big" ?disabled=${deed.isBusy || !isOpen(point.hours, now())} @click=${() => openBin(point, material)}>${isOpen(point.hours, now()) ? words.getCode : words.closedNow}</button><p class="soft">${words.codeMeans}</p>`}
+          <small>${!stream.opensByCode ? words.noCredit : price(stream.material) ? words.worth(money(price(stream.material).perKilogram)) : ''}${stream.opensByCode && price(stream.material)?.perPiece ? html`<br>${words.worthPiece(money(price(stream.material).perPiece))}` : ''}</small>`])), material, next => go(`point/${id}/${next}`, true), 'stack')}
+        ${opensByCode && COUNTED.includes(material) && !me.isAgent ? counter(words.howManyPieces, pieces, 0, 200, next => { pieces = next; draw(); }, { less: words.oneLess, more: words.oneMore }) : nothing}
+        ${!opensByCode ? html`<p class="note">${icon('help')}<span>${words.noCodeHere}</span></p>` : me.isAgent ? html`<p class="note">${icon('user')}<span>${words.onlyThemselves}</span></p>` : html`${whyRefused()}<button class="go big" ?disabled=${deed.isBusy || !isOpen(point.hours, now())} @click=${() => openBin(point, material)}>${isOpen(point.hours, now()) ? words.getCode : words.closedNow}</button><p class="soft">${words.codeMeans}</p>`}
         <p class="row wrap">${wayTo(point.place, point.name)}</p>${mapSheet()}`;
     }),
   };
