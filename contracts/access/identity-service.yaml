@@ -79,3 +79,33 @@ identity-service:
   endMembership:
     own: {platform: that it could have given, chain: that it could have given, fleet: that it could have given}
     any: {operator: takes every role}
+  createInvitation:
+    own: {platform: for a role and party that it may give, chain: for a role and party that it may give, fleet: for a role and party that it may give}
+    any: {operator: gives every role}
+  listInvitations:
+    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
+    any: {operator: sees which links are open}
+  revokeInvitation:
+    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
+    any: {operator: revokes links that went astray}
+  createApplication:
+    own: {self: applies in their own name}
+  listApplications:
+    own: {self: is the applicant}
+    any: {operator: reviews applications}
+  withdrawApplication:
+    own: {self: is the applicant}
+  confirmApplication:
+    any: {operator: admits stores and couriers}
+  refuseApplication:
+    any: {operator: admits stores and couriers}
+  getMessageChannels:
+    everybody: the public sign-up page shows the same
+  sendTestMessage:
+    any: {operator: checks the configuration}
+  getHelpContact:
+    public: the number is shown to visitors
+  setHelpContact:
+    any: {operator: runs the city}
+  listHelpContactChanges:
+    any: {operator: reads the audit log}

@@ -50,6 +50,14 @@ tags:
     description: People who log in.
   - name: Memberships
     description: The roles and parties of clients and users.
+  - name: Invitations
+    description: One-time links that give a person a login and a role.
+  - name: Applications
+    description: Shop owners and couriers apply, and an operator decides.
+  - name: MessageChannels
+    description: How verification codes are sent.
+  - name: HelpContact
+    description: The city's help phone.
 paths:
   /v1/codes:
     post:
@@ -59,6 +67,7 @@ paths:
       description: >-
         Proves whose it is, to sign up or to set a forgotten password anew. The answer is the same whether the contact is known or not. A code lasts ten
         minutes and five tries. One contact gets ten codes a day at most, one address thirty an hour (`rate_limited`).
+        If no channel is configured at all, the response is 503; if only the other kind of address can be reached, it is 422.
       security: []
       requestBody:
         required: true
@@ -76,6 +85,7 @@ paths:
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/ChannelUnavailable'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/sign-ups:
@@ -857,8 +867,340 @@ paths:
         '409': {$ref: '#/components/responses/ClientConflict'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/invitations:
+    post:
+      tags: [Invitations]
+      operationId: createInvitation
+      summary: Create a one-time invitation link
+      description: >-
+        The person who opens `link` creates a login, or uses an existing one, and receives the role. The caller must be allowed to give that
+        role, as for `createMembership`. An organisation's invitation can be accepted only by a new user or a user of that organisation.
+        The link works once and expires after seven days. It stops working if its creator is disabled or loses their role.
+        While no enabled user is an operator, an invitation for the role `operator` revokes the previous one.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewInvitation'}
+            example: {role: store, party: 'store:0199b3a0-0000-7000-8000-00000000000a', label: Corner Shop}
+      responses:
+        '201':
+          description: Created. Only this response contains `link`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Invitation'}
+              example: {invitationId: 0199b3a0-0000-7000-8000-000000000021, role: store, party: 'store:0199b3a0-0000-7000-8000-00000000000a', label: Corner Shop, state: open, createdAt: '2026-11-23T08:00:00Z', expiresAt: '2026-11-30T08:00:00Z', link: 'https://yike.example.org/login/invitation?token=TOKEN'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/InvitationConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/OrganisationUnknown'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [Invitations]
+      operationId: listInvitations
+      summary: List invitations, newest first
+      description: >-
+        An operator sees all invitations, an owner those of its organisations. Invitations are deleted 30 days after they expire.
+      parameters:
+        - {name: party, in: query, description: Only invitations for this party., schema: {$ref: '#/components/schemas/Party'}}
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InvitationPage'}
+              example: {items: [{invitationId: 0199b3a0-0000-7000-8000-000000000021, role: store, party: 'store:0199b3a0-0000-7000-8000-00000000000a', label: Corner Shop, state: open, createdAt: '2026-11-23T08:00:00Z', expiresAt: '2026-11-30T08:00:00Z'}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/invitations/{invitationId}:
+    parameters:
+      - {$ref: '#/components/parameters/InvitationId'}
+    delete:
+      tags: [Invitations]
+      operationId: revokeInvitation
+      summary: Revoke an invitation
+      description: >-
+        The link stops working. Revoking it again has no further effect.
+      responses:
+        '204':
+          description: Revoked.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/InvitationUsed'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/applications:
+    post:
+      tags: [Applications]
+      operationId: createApplication
+      summary: Apply to join as a store or courier
+      description: >-
+        Any logged-in user can apply; a client cannot. A user has at most one open application of each kind.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewJoinApplication'}
+            example: {kind: store, name: Corner Shop, phone: '+351 912 345 678', address: Rua das Flores 12}
+      responses:
+        '201':
+          description: Submitted.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JoinApplication'}
+              example: {applicationId: 0199b3a0-0000-7000-8000-000000000022, applicantId: 0199b3a0-0000-7000-8000-000000000003, kind: store, name: Corner Shop, phone: '+351912345678', address: Rua das Flores 12, state: pending, createdAt: '2026-11-23T08:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/ApplicationConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/PhoneInvalid'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [Applications]
+      operationId: listApplications
+      summary: List applications, newest first
+      description: >-
+        An operator sees all applications, any other user their own. An application is deleted 90 days after its last change, or when the
+        applicant is erased.
+      parameters:
+        - {name: state, in: query, description: Only applications in this state., schema: {$ref: '#/components/schemas/JoinApplicationState'}}
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JoinApplicationPage'}
+              example: {items: [{applicationId: 0199b3a0-0000-7000-8000-000000000022, applicantId: 0199b3a0-0000-7000-8000-000000000003, kind: store, name: Corner Shop, phone: '+351912345678', address: Rua das Flores 12, state: pending, createdAt: '2026-11-23T08:00:00Z'}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/applications/{applicationId}:
+    parameters:
+      - {$ref: '#/components/parameters/ApplicationId'}
+    delete:
+      tags: [Applications]
+      operationId: withdrawApplication
+      summary: Withdraw an application
+      description: >-
+        Deletes a pending or refused application of the caller, with its personal data.
+      responses:
+        '204':
+          description: Deleted.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/ApplicationClosed'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/applications/{applicationId}/confirm:
+    parameters:
+      - {$ref: '#/components/parameters/ApplicationId'}
+    post:
+      tags: [Applications]
+      operationId: confirmApplication
+      summary: Confirm an application
+      description: >-
+        Registers the store or courier and gives the applicant the role. A new store opens daily from 08:00 to 22:00 and delivers within 3 km.
+        Repeating the request registers nothing twice. After a 503 the application may be `confirming`; it is then completed in the background.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JoinApplicationConfirmation'}
+            example: {point: {lat: 41.1446, lng: -8.6133}}
+      responses:
+        '200':
+          description: Confirmed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JoinApplication'}
+              example: {applicationId: 0199b3a0-0000-7000-8000-000000000022, applicantId: 0199b3a0-0000-7000-8000-000000000003, kind: store, name: Corner Shop, phone: '+351912345678', address: Rua das Flores 12, state: confirmed, createdAt: '2026-11-23T08:00:00Z', party: 'store:0199b3a0-0000-7000-8000-00000000000a', decidedAt: '2026-11-23T09:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/ApplicationClosed'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/RegistrationRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/applications/{applicationId}/refuse:
+    parameters:
+      - {$ref: '#/components/parameters/ApplicationId'}
+    post:
+      tags: [Applications]
+      operationId: refuseApplication
+      summary: Refuse an application
+      description: >-
+        The applicant sees the reason and can apply again. Repeating the request keeps the first reason.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JoinApplicationRefusal'}
+            example: {reason: The address is outside the city.}
+      responses:
+        '200':
+          description: Refused.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JoinApplication'}
+              example: {applicationId: 0199b3a0-0000-7000-8000-000000000022, applicantId: 0199b3a0-0000-7000-8000-000000000003, kind: store, name: Corner Shop, phone: '+351912345678', address: Rua das Flores 12, state: refused, createdAt: '2026-11-23T08:00:00Z', reason: The address is outside the city., decidedAt: '2026-11-23T09:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/ApplicationClosed'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/message-channels:
+    get:
+      tags: [MessageChannels]
+      operationId: getMessageChannels
+      summary: Get the configured message channels
+      description: >-
+        Says which kinds of address can receive verification codes.
+      responses:
+        '200':
+          description: The channels.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MessageChannels'}
+              example: {email: true, sms: false}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/message-channels/test:
+    post:
+      tags: [MessageChannels]
+      operationId: sendTestMessage
+      summary: Send a test message
+      description: >-
+        Sends one message at once, without retries, over the channel that verification codes use.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewTestMessage'}
+            example: {contact: {email: ana@example.org}, language: en}
+      responses:
+        '204':
+          description: The mail server or the HTTP sender accepted the message.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/MessageNotSent'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/help-contact:
+    get:
+      tags: [HelpContact]
+      operationId: getHelpContact
+      summary: Get the help phone
+      description: >-
+        The number that the pages show to people who need help.
+      security: []
+      responses:
+        '200':
+          description: The help contact.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HelpContact'}
+              example: {phone: '+351222000000'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [HelpContact]
+      operationId: setHelpContact
+      summary: Set the help phone
+      description: >-
+        Takes effect without a restart. Each change is audit-logged.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/HelpContactEdit'}
+            example: {phone: '+351 222 000 000'}
+      responses:
+        '200':
+          description: The help contact as it is now.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HelpContact'}
+              example: {phone: '+351222000000'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/PhoneInvalid'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/help-contact/changes:
+    get:
+      tags: [HelpContact]
+      operationId: listHelpContactChanges
+      summary: List changes of the help phone, newest first
+      description: >-
+        The audit log of `setHelpContact`.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HelpContactChangePage'}
+              example: {items: [{changedAt: '2026-11-23T08:00:00Z', changedBy: 0199b3a0-0000-7000-8000-000000000003, changedByName: Ana, newPhone: '+351222000000'}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
 components:
   parameters:
+    InvitationId:
+      name: invitationId
+      in: path
+      required: true
+      description: The invitation.
+      schema: {type: string, format: uuid}
+    ApplicationId:
+      name: applicationId
+      in: path
+      required: true
+      description: The application.
+      schema: {type: string, format: uuid}
     MandateId:
       name: mandateId
       in: path
@@ -904,6 +1246,62 @@ components:
       schema: {type: string}
       example: no-store
   responses:
+    InvitationConflict:
+      description: >-
+        `operator_exists` (with `firstOperator`), `idempotency_key_in_progress`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:operator_exists', title: An operator already exists, status: 409, code: operator_exists}
+    InvitationUsed:
+      description: >-
+        The invitation was accepted (`invitation_used`). End the membership instead.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:invitation_used', title: The invitation was already accepted, status: 409, code: invitation_used}
+    ApplicationConflict:
+      description: >-
+        `application_exists` (the user has an open application of this kind), `idempotency_key_in_progress`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:application_exists', title: An open application of this kind exists, status: 409, code: application_exists}
+    ApplicationClosed:
+      description: >-
+        The application was already decided otherwise (`application_closed`).
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:application_closed', title: The application was already decided, status: 409, code: application_closed}
+    PhoneInvalid:
+      description: >-
+        `phone_invalid` (not a phone number in the city's country, nor one with a country code), `idempotency_key_reused`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:phone_invalid', title: This is not a phone number, status: 422, code: phone_invalid, fields: [{field: phone, code: phone_invalid}]}
+    RegistrationRefused:
+      description: >-
+        `registration_refused`: store-service or dispatch-service refused the details, and the application is pending again. `too_many_parties`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:registration_refused', title: The store or courier could not be registered, status: 422, code: registration_refused}
+    ChannelUnavailable:
+      description: >-
+        No channel is configured for this kind of address (`channel_unavailable`).
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:channel_unavailable', title: No channel is configured for this kind of address, status: 422, code: channel_unavailable}
+    MessageNotSent:
+      description: >-
+        `message_not_sent`, with the server's error in `detail`; `channel_unavailable`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:message_not_sent', title: The message could not be sent, status: 422, code: message_not_sent, detail: '535 Authentication failed'}
     KeyInProgress:
       description: The first call with this key has not ended (`idempotency_key_in_progress`).
       content:
@@ -1083,9 +1481,8 @@ components:
         email: {type: string, maxLength: 254, pattern: '^[^@\s\x00-\x1F\x7F]+@[^@\s\x00-\x1F\x7F]+$'}
     Language:
       type: string
-      enum: [zh, en]
-      default: zh
-      description: What the message with the code is written in.
+      enum: [zh, en, pt]
+      description: "The language of the message. Default: the city's first language, which is `zh` unless configured."
     Code:
       type: string
       maxLength: 6
@@ -1405,6 +1802,7 @@ components:
         id: {type: string, format: uuid}
         username: {type: string}
         displayName: {type: string}
+        phone: {type: string, description: 'The verified phone number in E.164. Returned only to the user themselves.'}
         disabled: {type: boolean}
         organisationId: {type: string, format: uuid}
         createdAt: {type: string, format: date-time}
@@ -1443,6 +1841,133 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Membership'}
         nextCursor: {type: string, description: Absent on the last page.}
+    NewInvitation:
+      type: object
+      additionalProperties: false
+      required: [role]
+      description: With the role `resident` and no party, the person becomes a new resident.
+      properties:
+        role: {$ref: '#/components/schemas/Role'}
+        party: {$ref: '#/components/schemas/Party'}
+        label: {type: string, minLength: 1, maxLength: 200, pattern: '^[^\x00-\x1F\x7F]*[^\s\x00-\x1F\x7F][^\x00-\x1F\x7F]*$', description: 'Shown on the invitation page, such as the name of the store.'}
+        firstOperator: {type: boolean, default: false, description: 'With the role `operator`: fail with `operator_exists` if an enabled user is an operator.'}
+    Invitation:
+      type: object
+      required: [invitationId, role, state, createdAt, expiresAt]
+      properties:
+        invitationId: {type: string, format: uuid}
+        role: {$ref: '#/components/schemas/Role'}
+        party: {$ref: '#/components/schemas/Party'}
+        label: {type: string}
+        state: {$ref: '#/components/schemas/InvitationState'}
+        link: {type: string, description: A secret. Returned only when the invitation is created.}
+        acceptedBy: {type: string, format: uuid, description: The user who accepted it.}
+        createdAt: {type: string, format: date-time}
+        expiresAt: {type: string, format: date-time}
+    InvitationState:
+      type: string
+      enum: [open, accepted, revoked, expired]
+    InvitationPage:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Invitation'}
+        nextCursor: {type: string, description: Absent on the last page.}
+    JoinApplicationKind:
+      type: string
+      enum: [store, courier]
+    JoinApplicationState:
+      type: string
+      enum: [pending, confirming, confirmed, refused]
+      description: '`confirming`: an operator has confirmed it, and the store or courier is being registered.'
+    NewJoinApplication:
+      type: object
+      additionalProperties: false
+      required: [kind, name, phone]
+      properties:
+        kind: {$ref: '#/components/schemas/JoinApplicationKind'}
+        name: {type: string, minLength: 1, maxLength: 80, pattern: '^[^\x00-\x1F\x7F]*[^\s\x00-\x1F\x7F][^\x00-\x1F\x7F]*$', description: The name of the store or the courier.}
+        phone: {type: string, minLength: 1, maxLength: 40, description: 'As typed. Without a country code, it is read as a number in the country of the city.'}
+        address: {type: string, minLength: 1, maxLength: 200, pattern: '^[^\x00-\x1F\x7F]*[^\s\x00-\x1F\x7F][^\x00-\x1F\x7F]*$', description: Required for a store; ignored for a courier.}
+        note: {type: string, minLength: 1, maxLength: 500, pattern: '^[^\x00]*[^\s\x00][^\x00]*$', description: A message to the operator.}
+    JoinApplication:
+      type: object
+      required: [applicationId, applicantId, kind, name, phone, state, createdAt]
+      properties:
+        applicationId: {type: string, format: uuid}
+        applicantId: {type: string, format: uuid, description: The user who applied.}
+        kind: {$ref: '#/components/schemas/JoinApplicationKind'}
+        name: {type: string}
+        phone: {type: string, description: E.164.}
+        address: {type: string}
+        note: {type: string}
+        state: {$ref: '#/components/schemas/JoinApplicationState'}
+        reason: {type: string, description: Why it was refused.}
+        party: {$ref: '#/components/schemas/Party'}
+        createdAt: {type: string, format: date-time}
+        decidedAt: {type: string, format: date-time}
+    JoinApplicationConfirmation:
+      type: object
+      additionalProperties: false
+      description: '`point` is the location of the store. It is required for a pending store application and ignored otherwise.'
+      properties:
+        point: {$ref: '#/components/schemas/GeoPoint'}
+    JoinApplicationRefusal:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        reason: {type: string, minLength: 1, maxLength: 500, pattern: '^[^\x00]*[^\s\x00][^\x00]*$'}
+    JoinApplicationPage:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/JoinApplication'}
+        nextCursor: {type: string, description: Absent on the last page.}
+    MessageChannels:
+      type: object
+      required: [email, sms]
+      properties:
+        email: {type: boolean, description: An SMTP server or the HTTP sender is configured.}
+        sms: {type: boolean, description: The HTTP sender is configured.}
+    NewTestMessage:
+      type: object
+      additionalProperties: false
+      required: [contact]
+      properties:
+        contact: {$ref: '#/components/schemas/Contact'}
+        language: {$ref: '#/components/schemas/Language'}
+    HelpContact:
+      type: object
+      properties:
+        phone: {type: string, description: 'E.164, or a short number such as 12345. Absent if the city has none.'}
+    HelpContactEdit:
+      type: object
+      additionalProperties: false
+      properties:
+        phone: {type: string, maxLength: 40, description: 'As typed, or a short number of 3 to 6 digits. Absent or empty removes the number.'}
+    HelpContactChange:
+      type: object
+      required: [changedAt, changedBy]
+      properties:
+        changedAt: {type: string, format: date-time}
+        changedBy: {type: string, description: The id of the user or client.}
+        changedByName: {type: string, description: The current name of that user or client.}
+        oldPhone: {type: string}
+        newPhone: {type: string}
+    HelpContactChangePage:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/HelpContactChange'}
+        nextCursor: {type: string, description: Absent on the last page.}
+    GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
     Problem: {$ref: 'common.yaml#/components/schemas/Problem'}
   securitySchemes:
     oauth2: {$ref: 'common.yaml#/components/securitySchemes/oauth2'}

@@ -35,12 +35,21 @@ yike:
     consumes:
       - resident.erased.v1
   identity:
-    issuer: ${YIKE_ISSUER_URI:http://127.0.0.1:8080}
+    issuer: ${YIKE_ISSUER_URI:${YIKE_PUBLIC_URL:http://127.0.0.1:8080}}
+    public-url: ${YIKE_PUBLIC_URL:${yike.identity.issuer}}
+    help-phone: ${YIKE_PAGES_HELP_PHONE:}
     operator-secret: ${YIKE_BOOTSTRAP_OPERATOR_SECRET:}
     service-secret: ${YIKE_SERVICE_CLIENT_SECRET:}
     pages:
       secret: ${YIKE_PAGES_CLIENT_SECRET:}
-      redirect-uris: ${YIKE_PAGES_REDIRECT_URIS:${yike.identity.issuer}/session/return}
+      redirect-uris: ${YIKE_PAGES_REDIRECT_URIS:${yike.identity.public-url}/session/return}
     codes:
       sender-url: ${YIKE_CODE_SENDER_URL:}
       sender-key: ${YIKE_CODE_SENDER_KEY:}
+    smtp:
+      host: ${YIKE_SMTP_HOST:}
+      port: ${YIKE_SMTP_PORT:}
+      user: ${YIKE_SMTP_USER:}
+      password: ${YIKE_SMTP_PASSWORD:}
+      from: ${YIKE_SMTP_FROM:}
+      security: ${YIKE_SMTP_SECURITY:}

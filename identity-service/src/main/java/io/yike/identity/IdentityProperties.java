@@ -1,6 +1,7 @@
 package io.yike.identity;
 
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotEmpty;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.hibernate.validator.constraints.time.DurationMin;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
@@ -16,6 +18,7 @@ import org.springframework.validation.annotation.Validated;
 /// What can be set, `yike.identity.*`, with its defaults.
 ///
 /// @param issuer the `iss` of tokens: the gateway's public URL
+/// @param publicUrl where browsers reach the gateway; invitation links start with it
 /// @param audience the `aud` of access tokens
 /// @param accessTokenLife how long a token says what it says, whatever changes meanwhile
 /// @param refreshTokenLife of a user's login through a client that keeps a secret; each use gives a new one
@@ -23,6 +26,10 @@ import org.springframework.validation.annotation.Validated;
 /// @param signingKeyLife a key signs this long, then the next
 /// @param signingKeyNotice a new key is published this long before it signs, so that every verifier has it
 /// @param keepsDisabledUsers how long it is known who a disabled user was
+/// @param invitationLife how long an invitation link works
+/// @param keepsApplications how long an application is kept after its last change
+/// @param helpPhone the help phone until an operator sets one
+/// @param smtp the mail server for verification codes
 /// @param login limits on attempts to log in
 /// @param codes that people are sent
 /// @param operatorSecret of the client `operator`; empty: the client is left as it is
@@ -32,6 +39,7 @@ import org.springframework.validation.annotation.Validated;
 @ConfigurationProperties("yike.identity")
 public record IdentityProperties(
         @NotNull URI issuer,
+        @NotNull URI publicUrl,
         @NotBlank @DefaultValue("yike") String audience,
 
         @NotNull @DurationMin(seconds = 10) @DefaultValue("15m")
@@ -52,11 +60,48 @@ public record IdentityProperties(
         @NotNull @DurationMin(hours = 1) @DefaultValue("90d")
         Duration keepsDisabledUsers,
 
+        @NotNull @DurationMin(minutes = 1) @DefaultValue("7d")
+        Duration invitationLife,
+
+        @NotNull @DurationMin(days = 1) @DefaultValue("90d") Duration keepsApplications,
+
+        @NotNull @DefaultValue("") String helpPhone,
+        @Valid @NotNull @DefaultValue Smtp smtp,
         @NotNull @DefaultValue Login login,
         @NotNull @DefaultValue Codes codes,
         @NotNull @DefaultValue("") String operatorSecret,
         @NotNull @DefaultValue("") String serviceSecret,
         @Valid @NotNull @DefaultValue Pages pages) {
+
+    /// Whether browsers use TLS, even if the requests arrive here over plain HTTP.
+    public boolean isBehindTls() {
+        return "https".equals(issuer.getScheme());
+    }
+
+    /// The mail server.
+    ///
+    /// @param host empty: email is not sent by SMTP
+    /// @param port default: 587 for `starttls`, 465 for `tls`, 25 for `none`
+    /// @param user empty: no authentication
+    /// @param from the sender's address, optionally with a name; default: `user`
+    /// @param security `starttls` (the default), `tls` or `none`
+    /// @param timeout for connecting, and for each read and write
+    public record Smtp(
+            @NotNull @DefaultValue("") String host,
+            @Min(1) @Max(65535) @Nullable Integer port,
+            @NotNull @DefaultValue("") String user,
+            @NotNull @DefaultValue("") String password,
+            @NotNull @DefaultValue("") String from,
+            @NotNull @DefaultValue("") String security,
+
+            @NotNull @DurationMin(millis = 100) @DefaultValue("5s")
+            Duration timeout) {
+
+        @Override
+        public String toString() {
+            return "Smtp[" + host + "]";
+        }
+    }
 
     /// The client `pages`.
     ///
@@ -67,6 +112,13 @@ public record IdentityProperties(
 
             @NotEmpty @DefaultValue("http://127.0.0.1:8080/session/return")
             List<String> redirectUris) {
+
+        /// A public URL may end with a slash, which the default would double.
+        public Pages {
+            redirectUris = redirectUris.stream()
+                    .map(uri -> uri.replace("//session/return", "/session/return"))
+                    .toList();
+        }
 
         /// The first page of each site that people come back to.
         public List<String> postLogoutRedirectUris() {
@@ -91,7 +143,7 @@ public record IdentityProperties(
 
     /// Codes that prove whose a phone or mailbox is.
     ///
-    /// @param senderUrl who sends them; empty: nobody can sign up
+    /// @param senderUrl the HTTP sender; it serves phones, and email unless SMTP is configured
     /// @param senderKey what the sender knows us by
     /// @param life of a code
     /// @param perContactAndDay how many codes one contact gets

@@ -9,6 +9,7 @@ import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.Tokens;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /// Reaches the states that tests start from, through the API only.
@@ -82,6 +83,21 @@ final class Identity {
                 Map.of("subjectKind", subjectKind, "subjectId", subjectId, "role", role, "party", party));
         assertThat(given.status()).as(given.body()).isEqualTo(201);
         return given.text("/id");
+    }
+
+    static Caller self(User user) {
+        return new Caller(user.id(), "pages", Set.of(), Set.of());
+    }
+
+    /// Submits an application, and returns its id.
+    String apply(User user, String kind, String name) {
+        Answer created = api.as(self(user)).post("/v1/applications", application(kind, name));
+        assertThat(created.status()).as(created.body()).isEqualTo(201);
+        return created.text("/applicationId");
+    }
+
+    static Map<String, Object> application(String kind, String name) {
+        return Map.of("kind", kind, "name", name, "phone", "138 0000 0012", "address", "Nanjing Road 12");
     }
 
     static String someParty(String kind) {

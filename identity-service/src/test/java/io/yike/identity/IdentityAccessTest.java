@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.TestFactory;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -47,6 +48,9 @@ class IdentityAccessTest {
         signUps(walk);
         residents(walk, identity);
         mandates(walk, identity);
+        invitations(walk, identity);
+        applications(walk, identity);
+        cityContacts(walk);
         return memberships(walk, identity).tests();
     }
 
@@ -162,6 +166,85 @@ class IdentityAccessTest {
                     .delete("/v1/users/" + user.id() + "/sign-ins/" + UUID.randomUUID())
                     .not(self(identity.user()));
         });
+    }
+
+    private void invitations(AccessWalk walk, Identity identity) {
+        ofOrganisation(
+                walk,
+                identity,
+                "createInvitation",
+                (call, mine) -> call.post("/v1/invitations", invitation(mine))
+                        .naming("party", identity.organisation("platform").party()));
+        ofOrganisation(walk, identity, "listInvitations", (call, mine) -> {
+            Organisation others = identity.organisation("platform");
+            return call.get("/v1/invitations?party=" + mine.party())
+                    .shows(invitationOf(identity, mine))
+                    .naming("party", others.party(), invitationOf(identity, others));
+        });
+        ofOrganisation(
+                walk,
+                identity,
+                "revokeInvitation",
+                (call, mine) -> call.delete("/v1/invitations/" + invitationOf(identity, mine)));
+    }
+
+    private static Map<String, Object> invitation(Organisation organisation) {
+        return Map.of("role", "device", "party", organisation.party());
+    }
+
+    private static String invitationOf(Identity identity, Organisation organisation) {
+        return created("/invitationId", identity.owner(organisation).post("/v1/invitations", invitation(organisation)));
+    }
+
+    private void applications(AccessWalk walk, Identity identity) {
+        Supplier<String> pending = () -> identity.apply(identity.user(), "courier", "Wang");
+        walk.on("createApplication")
+                .asSelf(() -> by(self(identity.user()))
+                        .post("/v1/applications", Identity.application("courier", "Wang"))
+                        .forThemselves())
+                .on("listApplications")
+                .asSelf(() -> {
+                    User user = identity.user();
+                    return by(self(user))
+                            .get("/v1/applications")
+                            .shows(identity.apply(user, "store", "Shop"))
+                            .not(self(identity.user()));
+                })
+                .as(
+                        Role.OPERATOR,
+                        () -> by(Tokens.operator()).get("/v1/applications").shows(pending.get()))
+                .on("withdrawApplication")
+                .asSelf(() -> {
+                    User user = identity.user();
+                    return by(self(user))
+                            .delete("/v1/applications/" + identity.apply(user, "store", "Shop"))
+                            .not(self(identity.user()));
+                })
+                .on("confirmApplication")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(Tokens.operator()).post("/v1/applications/" + pending.get() + "/confirm", Map.of()))
+                .on("refuseApplication")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(Tokens.operator())
+                                .post("/v1/applications/" + pending.get() + "/refuse", Map.of("reason", "No")));
+    }
+
+    private void cityContacts(AccessWalk walk) {
+        walk.on("getMessageChannels")
+                .asEverybody(() -> by(Tokens.nobody()).get("/v1/message-channels"))
+                .on("sendTestMessage")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(Tokens.operator())
+                                .post("/v1/message-channels/test", Map.of("contact", Map.of("phone", somePhone()))))
+                .on("getHelpContact")
+                .asThePublic(() -> by(Tokens.nobody()).get("/v1/help-contact"))
+                .on("setHelpContact")
+                .as(Role.OPERATOR, () -> by(Tokens.operator()).put("/v1/help-contact", Map.of("phone", "12345")))
+                .on("listHelpContactChanges")
+                .as(Role.OPERATOR, () -> by(Tokens.operator()).get("/v1/help-contact/changes"));
     }
 
     private void signUps(AccessWalk walk) {

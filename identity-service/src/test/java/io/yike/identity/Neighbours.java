@@ -31,6 +31,8 @@ public final class Neighbours implements ApplicationContextInitializer<Configura
     private static final Map<String, String> THINGS = new ConcurrentHashMap<>();
     private static final Map<String, JsonNode> MESSAGES = new ConcurrentHashMap<>();
     private static final List<String> ORDER = new CopyOnWriteArrayList<>();
+    private static final Map<String, Registered> REGISTERED = new ConcurrentHashMap<>();
+    private static final Map<String, Integer> NEXT_STATUS = new ConcurrentHashMap<>();
     private static final HttpServer SERVER = started();
 
     @Override
@@ -49,6 +51,38 @@ public final class Neighbours implements ApplicationContextInitializer<Configura
                                 uri + "/messages",
                                 "YIKE_CODE_SENDER_KEY",
                                 "key-of-the-sender")));
+    }
+
+    /// A store or courier that was registered under an idempotency key.
+    record Registered(UUID id, JsonNode body) {}
+
+    static List<Registered> registeredAs(String name) {
+        return REGISTERED.values().stream()
+                .filter(each -> each.body().path("name").asString().equals(name))
+                .toList();
+    }
+
+    /// A 4xx refuses the next registration with this name. A 5xx registers it and loses the response.
+    static void failNextRegistration(String name, int status) {
+        NEXT_STATUS.put(name, status);
+    }
+
+    private static void register(HttpExchange exchange) throws IOException {
+        JsonNode body = JSON.readTree(exchange.getRequestBody().readAllBytes());
+        int status =
+                Objects.requireNonNullElse(NEXT_STATUS.remove(body.path("name").asString()), 201);
+        if (status / 100 == 4) {
+            answer(exchange, status, "{}");
+            return;
+        }
+        Registered first = REGISTERED.computeIfAbsent(
+                exchange.getRequestHeaders().getFirst("Idempotency-Key"), _ -> new Registered(UUID.randomUUID(), body));
+        if (!first.body().equals(body)) {
+            answer(exchange, 422, "{\"code\":\"idempotency_key_reused\"}");
+            return;
+        }
+        String field = "/v1/stores".equals(exchange.getRequestURI().getPath()) ? "id" : "courierId";
+        answer(exchange, status, JSON.writeValueAsString(Map.of(field, first.id())));
     }
 
     /// A store that the chain has registered.
@@ -105,6 +139,10 @@ public final class Neighbours implements ApplicationContextInitializer<Configura
                 answer(exchange, isKnown ? 202 : 401, "");
             });
             server.createContext("/", exchange -> {
+                if (exchange.getRequestMethod().equals("POST")) {
+                    register(exchange);
+                    return;
+                }
                 String thing = THINGS.get(exchange.getRequestURI().getPath());
                 answer(exchange, thing == null ? 404 : 200, thing == null ? "{}" : thing);
             });

@@ -142,7 +142,12 @@ final class OAuthClient {
 
     /// Opens the page with the form, fills it in and sends it.
     HttpResponse<String> submit(String path, Map<String, String> fields) {
-        Matcher csrf = CSRF.matcher(page(path).body());
+        return submit(path, path, fields);
+    }
+
+    /// Takes the CSRF token from one page and posts to another.
+    HttpResponse<String> submit(String formPage, String path, Map<String, String> fields) {
+        Matcher csrf = CSRF.matcher(page(formPage).body());
         if (!csrf.find()) {
             throw new AssertionError("no form at " + path);
         }

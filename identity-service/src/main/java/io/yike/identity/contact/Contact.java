@@ -1,16 +1,18 @@
 package io.yike.identity.contact;
 
+import io.yike.facts.PhoneNumbers;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A phone number (E.164) or a mail address, written as it is compared.
 public record Contact(String address) {
 
     private static final Pattern PHONE = Pattern.compile("\\+[1-9][0-9]{6,14}");
 
-    /// A Chinese mobile number as people say it.
-    private static final Pattern MOBILE = Pattern.compile("1[3-9][0-9]{9}");
+    private static final Pattern EMAIL = Pattern.compile("(?U)[^@\\s\\p{Cntrl}]+@[^@\\s\\p{Cntrl}]+");
 
     /// Mail addresses are compared without regard to case, as every provider of note delivers them.
     public Contact {
@@ -18,18 +20,34 @@ public record Contact(String address) {
     }
 
     public boolean isPhone() {
-        return address.startsWith("+");
+        return !address.contains("@");
     }
 
-    /// What somebody may have meant who logs in: also a phone number with gaps or without its country.
-    public static Optional<Contact> find(String typed) {
+    /// The contacts that typed text may stand for, the likeliest first.
+    ///
+    /// Earlier releases and the API accept any number of the form E.164. Such a number is also tried as typed, so
+    /// its login keeps working where libphonenumber rejects or rewrites it.
+    public static List<Contact> candidates(String typed, PhoneNumbers phones) {
+        Optional<Contact> literal = Optional.of(typed.replaceAll("[\\s()-]", ""))
+                .filter(text -> PHONE.matcher(text).matches())
+                .map(Contact::new);
+        return Stream.concat(parse(typed, phones).stream(), literal.stream())
+                .distinct()
+                .toList();
+    }
+
+    /// An email address, or a phone number as people in the city write it.
+    public static Optional<Contact> parse(String typed, PhoneNumbers phones) {
         if (typed.contains("@")) {
-            return Optional.of(new Contact(typed.strip()));
+            return Optional.of(typed.strip())
+                    .filter(text -> EMAIL.matcher(text).matches())
+                    .map(Contact::new);
         }
-        String digits = typed.replaceAll("[\\s()-]", "");
-        if (MOBILE.matcher(digits).matches()) {
-            return Optional.of(new Contact("+86" + digits));
-        }
-        return Optional.of(digits).filter(text -> PHONE.matcher(text).matches()).map(Contact::new);
+        return parsePhone(typed, phones).map(Contact::new);
+    }
+
+    /// The number in E.164. The library also accepts a few numbers that are shorter or longer than the API allows.
+    public static Optional<String> parsePhone(String typed, PhoneNumbers phones) {
+        return phones.toE164(typed).filter(number -> PHONE.matcher(number).matches());
     }
 }

@@ -1,25 +1,17 @@
 package io.yike.identity.contact;
 
-import io.yike.identity.IdentityProperties;
 import io.yike.kit.step.LeasedSteps;
-import java.net.URI;
+import io.yike.kit.text.Characters;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
-import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
-import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.client.RestClient;
 
-/// Sends codes to people, through whatever the operator has for text messages and mail: a program that takes
-/// `POST {to, purpose, code, language, expiresAt}`.
+/// Sends verification codes over the [MessageChannels], and retries until a code expires.
 ///
 /// A message is a row first. Whoever asks is answered at once, the same whether somebody gets it or not, and a process
 /// that dies or a sender that is away delays it.
@@ -27,38 +19,26 @@ import org.springframework.web.client.RestClient;
 public class SendCode implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(SendCode.class);
-    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(5);
     private static final Duration LEASE = Duration.ofSeconds(15);
     private static final int AT_ONCE = 8;
+    private static final int LONGEST_ERROR = 300;
+    private static final Pattern PERSONAL = Pattern.compile("\\S+@\\S+|[0-9][0-9 ()-]{4,}[0-9]");
 
     private final Codes codes;
     private final Contacts contacts;
-    private final IdentityProperties.Codes settings;
-    private final RestClient sender;
+    private final MessageChannels channels;
     private final LeasedSteps<Codes.Message> steps;
 
-    SendCode(Codes codes, Contacts contacts, IdentityProperties properties, RestClient.Builder clients) {
+    SendCode(Codes codes, Contacts contacts, MessageChannels channels) {
         this.codes = codes;
         this.contacts = contacts;
-        this.settings = properties.codes();
-        this.sender = clients.requestFactory(ClientHttpRequestFactoryBuilder.jdk()
-                        .build(HttpClientSettings.defaults().withTimeouts(Duration.ofSeconds(2), ANSWERS_WITHIN)))
-                .build();
+        this.channels = channels;
         this.steps = new LeasedSteps<>(
                 "codes",
                 new LeasedSteps.Pace(AT_ONCE, Duration.ofSeconds(1), LEASE),
                 room -> codes.lease(room, LEASE),
                 this::handOver,
                 Codes.Message::id);
-    }
-
-    private record To(@Nullable String phone, @Nullable String email) {}
-
-    private record Body(To to, String purpose, String code, String language, Instant expiresAt) {}
-
-    /// Whether there is anybody who sends.
-    public boolean isPossible() {
-        return !settings.senderUrl().isBlank();
     }
 
     /// To whoever says that the contact is theirs: to sign up, or because they log in with it. Where nobody
@@ -81,38 +61,32 @@ public class SendCode implements SmartLifecycle {
     }
 
     private void handOver(Codes.Message message) {
-        Contact to = message.to();
-        try {
-            sender.post()
-                    .uri(URI.create(settings.senderUrl()))
-                    .contentType(MediaType.APPLICATION_JSON)
-                    .headers(headers -> {
-                        headers.set("Idempotency-Key", message.id().toString());
-                        if (!settings.senderKey().isBlank()) {
-                            headers.set(HttpHeaders.AUTHORIZATION, "Bearer " + settings.senderKey());
-                        }
-                    })
-                    .body(new Body(
-                            to.isPhone() ? new To(to.address(), null) : new To(null, to.address()),
-                            message.purpose().code(),
-                            message.code(),
-                            message.language(),
-                            message.expiresAt()))
-                    .retrieve()
-                    .toBodilessEntity();
-        } catch (HttpClientErrorException refused) {
-            // It would say so again. Its words may hold the contact.
-            log.warn("The sender of codes refuses code {}: {}", message.id(), refused.getStatusCode());
+        if (channels.send(message) instanceof SendResult.Failed(String error, boolean isPermanent)) {
+            log.warn(
+                    "Sending code {} failed; {}: {}",
+                    message.id(),
+                    isPermanent ? "giving up" : "retrying in " + LEASE.toSeconds() + " s",
+                    redacted(error));
+            if (!isPermanent) {
+                return;
+            }
         }
         codes.handedOver(message.id());
     }
 
+    /// A server's error may quote the recipient or the code, in any notation.
+    static String redacted(String error) {
+        return PERSONAL.matcher(Characters.first(LONGEST_ERROR, error))
+                .replaceAll("…")
+                .replaceAll("\\s+", " ");
+    }
+
     @Override
     public void start() {
-        if (isPossible()) {
+        if (channels.hasAny()) {
             steps.start();
         } else {
-            log.info("YIKE_CODE_SENDER_URL is not set: nobody can sign up or set a forgotten password anew");
+            log.info("Neither YIKE_SMTP_HOST nor YIKE_CODE_SENDER_URL is set: sign-up and password reset are off");
         }
     }
 

@@ -1,7 +1,12 @@
 package io.yike.identity.login;
 
+import io.yike.facts.CityFacts;
 import io.yike.identity.IdentityProperties;
+import io.yike.identity.contact.MessageChannels;
 import io.yike.identity.contact.SendCode;
+import io.yike.identity.help.HelpPhone;
+import io.yike.identity.invitation.AcceptInvitation;
+import io.yike.identity.invitation.Invitations;
 import io.yike.identity.resident.ResetPassword;
 import io.yike.identity.resident.SignUp;
 import io.yike.identity.secret.SecretHashes;
@@ -12,14 +17,17 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.UUID;
 import org.springframework.boot.session.autoconfigure.DefaultCookieSerializerCustomizer;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.logout.LogoutHandler;
+import org.springframework.web.filter.RelativeRedirectFilter;
 
 /// The chain of filters that people's browsers meet. Nothing else here has a session.
 @Configuration(proxyBeanMethods = false)
@@ -41,10 +49,15 @@ class LoginConfiguration {
             SignUp signUp,
             ResetPassword resetPassword,
             SignIns signIns,
+            MessageChannels channels,
+            HelpPhone helpPhone,
+            Invitations invitations,
+            AcceptInvitation acceptInvitation,
+            CityFacts city,
             IdentityProperties properties,
             Clock clock)
             throws IOException {
-        PageWriter pages = new PageWriter();
+        PageWriter pages = new PageWriter(city, channels, helpPhone);
         http.securityMatcher("/login", "/login/**", "/logout")
                 .authenticationProvider(new PasswordLogin(users, attempts, hashes, clock))
                 .authorizeHttpRequests(requests -> requests.anyRequest().permitAll())
@@ -54,10 +67,15 @@ class LoginConfiguration {
                 .logout(logout -> logout.logoutUrl("/logout").addLogoutHandler(endingWhatTheLoginGave(signIns)))
                 // A page that lay open until its session was over: the form is shown anew.
                 .exceptionHandling(refusals -> refusals.accessDeniedHandler(
-                        (request, response, _) -> response.sendRedirect(WayOn.by("/login?again", request))))
+                        (request, response, _) -> response.sendRedirect(InvitationPage.findAddress(request)
+                                .orElseGet(() -> WayOn.by("/login?again", request)))))
                 .headers(headers ->
                         headers.contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY_POLICY)))
-                .addFilterAfter(new LoginPages(pages, sendCode, signUp, resetPassword), AuthorizationFilter.class);
+                .addFilterAfter(
+                        new LoginPages(pages, sendCode, channels, city.phoneNumbers(), signUp, resetPassword),
+                        AuthorizationFilter.class)
+                .addFilterAfter(
+                        new InvitationPage(pages, invitations, acceptInvitation, users), AuthorizationFilter.class);
         return http.build();
     }
 
@@ -78,7 +96,24 @@ class LoginConfiguration {
 
     /// The cookie is the session's name as it stands: decoded, it could hold what the database does not take as text.
     @Bean
-    DefaultCookieSerializerCustomizer plainCookies() {
-        return cookies -> cookies.setUseBase64Encoding(false);
+    DefaultCookieSerializerCustomizer plainCookies(IdentityProperties properties) {
+        return cookies -> {
+            cookies.setUseBase64Encoding(false);
+            if (properties.isBehindTls()) {
+                cookies.setUseSecureCookie(true);
+            }
+        };
+    }
+
+    /// Behind a TLS proxy that the gateway was not told to trust, an absolute redirect would lead to `http://`.
+    @Bean
+    FilterRegistrationBean<RelativeRedirectFilter> relativeRedirects(IdentityProperties properties) {
+        var filter = new RelativeRedirectFilter();
+        filter.setRedirectStatus(HttpStatus.FOUND);
+        var registration = new FilterRegistrationBean<>(filter);
+        // After the filter for forwarded headers, which makes redirects absolute.
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 10);
+        registration.setEnabled(properties.isBehindTls());
+        return registration;
     }
 }

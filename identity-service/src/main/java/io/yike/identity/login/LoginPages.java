@@ -1,7 +1,9 @@
 package io.yike.identity.login;
 
+import io.yike.facts.PhoneNumbers;
 import io.yike.identity.contact.Codes;
 import io.yike.identity.contact.Contact;
+import io.yike.identity.contact.MessageChannels;
 import io.yike.identity.contact.Purpose;
 import io.yike.identity.contact.SendCode;
 import io.yike.identity.resident.ResetPassword;
@@ -40,10 +42,20 @@ final class LoginPages extends OncePerRequestFilter {
 
     private final PageWriter pages;
     private final SendCode sendCode;
+    private final MessageChannels channels;
+    private final PhoneNumbers phones;
     private final SignUp signUp;
     private final ResetPassword resetPassword;
 
-    LoginPages(PageWriter pages, SendCode sendCode, SignUp signUp, ResetPassword resetPassword) {
+    LoginPages(
+            PageWriter pages,
+            SendCode sendCode,
+            MessageChannels channels,
+            PhoneNumbers phones,
+            SignUp signUp,
+            ResetPassword resetPassword) {
+        this.channels = channels;
+        this.phones = phones;
         this.pages = pages;
         this.sendCode = sendCode;
         this.signUp = signUp;
@@ -84,7 +96,6 @@ final class LoginPages extends OncePerRequestFilter {
                 && !tried.isEmpty()) {
             values.put("username", tried);
         }
-        values.put(sendCode.isPossible() ? "codes" : "noCodes", "");
         pages.write(request, response, HttpStatus.OK, "login", values);
     }
 
@@ -108,13 +119,17 @@ final class LoginPages extends OncePerRequestFilter {
 
     private void send(HttpServletRequest request, HttpServletResponse response, Purpose purpose) throws IOException {
         String typed = Objects.requireNonNullElse(request.getParameter("contact"), "");
-        Optional<Contact> contact = typed.length() > LONGEST_CONTACT ? Optional.empty() : Contact.find(typed);
+        Optional<Contact> contact = typed.length() > LONGEST_CONTACT ? Optional.empty() : read(typed, purpose);
         if (contact.isEmpty()) {
             askForContact(request, response, purpose, "noContact");
             return;
         }
+        if (!channels.reaches(contact.get())) {
+            askForContact(request, response, purpose, "noChannel");
+            return;
+        }
         Optional<Codes.Sent> sent =
-                sendCode.sendToOwner(purpose, contact.get(), PageWriter.language(request), request.getRemoteAddr());
+                sendCode.sendToOwner(purpose, contact.get(), pages.language(request), request.getRemoteAddr());
         if (sent.isEmpty()) {
             askForContact(request, response, purpose, "tooManyCodes");
             return;
@@ -124,7 +139,13 @@ final class LoginPages extends OncePerRequestFilter {
         redirect(response, HttpStatus.SEE_OTHER, WayOn.by(path(purpose) + "?codeId=" + codeId, request));
     }
 
-    private static void redirect(HttpServletResponse response, HttpStatus status, String page) {
+    private Optional<Contact> read(String typed, Purpose purpose) {
+        return purpose == Purpose.SIGN_UP
+                ? Contact.parse(typed, phones)
+                : Contact.candidates(typed, phones).stream().findFirst();
+    }
+
+    static void redirect(HttpServletResponse response, HttpStatus status, String page) {
         response.setStatus(status.value());
         response.setHeader(HttpHeaders.LOCATION, page);
     }
@@ -149,8 +170,7 @@ final class LoginPages extends OncePerRequestFilter {
         if (!CODE.matcher(code).matches()) {
             return "codeWrong";
         }
-        int length = Characters.count(password);
-        if (length < SHORTEST_PASSWORD || length > LONGEST_PASSWORD) {
+        if (!hasAllowedLength(password)) {
             return "passwordShort";
         }
         UUID id;
@@ -166,6 +186,11 @@ final class LoginPages extends OncePerRequestFilter {
         } catch (ProblemException weak) {
             return "passwordWeak";
         }
+    }
+
+    static boolean hasAllowedLength(String password) {
+        int length = Characters.count(password);
+        return length >= SHORTEST_PASSWORD && length <= LONGEST_PASSWORD;
     }
 
     private static String signedUp(SigningUp answer) {
@@ -184,7 +209,7 @@ final class LoginPages extends OncePerRequestFilter {
         };
     }
 
-    private static @Nullable String name(HttpServletRequest request) {
+    static @Nullable String name(HttpServletRequest request) {
         String name = Objects.requireNonNullElse(request.getParameter("name"), "")
                 .replaceAll("\\p{Cntrl}", " ")
                 .strip();
@@ -195,7 +220,11 @@ final class LoginPages extends OncePerRequestFilter {
             HttpServletRequest request, HttpServletResponse response, Purpose purpose, @Nullable String fault)
             throws IOException {
         Map<String, String> values = values(purpose, fault);
-        values.put(sendCode.isPossible() ? "codes" : "noCodes", "");
+        if (fault != null) {
+            values.put(
+                    "contact",
+                    Characters.first(LONGEST_CONTACT, Objects.requireNonNullElse(request.getParameter("contact"), "")));
+        }
         pages.write(request, response, HttpStatus.OK, "contact", values);
     }
 
@@ -209,6 +238,15 @@ final class LoginPages extends OncePerRequestFilter {
             throws IOException {
         Map<String, String> values = values(purpose, fault);
         values.put("codeId", codeId);
+        if (fault != null) {
+            values.put("name", Objects.requireNonNullElse(name(request), ""));
+            if (!fault.equals("codeWrong")) {
+                values.put(
+                        "code",
+                        Objects.requireNonNullElse(request.getParameter("code"), "")
+                                .strip());
+            }
+        }
         values.put("contact", contact);
         values.put("here", path(purpose) + "?codeId=" + codeId + "&");
         pages.write(request, response, HttpStatus.OK, "code", values);

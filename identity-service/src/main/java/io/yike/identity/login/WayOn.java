@@ -1,8 +1,12 @@
 package io.yike.identity.login;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Where somebody goes once they are logged in. Each page of the login carries it in its address, as the
@@ -11,7 +15,13 @@ import java.util.stream.Collectors;
 final class WayOn {
 
     /// What our pages say to themselves.
-    private static final Set<String> OURS = Set.of("lang", "error", "logout", "again", "codeId");
+    private static final Set<String> OURS = Set.of("lang", "error", "logout", "again", "codeId", "next");
+
+    private static final String NEXT = "next=";
+
+    /// The only targets of `next`: an invitation, or the gateway's login for one of its pages.
+    private static final Pattern TARGET =
+            Pattern.compile("/login/invitation\\?token=[\\w-]{1,100}|/session/start\\?to=/([a-z]+/)?");
 
     private WayOn() {}
 
@@ -19,14 +29,23 @@ final class WayOn {
     static String query(HttpServletRequest request) {
         String query = request.getQueryString();
         if (query == null || request.getParameter("client_id") == null) {
-            return "";
+            String target = request.getParameter("next");
+            return target != null && TARGET.matcher(target).matches() ? next(target) : "";
         }
         return Arrays.stream(query.split("&", -1))
                 .filter(part -> !part.isEmpty() && !OURS.contains(part.split("=", 2)[0]))
                 .collect(Collectors.joining("&"));
     }
 
+    /// The query that leads to a page of this site instead of a program.
+    static String next(String target) {
+        return NEXT + URLEncoder.encode(target, StandardCharsets.UTF_8);
+    }
+
     static String to(String query) {
+        if (query.startsWith(NEXT)) {
+            return URLDecoder.decode(query.substring(NEXT.length()), StandardCharsets.UTF_8);
+        }
         return "/oauth2/authorize?" + query;
     }
 

@@ -3,11 +3,13 @@ package io.yike.identity.resident;
 import io.yike.identity.contact.Codes;
 import io.yike.identity.contact.Contact;
 import io.yike.identity.contact.Contacts;
+import io.yike.identity.contact.MessageChannels;
 import io.yike.identity.contact.Purpose;
 import io.yike.identity.contact.SendCode;
 import io.yike.identity.mandate.Mandate;
 import io.yike.identity.mandate.Mandates;
 import io.yike.kit.id.Ids;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +23,11 @@ public class AskForMandate {
     private final Mandates mandates;
     private final Contacts contacts;
     private final SendCode sendCode;
+    private final MessageChannels channels;
     private final Ids ids;
 
-    AskForMandate(Mandates mandates, Contacts contacts, SendCode sendCode, Ids ids) {
+    AskForMandate(Mandates mandates, Contacts contacts, SendCode sendCode, MessageChannels channels, Ids ids) {
+        this.channels = channels;
         this.mandates = mandates;
         this.contacts = contacts;
         this.sendCode = sendCode;
@@ -36,7 +40,8 @@ public class AskForMandate {
     /// @param asked whose phone or mailbox it is, where the holder knows that; without either, the resident
     ///     agrees at a counter
     /// @return empty when they were sent too many codes
-    public Optional<Mandate> ask(String holder, @Nullable UUID residentId, @Nullable Contact asked, String language) {
+    public Optional<Mandate> ask(
+            String holder, @Nullable UUID residentId, @Nullable Contact asked, @Nullable String language) {
         Optional<Contacts.Known> known = Optional.ofNullable(asked).flatMap(contacts::findProved);
         UUID whom = residentId != null
                 ? residentId
@@ -45,13 +50,15 @@ public class AskForMandate {
         Contact to = residentId == null
                 ? asked
                 : contacts.listOf(residentId).stream()
-                        .findFirst()
                         .map(Contacts.Known::contact)
+                        .filter(channels::reaches)
+                        .findFirst()
                         .orElse(null);
-        if (mandate.state() == Mandate.State.GIVEN || to == null || !sendCode.isPossible()) {
+        if (mandate.state() == Mandate.State.GIVEN || to == null || !channels.reaches(to)) {
             return Optional.of(mandate);
         }
-        Optional<Codes.Sent> sent = sendCode.send(Purpose.MANDATE, to, language, true, null);
+        Optional<Codes.Sent> sent = sendCode.send(
+                Purpose.MANDATE, to, Objects.requireNonNullElseGet(language, channels::defaultLanguage), true, null);
         sent.ifPresent(code -> mandates.setCode(mandate.id(), code.id()));
         return sent.map(_ -> mandate);
     }

@@ -39,6 +39,7 @@ public class ResidentRecord {
                                 "since", known.since().toString()))
                         .toList());
         sections.put("logins", logins(residentId));
+        sections.put("applications", applications(residentId));
         sections.put(
                 "whoActsForThem",
                 mandates.list(Mandates.Seen.all(), null, residentId, null, ALL).stream()
@@ -58,6 +59,24 @@ public class ResidentRecord {
                         "userName", row.text("username"),
                         "shownName", row.findText("display_name").orElse(null),
                         "disabled", row.flag("disabled"),
+                        "since", row.instant("created_at").toString())))
+                .list();
+    }
+
+    private List<Map<String, Object>> applications(UUID residentId) {
+        return jdbc.sql("""
+                SELECT * FROM application
+                WHERE applicant_id IN (SELECT subject_id FROM membership WHERE party = :party) ORDER BY created_at
+                """)
+                .param("party", "resident:" + residentId)
+                .query(Row.to(row -> section(
+                        "kind", row.text("kind"),
+                        "name", row.text("name"),
+                        "phone", row.text("phone"),
+                        "address", row.findText("address").orElse(null),
+                        "note", row.findText("note").orElse(null),
+                        "state", row.text("state"),
+                        "reason", row.findText("reason").orElse(null),
                         "since", row.instant("created_at").toString())))
                 .list();
     }

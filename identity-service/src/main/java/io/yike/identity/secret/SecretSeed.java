@@ -41,6 +41,11 @@ public class SecretSeed {
         return derive("fingerprint|" + password);
     }
 
+    /// The secret part of an invitation link.
+    public String invitationSecret(UUID id) {
+        return derive("invitation|" + id);
+    }
+
     /// Six digits for somebody to type, which stand nowhere.
     public String code(UUID id) {
         // Among 2^64 numbers, no code is likelier than another by more than one in ten million million.

@@ -60,6 +60,7 @@ public class ForgetResident {
                 .forEach(endedTokens::end);
         contacts.forget(residentId);
         mandates.forget(residentId);
+        users.forEach(forgetUser::deleteApplications);
         users.stream().filter(this::isNothingElse).forEach(forgetUser::forget);
         outbox.append(new OutgoingEvent(
                 ResidentForgottenByIdentity.TYPE,

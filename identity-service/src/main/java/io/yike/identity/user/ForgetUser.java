@@ -42,7 +42,15 @@ public class ForgetUser {
                 .param("nobodys", hashes.encode(UUID.randomUUID().toString()))
                 .update();
         jdbc.sql("DELETE FROM contact WHERE user_id = :id").param("id", userId).update();
+        deleteApplications(userId);
         signIns.end(UUID.fromString(userId));
+    }
+
+    /// Deletes the user's applications to join as a store or courier.
+    void deleteApplications(String userId) {
+        jdbc.sql("DELETE FROM application WHERE applicant_id = :id")
+                .param("id", userId)
+                .update();
     }
 
     /// Those who have been disabled for long.

@@ -1,5 +1,7 @@
 package io.yike.identity.user;
 
+import io.yike.facts.CityFacts;
+import io.yike.facts.PhoneNumbers;
 import io.yike.identity.contact.Contact;
 import io.yike.identity.membership.Subjects;
 import io.yike.identity.user.domain.User;
@@ -30,8 +32,10 @@ public class Users {
 
     private final JdbcClient jdbc;
     private final Subjects subjects;
+    private final PhoneNumbers phones;
 
-    Users(JdbcClient jdbc, Subjects subjects) {
+    Users(JdbcClient jdbc, Subjects subjects, CityFacts city) {
+        this.phones = city.phoneNumbers();
         this.jdbc = jdbc;
         this.subjects = subjects;
     }
@@ -89,6 +93,22 @@ public class Users {
                 .optional();
     }
 
+    /// Empty for a token's subject that is a client, or a user of another issuer.
+    public Optional<User> findBySubject(String subject) {
+        return jdbc.sql(JOINED + "WHERE u.id = :id")
+                .param("id", subject)
+                .query(Row.to(Users::row))
+                .optional();
+    }
+
+    /// The phone number that the user verified and logs in with.
+    public Optional<String> findPhone(UUID id) {
+        return jdbc.sql("SELECT address FROM contact WHERE user_id = :id AND address NOT LIKE '%@%' LIMIT 1")
+                .param("id", id.toString())
+                .query(Row.to(row -> row.text("address")))
+                .optional();
+    }
+
     public Optional<Credentials> findCredentials(String username) {
         return jdbc.sql("SELECT id, password_hash, disabled FROM user_account WHERE lower(username) = lower(:username)")
                 .param("username", username)
@@ -99,9 +119,12 @@ public class Users {
     /// Whoever may mean to log in as this: who has proved the phone number or mailbox, and who has the user name. They
     /// are two where somebody's user name is the mail address of another login.
     public List<Credentials> listLogins(String typed) {
-        Optional<Credentials> byContact = Contact.find(typed).flatMap(this::findCredentials);
-        Optional<Credentials> byName = findCredentials(typed);
-        return Stream.of(byContact, byName).flatMap(Optional::stream).distinct().toList();
+        Stream<Optional<Credentials>> byContact =
+                Contact.candidates(typed, phones).stream().map(this::findCredentials);
+        return Stream.concat(byContact, Stream.of(findCredentials(typed)))
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
     }
 
     private Optional<Credentials> findCredentials(Contact contact) {

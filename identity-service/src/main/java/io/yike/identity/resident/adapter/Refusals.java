@@ -26,6 +26,13 @@ final class Refusals {
                 new FieldProblem("code", "required", null));
     }
 
+    static Problem channelUnavailable() {
+        return Problem.unprocessable(
+                "channel_unavailable",
+                "No channel is configured for this kind of address",
+                new FieldProblem("contact", "channel_unavailable", null));
+    }
+
     static Problem tooManyCodes() {
         return new Problem(429, "rate_limited", "Too many codes were asked for", null, List.of(), Duration.ofHours(1));
     }

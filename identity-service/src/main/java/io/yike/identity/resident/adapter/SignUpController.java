@@ -8,6 +8,8 @@ import io.yike.contracts.identity.model.PasswordResetJson;
 import io.yike.contracts.identity.model.SentCodeJson;
 import io.yike.contracts.identity.model.SignUpJson;
 import io.yike.identity.contact.Codes;
+import io.yike.identity.contact.Contact;
+import io.yike.identity.contact.MessageChannels;
 import io.yike.identity.contact.Purpose;
 import io.yike.identity.contact.SendCode;
 import io.yike.identity.resident.ResetPassword;
@@ -18,7 +20,7 @@ import io.yike.kit.problem.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.time.ZoneOffset;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -29,11 +31,18 @@ import org.springframework.web.bind.annotation.RestController;
 class SignUpController implements SignUpApi {
 
     private final SendCode sendCode;
+    private final MessageChannels channels;
     private final SignUp signUp;
     private final ResetPassword resetPassword;
     private final HttpServletRequest request;
 
-    SignUpController(SendCode sendCode, SignUp signUp, ResetPassword resetPassword, HttpServletRequest request) {
+    SignUpController(
+            SendCode sendCode,
+            MessageChannels channels,
+            SignUp signUp,
+            ResetPassword resetPassword,
+            HttpServletRequest request) {
+        this.channels = channels;
         this.sendCode = sendCode;
         this.signUp = signUp;
         this.resetPassword = resetPassword;
@@ -42,14 +51,18 @@ class SignUpController implements SignUpApi {
 
     @Override
     public ResponseEntity<SentCodeJson> sendCode(NewCodeJson wanted) {
-        if (!sendCode.isPossible()) {
-            throw new ProblemException(
-                    Problem.unavailable(Duration.ofHours(1)).withDetail("Nobody is set up to send codes"));
+        if (!channels.hasAny()) {
+            throw new ProblemException(Problem.unavailable(Duration.ofHours(1))
+                    .withDetail("This city has no channel for verification codes; ask its staff for a login"));
+        }
+        Contact contact = WireContacts.get(wanted.getContact());
+        if (!channels.reaches(contact)) {
+            throw new ProblemException(Refusals.channelUnavailable());
         }
         Codes.Sent sent = sendCode.sendToOwner(
                         Purpose.valueOf(wanted.getPurpose().name()),
-                        WireContacts.get(wanted.getContact()),
-                        language(wanted.getLanguage()),
+                        contact,
+                        Objects.requireNonNullElseGet(language(wanted.getLanguage()), channels::defaultLanguage),
                         request.getRemoteAddr())
                 .orElseThrow(() -> new ProblemException(Refusals.tooManyCodes()));
         return ResponseEntity.status(HttpStatus.ACCEPTED)
@@ -78,7 +91,7 @@ class SignUpController implements SignUpApi {
         };
     }
 
-    static String language(@Nullable LanguageJson language) {
-        return (language == null ? LanguageJson.ZH : language).name().toLowerCase(Locale.ROOT);
+    static @Nullable String language(@Nullable LanguageJson language) {
+        return language == null ? null : language.getValue();
     }
 }

@@ -126,9 +126,13 @@ class UsersController implements UsersApi {
 
     @Override
     public ResponseEntity<UserJson> getUser(UUID userId) {
-        return answer(users.find(userId)
-                .filter(user -> isCaller(user) || authorities.current().reaches(user.organisationId()))
-                .orElseThrow(() -> new ProblemException(Problem.notFound())));
+        User user = users.find(userId)
+                .filter(found -> isCaller(found) || authorities.current().reaches(found.organisationId()))
+                .orElseThrow(() -> new ProblemException(Problem.notFound()));
+        String phone = isCaller(user) ? users.findPhone(userId).orElse(null) : null;
+        return ResponseEntity.ok()
+                .eTag(EntityTag.of(user.version()))
+                .body(wire(user).phone(phone));
     }
 
     @Override

@@ -1,0 +1,164 @@
+package io.yike.identity.application;
+
+import io.yike.identity.IdentityProperties;
+import io.yike.kit.id.Ids;
+import io.yike.kit.jdbc.Row;
+import io.yike.kit.page.Cursor;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// Stores applications. Each change of state is one conditional statement, so concurrent decisions cannot both win.
+@Component
+public class Applications {
+
+    private final JdbcClient jdbc;
+    private final IdentityProperties properties;
+    private final Ids ids;
+    private final Clock clock;
+
+    Applications(JdbcClient jdbc, IdentityProperties properties, Ids ids, Clock clock) {
+        this.jdbc = jdbc;
+        this.properties = properties;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// The new application's id; empty if the user has an open one of this kind.
+    public Optional<UUID> add(UUID applicantId, Application.Details details) {
+        return jdbc.sql("""
+                INSERT INTO application (id, applicant_id, kind, name, phone, address, note, state, created_at)
+                VALUES (:id, :applicant, lower(:kind), :name, :phone, :address, :note, 'pending', :now)
+                ON CONFLICT DO NOTHING RETURNING id
+                """)
+                .param("id", ids.next())
+                .param("applicant", applicantId.toString())
+                .param("kind", details.kind().name())
+                .param("name", details.name())
+                .param("phone", details.phone())
+                .param("address", details.address())
+                .param("note", details.note())
+                .param("now", Row.utc(clock.instant()))
+                .query(Row.to(row -> row.uuid("id")))
+                .optional();
+    }
+
+    public Optional<Application> find(UUID id) {
+        return jdbc.sql("SELECT * FROM application WHERE id = :id")
+                .param("id", id)
+                .query(Row.to(Applications::row))
+                .optional();
+    }
+
+    /// Newest first. A null filter matches all.
+    public List<Application> list(
+            @Nullable UUID applicantId, Application.@Nullable State state, @Nullable Cursor after, int limit) {
+        return jdbc.sql("""
+                SELECT * FROM application
+                WHERE (CAST(:applicant AS text) IS NULL OR applicant_id = :applicant)
+                  AND (CAST(:state AS text) IS NULL OR state = lower(CAST(:state AS text)))
+                  AND (CAST(:at AS timestamptz) IS NULL
+                       OR (created_at, id) < (CAST(:at AS timestamptz), CAST(:id AS uuid)))
+                ORDER BY created_at DESC, id DESC LIMIT :limit
+                """)
+                .param("applicant", applicantId == null ? null : applicantId.toString())
+                .param("state", state == null ? null : state.name())
+                .param("at", after == null ? null : Row.utc(after.at()))
+                .param("id", after == null ? null : after.id())
+                .param("limit", limit)
+                .query(Row.to(Applications::row))
+                .list();
+    }
+
+    /// Deletes a pending or refused application; false for any other.
+    public boolean withdraw(UUID id) {
+        return jdbc.sql("DELETE FROM application WHERE id = :id AND state IN ('pending', 'refused')")
+                        .param("id", id)
+                        .update()
+                == 1;
+    }
+
+    /// Has no effect unless it is pending.
+    public void refuse(UUID id, String reason, String operator) {
+        jdbc.sql("""
+                UPDATE application SET state = 'refused', reason = :reason, decided_at = :now, decided_by = :by
+                WHERE id = :id AND state = 'pending'
+                """)
+                .param("id", id)
+                .param("reason", reason)
+                .param("now", Row.utc(clock.instant()))
+                .param("by", operator)
+                .update();
+    }
+
+    /// Has no effect unless it is pending.
+    void startConfirming(UUID id, Application.@Nullable Place place, String operator) {
+        jdbc.sql("""
+                UPDATE application
+                SET state = 'confirming', lat = :lat, lng = :lng, datum = :datum, decided_at = :now, decided_by = :by
+                WHERE id = :id AND state = 'pending'
+                """)
+                .param("id", id)
+                .param("lat", place == null ? null : place.lat())
+                .param("lng", place == null ? null : place.lng())
+                .param("datum", place == null ? null : place.datum())
+                .param("now", Row.utc(clock.instant()))
+                .param("by", operator)
+                .update();
+    }
+
+    /// Undoes [#startConfirming] after the registration was refused.
+    void reopen(UUID id) {
+        jdbc.sql("""
+                UPDATE application SET state = 'pending', decided_at = NULL, decided_by = NULL
+                WHERE id = :id AND state = 'confirming' AND party_id IS NULL
+                """).param("id", id).update();
+    }
+
+    void setParty(UUID id, UUID partyId) {
+        jdbc.sql("UPDATE application SET party_id = :party WHERE id = :id")
+                .param("party", partyId)
+                .param("id", id)
+                .update();
+    }
+
+    /// False if it was completed or deleted in the meantime.
+    boolean finishConfirming(UUID id) {
+        return jdbc.sql("UPDATE application SET state = 'confirmed' WHERE id = :id AND state = 'confirming'")
+                        .param("id", id)
+                        .update()
+                == 1;
+    }
+
+    /// Deletes applications whose retention period has ended.
+    public void purge() {
+        jdbc.sql("DELETE FROM application WHERE coalesce(decided_at, created_at) < :before")
+                .param("before", Row.utc(clock.instant().minus(properties.keepsApplications())))
+                .update();
+    }
+
+    private static Application row(Row row) throws SQLException {
+        Optional<String> datum = row.findText("datum");
+        return new Application(
+                row.uuid("id"),
+                UUID.fromString(row.text("applicant_id")),
+                new Application.Details(
+                        Application.Kind.valueOf(row.text("kind").toUpperCase(Locale.ROOT)),
+                        row.text("name"),
+                        row.text("phone"),
+                        row.findText("address").orElse(null),
+                        row.findText("note").orElse(null)),
+                Application.State.valueOf(row.text("state").toUpperCase(Locale.ROOT)),
+                datum.isEmpty() ? null : new Application.Place(row.real("lat"), row.real("lng"), datum.get()),
+                row.findUuid("party_id").orElse(null),
+                row.findText("reason").orElse(null),
+                row.instant("created_at"),
+                row.findInstant("decided_at").orElse(null));
+    }
+}

@@ -1,0 +1,51 @@
+package io.yike.identity.resident.adapter;
+
+import io.yike.contracts.identity.api.MessageChannelsApi;
+import io.yike.contracts.identity.model.MessageChannelsJson;
+import io.yike.contracts.identity.model.NewTestMessageJson;
+import io.yike.identity.contact.Contact;
+import io.yike.identity.contact.MessageChannels;
+import io.yike.identity.contact.SendResult;
+import io.yike.identity.organisation.Authorities;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
+import io.yike.kit.text.Characters;
+import java.util.Objects;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class MessageChannelsController implements MessageChannelsApi {
+
+    private static final int LONGEST_ERROR = 500;
+
+    private final Authorities authorities;
+    private final MessageChannels channels;
+
+    MessageChannelsController(Authorities authorities, MessageChannels channels) {
+        this.authorities = authorities;
+        this.channels = channels;
+    }
+
+    @Override
+    public ResponseEntity<MessageChannelsJson> getMessageChannels() {
+        return ResponseEntity.ok(new MessageChannelsJson(channels.hasEmail(), channels.hasSms()));
+    }
+
+    @Override
+    public ResponseEntity<Void> sendTestMessage(NewTestMessageJson wanted) {
+        authorities.requireOperator();
+        Contact to = WireContacts.get(wanted.getContact());
+        if (!channels.reaches(to)) {
+            throw new ProblemException(Refusals.channelUnavailable());
+        }
+        String language = Objects.requireNonNullElseGet(
+                SignUpController.language(wanted.getLanguage()), channels::defaultLanguage);
+        return switch (channels.sendTest(to, language)) {
+            case SendResult.Accepted() -> ResponseEntity.noContent().build();
+            case SendResult.Failed failed ->
+                throw new ProblemException(Problem.unprocessable("message_not_sent", "The message could not be sent")
+                        .withDetail(Characters.first(LONGEST_ERROR, failed.error())));
+        };
+    }
+}

@@ -1,0 +1,193 @@
+package io.yike.identity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.ServiceTest;
+import io.yike.kit.testing.Tokens;
+import jakarta.mail.internet.MimeMessage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestPropertySource;
+
+/// Porto has an SMTP server and no SMS.
+@ServiceTest
+@TestPropertySource(
+        properties = {
+            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
+            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
+            "YIKE_PAGES_CLIENT_SECRET=" + OAuthClient.PAGES_SECRET,
+            "YIKE_PAGES_REDIRECT_URIS=" + OAuthClient.REDIRECT,
+            "YIKE_CODE_SENDER_URL=",
+            "YIKE_SMTP_HOST=127.0.0.1",
+            "YIKE_SMTP_SECURITY=none",
+            "YIKE_SMTP_USER=yike@porto.example",
+            "YIKE_SMTP_PASSWORD=smtp-password",
+            "YIKE_CITY_NAME=Porto",
+            "YIKE_COUNTRY=PT",
+            "YIKE_LANGUAGES=pt,en"
+        })
+class EmailSignUpIT {
+
+    private static final Pattern CODE = Pattern.compile("[0-9]{6}");
+    private static final GreenMail SMTP = new GreenMail(setup());
+
+    @Autowired
+    private ApiClient api;
+
+    @Autowired
+    private JdbcClient jdbc;
+
+    private final String email = UUID.randomUUID() + "@example.org";
+
+    private static ServerSetup setup() {
+        ServerSetup setup = new ServerSetup(0, "127.0.0.1", "smtp");
+        setup.setServerStartupTimeout(30_000);
+        return setup;
+    }
+
+    @BeforeAll
+    static void startSmtp() {
+        SMTP.start();
+        SMTP.setUser("yike@porto.example", "smtp-password");
+    }
+
+    @DynamicPropertySource
+    static void port(DynamicPropertyRegistry settings) {
+        settings.add("YIKE_SMTP_PORT", () -> SMTP.getSmtp().getPort());
+    }
+
+    @AfterAll
+    static void stopSmtp() {
+        SMTP.stop();
+    }
+
+    @Test
+    void signsUpAndResetsThePasswordWithCodesFromEmails() throws Exception {
+        OAuthClient browser = new OAuthClient(api.base());
+
+        String signUp = OAuthClient.location(browser.submit("/login/sign-up", Map.of("contact", email)));
+        MimeMessage first = mail(1);
+        assertThat(first.getSubject()).isEqualTo("Porto: o seu código de verificação");
+        assertThat(first.getFrom()[0].toString()).isEqualTo("Porto <yike@porto.example>");
+        var weak = browser.submit(signUp, form(first, "123456789012"));
+        assertThat(weak.body())
+                .contains("fácil de adivinhar", "value=\"" + code(first) + "\"", "value=\"Ana\"")
+                .doesNotContain("123456789012");
+        assertThat(browser.submit(signUp, form(first, Identity.PASSWORD)).statusCode())
+                .isEqualTo(307);
+        assertThat(new OAuthClient(api.base()).login("pages", email)).isNotEmpty();
+
+        String reset = OAuthClient.location(browser.submit("/login/password?lang=en", Map.of("contact", email)));
+        MimeMessage second = mail(2);
+        assertThat(second.getContent().toString()).contains("new password", "10 min", "Porto");
+        browser.submit(reset, form(second, "another long password"));
+        assertThat(new OAuthClient(api.base()).login("pages", email, "another long password"))
+                .isNotEmpty();
+    }
+
+    @Test
+    void offersOnlyEmail() {
+        OAuthClient browser = new OAuthClient(api.base());
+        Map<String, Object> phone = Map.of("phone", "+351912345678");
+
+        assertThat(browser.page("/login/sign-up?lang=en").body())
+                .contains("Email address")
+                .doesNotContain("Phone number");
+        assertThat(browser.submit("/login/sign-up", Map.of("contact", "912 345 678"))
+                        .body())
+                .contains("cannot be sent by SMS");
+        assertThat(api.post("/v1/codes", Map.of("purpose", "sign_up", "contact", phone))
+                        .code())
+                .isEqualTo("channel_unavailable");
+        assertThat(operator()
+                        .post("/v1/message-channels/test", Map.of("contact", phone))
+                        .code())
+                .isEqualTo("channel_unavailable");
+        assertThat(operator().get("/v1/message-channels").body()).isEqualTo("{\"email\":true,\"sms\":false}");
+    }
+
+    @Test
+    void showsEveryPageWithTheCitysNameAndLanguages() {
+        for (String page : List.of("/login", "/login/sign-up", "/login/password", "/login/invitation", "/logout")) {
+            assertThat(new OAuthClient(api.base()).page(page, "YIKE_LANG=zh").body())
+                    .contains("<html lang=\"pt\">", "· Porto</title>", ">English<")
+                    .doesNotContain("中文", "[[", "{{");
+        }
+    }
+
+    @Test
+    void sendsATestMessageAndReportsWhyOneFails() throws Exception {
+        Answer sent = operator().post("/v1/message-channels/test", Map.of("contact", Map.of("email", email)));
+        Answer failed =
+                operator().post("/v1/message-channels/test", Map.of("contact", Map.of("email", "x<a@example.org>")));
+
+        assertThat(sent.status()).isEqualTo(204);
+        assertThat(mail(1).getSubject()).isEqualTo("Porto: mensagem de teste");
+        assertThat(failed.code()).isEqualTo("message_not_sent");
+        assertThat(failed.text("/detail")).isEqualTo("Not a plain email address");
+    }
+
+    @Test
+    void readsPhoneNumbersAtLoginInTheCitysCountryAndAsReleased() {
+        Identity.User local = userWithPhone("+351912000001");
+        userWithPhone("+8612345");
+
+        assertThat(new OAuthClient(api.base()).login("pages", "912 000 001")).isNotEmpty();
+        assertThat(new OAuthClient(api.base()).login("pages", "00351 912000001"))
+                .isNotEmpty();
+        assertThat(new OAuthClient(api.base()).login("pages", "+8612345")).isNotEmpty();
+        assertThat(api.as(Identity.self(local)).get("/v1/users/" + local.id()).text("/phone"))
+                .isEqualTo("+351912000001");
+        assertThat(operator().get("/v1/users/" + local.id()).body()).doesNotContain("912000001");
+    }
+
+    /// As stored while the city still had SMS.
+    private Identity.User userWithPhone(String phone) {
+        Identity.User user = new Identity(api).user();
+        jdbc.sql("INSERT INTO contact VALUES (gen_random_uuid(), :phone, true, :user, now())")
+                .param("phone", phone)
+                .param("user", user.id())
+                .update();
+        return user;
+    }
+
+    private ApiClient operator() {
+        return api.as(Tokens.operator());
+    }
+
+    private MimeMessage mail(int number) {
+        return await().atMost(Duration.ofSeconds(40))
+                .until(
+                        () -> SMTP.findReceivedMessages(user -> user.getEmail().equals(email), _ -> true)
+                                .toList(),
+                        mails -> mails.size() >= number)
+                .get(number - 1);
+    }
+
+    private Map<String, String> form(MimeMessage mail, String password) throws Exception {
+        return Map.of("code", code(mail), "password", password, "username", email, "name", "Ana");
+    }
+
+    private static String code(MimeMessage mail) throws Exception {
+        return CODE.matcher(mail.getContent().toString())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
+    }
+}

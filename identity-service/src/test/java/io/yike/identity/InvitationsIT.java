@@ -1,0 +1,276 @@
+package io.yike.identity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.security.Caller;
+import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.MutableClock;
+import io.yike.kit.testing.ServiceTest;
+import io.yike.kit.testing.Tokens;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.context.TestPropertySource;
+
+/// A link gives one person a login and a role.
+@ServiceTest
+@TestPropertySource(
+        properties = {
+            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
+            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
+            "YIKE_PAGES_CLIENT_SECRET=" + OAuthClient.PAGES_SECRET,
+            "YIKE_PAGES_REDIRECT_URIS=" + OAuthClient.REDIRECT
+        })
+class InvitationsIT {
+
+    @Autowired
+    private ApiClient api;
+
+    @Autowired
+    private JdbcClient jdbc;
+
+    @Autowired
+    private MutableClock clock;
+
+    @Test
+    void createsTheLoginAndLeadsToThePageOfTheRole() throws ParseException {
+        String store = Identity.someParty("store");
+        String page = page(invite(Map.of("role", "store", "party", store, "label", "Corner <b>")));
+        OAuthClient browser = browser();
+        String username = someName();
+
+        assertThat(browser.page(page + "&lang=en").body())
+                .contains("Store", "Corner &lt;b&gt;")
+                .doesNotContain("{{", "[[");
+        var accepted = browser.submit(page, form(username, Identity.PASSWORD));
+        var loggedIn = browser.submit(OAuthClient.location(accepted), form(username, Identity.PASSWORD));
+
+        assertThat(accepted.statusCode()).isEqualTo(307);
+        assertThat(OAuthClient.location(loggedIn)).endsWith("/session/start?to=/store/");
+        assertThat(token(username).claim("parties")).isEqualTo(List.of(store));
+        assertThat(browser().page(page).statusCode()).isEqualTo(410);
+    }
+
+    @Test
+    void admitsOneOfSeveralPeopleAtOnceAndCannotBeRevokedAfterwards() {
+        String party = Identity.someParty("courier");
+        Answer invitation = invite(Map.of("role", "courier", "party", party));
+        String prefix = someName();
+        List<OAuthClient> browsers =
+                IntStream.range(0, 4).mapToObj(_ -> browser()).toList();
+
+        var attempts = IntStream.range(0, browsers.size())
+                .mapToObj(each -> CompletableFuture.supplyAsync(
+                        () -> accept(browsers.get(each), page(invitation), prefix + each), Thread::startVirtualThread))
+                .toList();
+
+        assertThat(attempts.stream().map(CompletableFuture::join)).containsExactlyInAnyOrder(307, 410, 410, 410);
+        assertThat(jdbc.sql("SELECT username FROM user_account WHERE username LIKE :like")
+                        .param("like", prefix + "%")
+                        .query(String.class)
+                        .list())
+                .hasSize(1);
+        assertThat(operator().get("/v1/invitations?party=" + party).text("/items/0/state"))
+                .isEqualTo("accepted");
+        assertThat(operator()
+                        .delete("/v1/invitations/" + invitation.text("/invitationId"))
+                        .code())
+                .isEqualTo("invitation_used");
+    }
+
+    @Test
+    void treatsASecondTapLikeTheFirst() {
+        String page = page(invite(Map.of("role", "agent")));
+        String username = someName();
+
+        assertThat(accept(browser(), page, username)).isEqualTo(307);
+        assertThat(accept(browser(), page, username)).isEqualTo(307);
+    }
+
+    @Test
+    void staysOpenAndKeepsTheNamesAfterAnError() {
+        String page = page(invite(Map.of("role", "agent"))) + "&lang=en";
+        String username = someName();
+
+        var weak = browser().submit(page, form(username, "123456789012"));
+        var taken = browser().submit(page, form(new Identity(api).user().username(), Identity.PASSWORD));
+        var invalid = browser().submit(page, form("two words", Identity.PASSWORD));
+
+        assertThat(weak.body()).contains("easily guessed", "value=\"" + username + "\"", "value=\"Ana\"");
+        assertThat(taken.body()).contains("is taken");
+        assertThat(invalid.body()).contains("3 to 64");
+        assertThat(accept(browser(), page, username)).isEqualTo(307);
+    }
+
+    @Test
+    void letsAnExistingUserLogInAndAccept() throws ParseException {
+        Identity.User user = new Identity(api).user();
+        String page = page(invite(Map.of("role", "keeper", "party", Identity.someParty("facility"))));
+        OAuthClient browser = browser();
+
+        var loggedIn = browser.submit(
+                "/login?next=" + URLEncoder.encode(page, StandardCharsets.UTF_8),
+                form(user.username(), Identity.PASSWORD));
+        var accepted = browser.submit(page, Map.of("asUser", "yes"));
+
+        assertThat(OAuthClient.location(loggedIn)).endsWith(page);
+        assertThat(OAuthClient.location(accepted)).isEqualTo("/session/start?to=/keeper/");
+        assertThat(token(user.username()).claim("roles")).isEqualTo(List.of("keeper"));
+    }
+
+    @Test
+    void leadsToNoOtherSiteAfterTheLogin() {
+        var loggedIn = browser()
+                .submit(
+                        "/login?next=//example.org/",
+                        form(new Identity(api).user().username(), Identity.PASSWORD));
+
+        assertThat(OAuthClient.location(loggedIn)).isNotEmpty().doesNotContain("example.org");
+    }
+
+    @Test
+    void givesAResidentAPartyToOrderWith() throws ParseException {
+        String username = someName();
+        accept(browser(), page(invite(Map.of("role", "resident"))), username);
+
+        assertThat(token(username).claim("parties")).singleElement().asString().startsWith("resident:");
+    }
+
+    @Test
+    void limitsAnOwnerToItsRolesAndItsUsers() {
+        Identity identity = new Identity(api);
+        Identity.Organisation chain = identity.organisation("chain");
+        ApiClient owner = identity.owner(chain);
+        String page =
+                page(owner.post("/v1/invitations", Map.of("role", "store", "party", Neighbours.storeOf(chain.id()))));
+        OAuthClient stranger = browser();
+        stranger.submitLogin(identity.user().username(), Identity.PASSWORD);
+        String username = someName();
+
+        assertThat(owner.post("/v1/invitations", Map.of("role", "operator")).status())
+                .isEqualTo(403);
+        assertThat(stranger.submit(page + "&lang=en", Map.of("asUser", "yes")).body())
+                .contains("cannot accept");
+        assertThat(accept(browser(), page, username)).isEqualTo(307);
+        assertThat(owner.get("/v1/users").body()).contains(username);
+        assertThat(operator()
+                        .post("/v1/invitations", Map.of("role", "chain", "party", Identity.someParty("chain")))
+                        .code())
+                .isEqualTo("organisation_unknown");
+    }
+
+    @Test
+    void refusesRevokedExpiredAndAlteredLinks() {
+        Answer revoked = invite(Map.of("role", "agent"));
+        String expiring = page(invite(Map.of("role", "agent")));
+        operator().delete("/v1/invitations/" + revoked.text("/invitationId"));
+
+        assertThat(accept(browser(), page(revoked), someName())).isEqualTo(410);
+        assertThat(browser()
+                        .page(expiring.substring(0, expiring.length() - 43) + "A".repeat(43))
+                        .statusCode())
+                .isEqualTo(404);
+        assertThat(browser().page("/login/invitation").statusCode()).isEqualTo(404);
+        clock.advance(Duration.ofDays(7));
+        try {
+            assertThat(accept(browser(), expiring, someName())).isEqualTo(410);
+        } finally {
+            clock.advance(Duration.ofDays(-7));
+        }
+    }
+
+    @Test
+    void endsWithTheRoleOfItsCreator() {
+        Identity identity = new Identity(api);
+        Identity.Organisation fleet = identity.organisation("fleet");
+        Identity.User boss = identity.user();
+        String membership = identity.give("user", boss.id(), "fleet", fleet.party());
+        var caller = new Caller(
+                boss.id(), "pages", fleet.owner().roles(), fleet.owner().parties());
+        String page = page(api.as(caller).post("/v1/invitations", Map.of("role", "fleet", "party", fleet.party())));
+        assertThat(browser().page(page).statusCode()).isEqualTo(200);
+
+        operator().delete("/v1/memberships/" + membership);
+
+        assertThat(accept(browser(), page, someName())).isEqualTo(410);
+    }
+
+    @Test
+    void repeatsTheLinkForTheSameKeyWithoutStoringIt() {
+        ApiClient keyed =
+                operator().withHeader("Idempotency-Key", UUID.randomUUID().toString());
+        String link = keyed.post("/v1/invitations", Map.of("role", "agent")).text("/link");
+
+        assertThat(keyed.post("/v1/invitations", Map.of("role", "agent")).text("/link"))
+                .isEqualTo(link);
+        assertThat(jdbc.sql("SELECT i::text FROM invitation i UNION ALL SELECT k::text FROM idempotency_key k")
+                                .query(String.class)
+                                .list()
+                                .toString()
+                        + operator().get("/v1/invitations").body())
+                .doesNotContain(link.substring(link.length() - 43));
+    }
+
+    @Test
+    void keepsOneFirstOperatorLinkUntilThereIsAnOperator() {
+        jdbc.sql("DELETE FROM membership WHERE role = 'operator' AND subject_id IN (SELECT id FROM user_account)")
+                .update();
+        Map<String, Object> first = Map.of("role", "operator", "firstOperator", true);
+        String earlier = page(invite(first));
+        String later = page(invite(first));
+
+        assertThat(accept(browser(), earlier, someName())).isEqualTo(410);
+        assertThat(accept(browser(), later, someName())).isEqualTo(307);
+        assertThat(operator().post("/v1/invitations", first).code()).isEqualTo("operator_exists");
+        String second = page(invite(Map.of("role", "operator")));
+        invite(Map.of("role", "operator"));
+        assertThat(accept(browser(), second, someName())).isEqualTo(307);
+    }
+
+    private ApiClient operator() {
+        return api.as(Tokens.operator());
+    }
+
+    private OAuthClient browser() {
+        return new OAuthClient(api.base());
+    }
+
+    private Answer invite(Map<String, Object> wanted) {
+        return operator().post("/v1/invitations", wanted);
+    }
+
+    private OAuthClient.TokenAnswer token(String username) {
+        OAuthClient browser = browser();
+        return browser.redeem("pages", browser.login("pages", username));
+    }
+
+    /// Posts the form as a browser that opened the page earlier, while the link was still open.
+    private static int accept(OAuthClient browser, String page, String username) {
+        return browser.submit("/login", page, form(username, Identity.PASSWORD)).statusCode();
+    }
+
+    private static String page(Answer invitation) {
+        assertThat(invitation.status()).as(invitation.body()).isEqualTo(201);
+        URI link = URI.create(invitation.text("/link"));
+        return link.getPath() + "?" + link.getQuery();
+    }
+
+    private static Map<String, String> form(String username, String password) {
+        return Map.of("name", "Ana", "username", username, "password", password);
+    }
+
+    private static String someName() {
+        return "invited-" + UUID.randomUUID();
+    }
+}

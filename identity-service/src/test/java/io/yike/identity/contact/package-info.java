@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.identity.contact;
+
+import org.jspecify.annotations.NullMarked;
