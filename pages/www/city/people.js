@@ -5,6 +5,7 @@ import { toCopy } from '../shared/copy.js';
 import { askFor, isUnderWay, once } from '../shared/deed.js';
 import { html, icon, nothing, repeat } from '../shared/draw.js';
 import { fresh, freshBy, one } from '../shared/fresh.js';
+import { aLine, later } from '../shared/later.js';
 import { say } from '../shared/words.js';
 import { MOST } from './kinds.js';
 import { asOf } from './parts.js';
@@ -18,6 +19,7 @@ const ROWS = 100;
 const PARTIES = { platform: 'platform', chain: 'chain', store: 'store', fleet: 'fleet', courier: 'courier', resident: 'resident', keeper: 'facility', crew: 'crew', plant: 'plant' };
 const GIVEN = /** @type {const} */ (['operator', 'agent', 'platform', 'chain', 'store', 'fleet', 'courier', 'keeper', 'crew', 'plant']);
 
+const invitations = later(() => import('./invitations/invitations.js'), aLine);
 const users = fresh(() => all('/v1/users', MOST / 200), 60);
 const ofParty = freshBy(party => all(`/v1/memberships?party=${encodeURIComponent(party)}`, MOST / 200), 30);
 const ofSubject = freshBy(subject => all(`/v1/memberships?subjectId=${encodeURIComponent(subject)}`, MOST / 200), 30);
@@ -29,15 +31,17 @@ const newPassword = () => Array.from(crypto.getRandomValues(new Uint8Array(16)),
 /** @param {string} username @param {string} password */
 const showLogin = (username, password) => askFor({ title: words.giveThem, text: () => html`<p>${words.shownOnce}</p>${toCopy(words.login, `${location.origin}/\n${words.username}: ${username}\n${words.password}: ${password}`)}`, button: words.haveIt, run: async () => {} });
 
-/** @param {{role: string, party?: string}} gives */
-const invite = gives => askFor({
-  title: words.invite, button: words.invite,
+/** @param {{role: string, party?: string}} gives @param {string} [title] */
+const invite = (gives, title = words.invite) => askFor({
+  title, button: title,
   text: () => html`<p class="soft">${words.roles[/** @type {'store'} */ (gives.role)] ?? gives.role}</p>`,
   fields: [{ name: 'displayName', label: say.name, max: 100 }, { name: 'username', label: words.username, min: 3, max: 64, hint: words.usernameMay }],
   run: async ({ displayName, username = '' }) => {
     const password = newPassword();
     const user = await insist('POST', '/v1/users', { username, password, displayName });
-    await insist('POST', '/v1/memberships', { subjectKind: 'user', subjectId: user.id, ...gives });
+    // A resident can order only with a party of their own.
+    const party = gives.role === 'resident' ? `resident:${user.id}` : gives.party;
+    await insist('POST', '/v1/memberships', { subjectKind: 'user', subjectId: user.id, role: gives.role, party });
     await Promise.all([users().look(), gives.party ? ofParty(gives.party).look() : null]);
     queueMicrotask(() => showLogin(username, password));
   },
@@ -60,6 +64,7 @@ export function peopleOf(party, role) {
     ${found.length ? html`<ul class="list">${repeat(found.slice(0, ROWS), each => each.id, each => html`<li>${icon(each.subjectKind === 'user' ? 'user' : 'key')}
       ${each.subjectKind === 'user' ? html`<a class="grow" href=${link({ view: 'book', kind: 'people', id: each.subjectId }, {})}>${subject(each)?.displayName || subject(each)?.username || '…'}</a>` : html`<span class="grow">${subject(each)?.name ?? '…'}<small class="line">${words.program}</small></span>`}
       <button class="plain" @click=${() => end(each, source.look)}>${words.endRole}</button></li>`)}</ul>` : html`<p class="soft">${source.value ? words.nobodyYet : words.reading}</p>`}
+    ${invitations(({ partyInvitations }) => partyInvitations({ role, party, label: partyName(party) }))}
     <button @click=${() => invite({ role, party })}>${icon('plus')}${words.invite}</button></div>`;
 }
 
@@ -70,6 +75,7 @@ function partyName(party) {
   if (kind === 'courier') return one(`/v1/couriers/${id}`)?.name;
   if (kind === 'facility') return one(`/v1/facilities/${id}`)?.name;
   if (kind === 'crew') return one(`/v1/crews/${id}`)?.name;
+  if (kind === 'plant') return one(`/v1/plants/${id}`)?.name;
   return kind === 'resident' ? '' : one(`/v1/organisations/${id}`)?.name;
 }
 
@@ -121,6 +127,7 @@ export function peoplePage(picks, searchPart) {
   const found = (source.value ?? []).filter(user => `${user.displayName ?? ''} ${user.username}`.toLowerCase().includes(search.toLowerCase()));
   return html`<main>${picks}
     <div class="row wrap">${searchPart(words.findPerson)}<button @click=${() => invite({ role: 'operator' })}>${icon('plus')}${words.inviteOperator}</button></div>
+    ${search ? nothing : invitations(({ cityInvitations }) => cityInvitations(title => invite({ role: 'resident' }, title)))}
     ${source.value && !found.length ? html`<div class="card empty">${icon('people')}<p><b>${words.nothingHere}</b></p></div>` : html`<ul class="card list book">${repeat(found.slice(0, ROWS), user => user.id, user => html`
       <li class=${user.disabled ? 'over' : ''}>${icon('user')}<a class="grow" href=${link({ id: user.id })}>${user.displayName || user.username}</a><span class="soft">${user.disabled ? words.blocked : user.username}</span></li>`)}</ul>`}
     ${found.length > ROWS ? html`<p class="soft">${words.moreFound(found.length - ROWS)}</p>` : nothing}

@@ -1,0 +1,23 @@
+/// English. The keys are those of zh.js.
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  title: 'Join as a shop or courier',
+  howItWorks: "Send a short application. The city's staff review it, and you see their decision on this page.",
+  loginNeeded: 'You need a login first.',
+  signUp: 'Sign up',
+  apply: { store: 'Apply as a shop', courier: 'Apply as a courier' },
+  whoReadsIt: "Only the city's staff read your application. Once it is confirmed, your customers can see the name, a shop's address and the phone number.",
+  name: { store: 'Shop name', courier: 'Your name' },
+  address: 'Shop address',
+  phone: 'Phone number',
+  note: 'Message (optional)',
+  send: 'Send application',
+  sent: 'Application sent',
+  states: { pending: 'Waiting for review', confirming: 'Confirmed. Your access is being set up', confirmed: 'Confirmed', refused: 'Refused' },
+  open: { store: 'Open your shop', courier: 'Open the courier page' },
+  withdraw: 'Withdraw application',
+  remove: 'Delete application',
+  deleted: 'Application deleted',
+  help: 'Help phone:',
+};

@@ -1,0 +1,21 @@
+/// Chinese.
+export default {
+  title: '申请成为门店或骑手',
+  howItWorks: '填一份简短的申请。工作人员审核后，结果会显示在这个页面。',
+  loginNeeded: '请先注册或登录。',
+  signUp: '注册',
+  apply: { store: '申请开店', courier: '申请当骑手' },
+  whoReadsIt: '申请只有工作人员能看到。通过后，顾客可以看到名称、门店地址和联系电话。',
+  name: { store: '门店名称', courier: '您的姓名' },
+  address: '门店地址',
+  phone: '联系电话',
+  note: '留言（选填）',
+  send: '提交申请',
+  sent: '申请已提交',
+  states: { pending: '等待审核', confirming: '已通过，正在为您开通', confirmed: '已通过', refused: '未通过' },
+  open: { store: '进入门店', courier: '进入骑手页面' },
+  withdraw: '撤回申请',
+  remove: '删除申请',
+  deleted: '申请已删除',
+  help: '求助电话：',
+};
