@@ -118,6 +118,7 @@ yike:
         bucket: ${YIKE_OBJECTS_BUCKET:}
         access-key: ${YIKE_OBJECTS_ACCESS_KEY:}
         secret-key: ${YIKE_OBJECTS_SECRET_KEY:}
+        # Set to false for Alibaba Cloud OSS and Tencent Cloud COS, which require the bucket in the host name.
         path-style: ${YIKE_OBJECTS_PATH_STYLE:true}
         time-limit: 4s
         concurrent-calls: 32

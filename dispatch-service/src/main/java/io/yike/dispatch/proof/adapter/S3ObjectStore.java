@@ -141,13 +141,14 @@ final class S3ObjectStore implements ObjectStore, PhotoLinks, AutoCloseable {
     }
 
     /// Signed here, without asking the server. The server counts the time by its own clock.
+    ///
+    /// The link has no `response-content-type`, which Alibaba Cloud OSS rejects. [#put] stores the type.
     @Override
     public String link(Photo photo, Instant now, Duration lives) {
         GetObjectPresignRequest request = GetObjectPresignRequest.builder()
                 .signatureDuration(lives)
                 .getObjectRequest(object -> object.bucket(bucket)
                         .key(photo.key().text())
-                        .responseContentType(photo.type().contentType())
                         .responseCacheControl("private, max-age=" + lives.toSeconds()))
                 .build();
         return presigner.presignGetObject(request).url().toExternalForm();

@@ -93,6 +93,7 @@ class S3ObjectStoreTest extends ObjectStoreContract {
         assertThat(opened.statusCode()).isEqualTo(200);
         assertThat(opened.body()).isEqualTo(content);
         assertThat(opened.headers().firstValue("Content-Type")).hasValue("image/webp");
+        assertThat(link.getQuery()).doesNotContain("response-content-type");
         assertThat(link.getRawPath()).startsWith("/" + S3Server.BUCKET + "/deliveries/");
         await().atMost(Duration.ofSeconds(10)).until(() -> get(link).statusCode() == 403);
     }
