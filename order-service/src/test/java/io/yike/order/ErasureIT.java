@@ -7,6 +7,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.yike.kit.jdbc.Row;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.Answer;
@@ -34,6 +35,7 @@ class ErasureIT extends Journey {
     void forgetsAResidentHereAtOnceAndIsDoneWhenAllOthersHave() {
         UUID orderId = ended();
         String before = everythingOf(orderId);
+        Awaitility.await().until(() -> keptEvents(orderId).toString().contains("31.2304"));
 
         Answer begun = erase(api.as(resident));
         JsonNode told = published.await("resident.erased.v1", begun.text("/erasureId"));
@@ -41,6 +43,7 @@ class ErasureIT extends Journey {
         assertThat(before).contains("Lin", "+8613800000000", "Ninghai", "31.2304");
         assertThat(begun.status()).as(begun.body()).isEqualTo(201);
         assertThat(everythingOf(orderId)).doesNotContain("Lin", "+8613800000000", "Ninghai", "31.2304");
+        assertThat(keptEvents(orderId).toString()).contains("31.23").doesNotContain("31.2304");
         assertThat(told.at("/data/residentId").asString()).isEqualTo(residentId.toString());
         assertThat(told.toString()).doesNotContain("Lin", "Ninghai");
         JsonNode order = api.as(Tokens.operator()).get("/v1/orders/" + orderId).json();
@@ -270,6 +273,13 @@ class ErasureIT extends Journey {
                 erasureId,
                 1,
                 Map.of("erasureId", erasureId, "forgottenAt", in(0)));
+    }
+
+    private List<String> keptEvents(UUID orderId) {
+        return jdbc.sql("select data from outbox_published where subject = ?")
+                .param(orderId.toString())
+                .query(Row.to(row -> row.text("data")))
+                .list();
     }
 
     private UUID ended() {

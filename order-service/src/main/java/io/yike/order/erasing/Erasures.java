@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.yike.contracts.event.ResidentErased;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.event.PublishedEventLog;
 import io.yike.kit.jdbc.Row;
 import io.yike.order.erasing.Erasure.State;
 import java.sql.SQLException;
@@ -27,10 +28,12 @@ public class Erasures {
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
+    private final PublishedEventLog publishedEvents;
 
-    Erasures(JdbcClient jdbc, Outbox outbox) {
+    Erasures(JdbcClient jdbc, Outbox outbox, PublishedEventLog publishedEvents) {
         this.jdbc = jdbc;
         this.outbox = outbox;
+        this.publishedEvents = publishedEvents;
     }
 
     /// Lets no other erasure of this resident run beside this one, until the transaction ends.
@@ -59,6 +62,12 @@ public class Erasures {
     /// Forgets who received and paid for the resident's orders and where exactly they went. Two decimals of a degree
     /// are about a kilometre: enough for the city's map, too little for a door.
     void forget(UUID residentId) {
+        publishedEvents.blurCoordinates(
+                residentId,
+                jdbc.sql("select id from orders where resident_id = :resident")
+                        .param("resident", residentId)
+                        .query(Row.to(row -> row.uuid("id").toString()))
+                        .list());
         jdbc.sql("""
                 update order_contact
                 set recipient_name = null, recipient_phone = null, recipient_note = null, address = null,
