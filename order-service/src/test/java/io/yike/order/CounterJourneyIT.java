@@ -25,6 +25,22 @@ import tools.jackson.databind.JsonNode;
 class CounterJourneyIT extends Journey {
 
     @Test
+    void cancelsACounterOrderAtOnceWhenTheStoreLacksALicence() {
+        UUID orderId =
+                UUID.fromString(api.as(store).post("/v1/orders", counter()).text("/orderId"));
+        published.await("order.authorised.v1", orderId);
+
+        tellStore(
+                "store.routing_failed.v1",
+                orderId,
+                Map.of("orderId", orderId, "reason", "licence_missing", "candidates", List.of()));
+
+        JsonNode cancelled = published.await("order.cancelled.v1", orderId);
+        assertThat(cancelled.at("/data/reason").asString()).isEqualTo("licence_missing");
+        assertThat(cancelled.at("/data/fee/amount").asLong()).isZero();
+    }
+
+    @Test
     void bringsACounterOrderOnceItsStoreHasSaidWhatItTook() {
         Answer placed = api.as(store).post("/v1/orders", counter());
         UUID orderId = UUID.fromString(placed.text("/orderId"));

@@ -257,12 +257,13 @@ public record Order(
                         new OrderEvent.Repacked(changedAt, Actor.store(answer.storeId()), after));
     }
 
-    /// store-service has asked everybody.
+    /// No store accepts the order, or store-service refuses a counter order, for example without a licence.
     public Decision failRouting(String reason, Instant at) {
         return switch (state) {
             case OrderState.Placed _ -> new Decision.Early("not authorised yet");
             case OrderState.Authorised _, OrderState.Offered _ -> unfulfilled(reason, at);
-            case OrderState.Taken _, OrderState.UnderWay _, OrderState.Ended _ -> late();
+            case OrderState.Taken _ -> cancelled(reason, Fault.STORE, nothing(), Actor.SYSTEM, at);
+            case OrderState.UnderWay _, OrderState.Ended _ -> late();
         };
     }
 

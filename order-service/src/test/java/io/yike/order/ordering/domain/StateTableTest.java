@@ -77,6 +77,7 @@ class StateTableTest {
                                 new StoreAnswer.Line(2, "water", 6, Filled.How.AS_ORDERED, yuan(1.80)))));
         rows("the counter's store says what it took", COUNTER, order -> order.reserveAtCounter(whole()));
         rows("the counter's store never does", COUNTER, order -> order.giveUpOnCounter(at(601)));
+        rows("store-service refuses the counter order", COUNTER, order -> order.failRouting("licence_missing", at(2)));
         rows("the store says ready", BROUGHT, order -> order.makeReady(STORE, at(300), at(300)));
         rows("the store never does", BROUGHT, order -> order.giveUpOnStore(at(9000)));
         rows("delivered", BROUGHT, order -> order.deliver(step(9, new What.Delivered(COURIER, null, null))));
