@@ -123,7 +123,8 @@ class CourierTariffIT extends Journey {
 
     /// An operator who has just read the tariff.
     private ApiClient editor() {
-        return town.operator().withHeader("If-Match", town.operator().get(TARIFF).header("ETag"));
+        return town.operator()
+                .withHeader("If-Match", town.operator().get(TARIFF).header("ETag"));
     }
 
     private void save(long base, long perKilometre) {

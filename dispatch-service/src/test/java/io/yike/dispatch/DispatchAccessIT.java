@@ -90,7 +90,8 @@ class DispatchAccessIT extends Journey {
                         Role.OPERATOR,
                         () -> by(OPERATOR)
                                 .put(path, api.as(OPERATOR).get(path).json().path("terms"))
-                                .withHeader("If-Match", api.as(OPERATOR).get(path).header("ETag")))
+                                .withHeader(
+                                        "If-Match", api.as(OPERATOR).get(path).header("ETag")))
                 .on("listCourierTariffChanges")
                 .as(Role.OPERATOR, () -> by(OPERATOR).get(path + "/changes"));
     }

@@ -124,7 +124,8 @@ class OrderAccessIT extends Journey {
                         Role.OPERATOR,
                         () -> by(operator)
                                 .put(path, api.as(operator).get(path).json().path("terms"))
-                                .withHeader("If-Match", api.as(operator).get(path).header("ETag")))
+                                .withHeader(
+                                        "If-Match", api.as(operator).get(path).header("ETag")))
                 .on("listOrderTariffChanges")
                 .as(Role.OPERATOR, () -> by(operator).get(path + "/changes"));
     }
