@@ -1,0 +1,228 @@
+package io.yike.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The operator of a new city works through the checklist and edits the tariffs.
+class SetupPageTest extends PageTest {
+
+    private static final String ANA = "01937f3c-0000-7000-8000-0000000000e1";
+    private static final Map<String, Object> CANCELLATION =
+            Map.of("percentOfGoods", 20, "atMost", 500, "laterAtMostSeconds", 600);
+
+    private final List<Map<String, Object>> saved = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void startWithAnEmptyCity() {
+        platform.party = "operator:1";
+        platform.city.set(PretendCity.PORTO);
+        tariffsIn("EUR");
+        get("/v1/payment-methods", Map.of("cash", true, "online", false));
+        get("/v1/message-channels", Map.of("email", false, "sms", false));
+        get("/v1/help-contact", Map.of());
+        get("/v1/users/" + ANA, Map.of("username", "ana", "displayName", "Ana"));
+        List.of("stores", "couriers", "orders", "applications").forEach(name -> list("/v1/" + name, List.of()));
+    }
+
+    @Test
+    void showsEachStepWithItsStateAndFollowsChanges() {
+        list("/v1/applications", List.of(Map.of("kind", "store"), Map.of("kind", "courier")));
+        Page page = setup(1280, "en");
+        assertThat(page.getByText("2 of 7 steps done")).isVisible();
+        assertThat(step(page, "Payments")).containsText("Payment at the door only");
+        assertThat(step(page, "Map")).hasAttribute("aria-expanded", "true");
+
+        step(page, "First store").click();
+        assertThat(link(page, "Applications (1 waiting)")).hasAttribute("href", "?view=applications");
+        list("/v1/stores", List.of(Map.of("id", "7", "name", "Mercearia", "confirmed", true)));
+        assertThat(step(page, "First store")).containsText("Mercearia has no items on sale yet");
+        assertThat(link(page, "Add items")).hasAttribute("href", "/store/?store=7#/stock");
+
+        page.route("**/map/about.json", route -> reply(route, 200, "{\"streets\": 1240, \"credit\": \"© OSM\"}"));
+        get("/v1/message-channels", Map.of("email", true, "sms", false));
+        list("/v1/stores", List.of(Map.of("id", "7", "name", "Mercearia", "hasItemsOnSale", true)));
+        list("/v1/couriers", List.of(Map.of("courierId", "8", "name", "Rui")));
+        list("/v1/orders", List.of(Map.of("placedAt", "2026-11-23T10:00:00Z")));
+
+        assertThat(page.getByText("Porto is ready")).isVisible();
+        assertThat(step(page, "Map")).containsText("1,240 streets · © OSM");
+    }
+
+    @Test
+    void callsAStepNeitherDoneNorOpenWhenItCannotBeChecked() {
+        platform.others.remove("GET /v1/couriers");
+
+        Locator courier = step(setup(1280, "en"), "First courier");
+
+        assertThat(courier).containsText("Could not be checked");
+        assertThat(courier.locator(".chip")).hasCount(0);
+    }
+
+    @Test
+    void savesAFeeTypedWithADecimalCommaAndShowsItsHistory() {
+        Page page = setup(390, "en");
+        press(page, "Edit: Delivery fee");
+        page.getByLabel("Base fee").fill("3,10");
+        page.getByLabel("Free for goods above").fill("");
+        assertThat(page.getByRole(AriaRole.DIALOG))
+                .containsText("Example: €3.10 for up to 1 km; €4.10 for 2.5 km; €6.15 for 2.5 km at night.");
+
+        press(page, "Save");
+
+        assertThat(page.getByText("Saved by Ana").first()).isVisible();
+        Map<String, Object> fee = new HashMap<>(fee());
+        fee.put("base", 310);
+        fee.remove("freeAbove");
+        assertThat(saved).containsExactly(Map.of("currency", "EUR", "fee", fee, "cancellation", CANCELLATION));
+        press(page, "History: Delivery fee");
+        assertThat(page.getByRole(AriaRole.DIALOG).locator("dd"))
+                .hasText(new String[] {"€2.50 → €3.10", "€40.00 → Never"});
+    }
+
+    @Test
+    void takesYenWithoutDecimalsAndNamesTheFieldAtFault() {
+        platform.city.set(PretendCity.KYOTO);
+        tariffsIn("JPY");
+        Page page = setup(1280, "en");
+        press(page, "Edit: Courier pay");
+        assertThat(page.getByLabel("Base pay")).hasValue("200");
+        page.getByLabel("Base pay").fill("3.5");
+        press(page, "Save");
+        assertThat(page.getByRole(AriaRole.DIALOG).getByRole(AriaRole.ALERT)).containsText("Base pay");
+
+        page.getByLabel("Base pay").fill("350");
+        press(page, "Save");
+
+        assertThat(page.getByText("Saved by Ana")).isVisible();
+        assertThat(saved)
+                .containsExactly(Map.of("currency", "JPY", "base", 350, "baseMetres", 1000, "perKilometre", 50));
+    }
+
+    @Test
+    void saysSoWhenAColleagueSavedFirst() {
+        Page page = setup(1280, "en");
+        press(page, "Edit: Cancellation terms");
+        assertThat(page.getByLabel("Tolerated delay")).hasValue("10");
+        page.route("**/v1/order-tariff", route -> {
+            if ("\"0\"".equals(route.request().headerValue("If-Match"))) {
+                reply(route, 412, "{\"code\": \"stale\"}");
+            } else {
+                route.resume();
+            }
+        });
+
+        press(page, "Save");
+
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Someone else has just changed this tariff");
+    }
+
+    @Test
+    void setsTheHelpPhoneAndShowsWhyATestMessageFailed() {
+        get("/v1/message-channels", Map.of("email", true, "sms", false));
+        platform.others.put("PUT /v1/help-contact", contact -> {
+            get("/v1/help-contact", contact);
+            return contact;
+        });
+        Page page = setup(1280, "en");
+        page.route(
+                "**/v1/message-channels/test",
+                route -> reply(route, 422, "{\"code\": \"message_not_sent\", \"detail\": \"535 Bad password\"}"));
+
+        press(page, "Edit: Help phone");
+        page.getByLabel("Phone number").fill("12345");
+        press(page, "Save");
+        assertThat(page.getByText("12345")).isVisible();
+
+        step(page, "Messages").click();
+        press(page, "Send a test email");
+        page.getByLabel("Email address").fill("ana@example.org");
+        press(page, "Send");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("The message was not sent. 535 Bad password");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"390, zh-CN", "1280, en"})
+    void isAccessible(int width, String language) {
+        platform.city.set(Map.of("name", "青芦市"));
+        tariffsIn("CNY");
+        Page page = browsers.open(platform.uri() + "/city/?view=setup&step=store", width, language);
+        assertThat(page.locator(".checklist .chip")).hasCount(7);
+        assertThat(page.locator(".bill")).hasCount(3);
+
+        assertThat(Browsers.obstacles(page)).isEmpty();
+    }
+
+    private Page setup(int width, String language) {
+        return browsers.open(platform.uri() + "/city/?view=setup", width, language);
+    }
+
+    private static Locator step(Page page, String name) {
+        return page.locator(".checklist > li > a")
+                .filter(new Locator.FilterOptions()
+                        .setHas(page.getByText(name, new Page.GetByTextOptions().setExact(true))));
+    }
+
+    private static Locator link(Page page, String name) {
+        return page.getByRole(
+                AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    private static void reply(Route route, int status, String json) {
+        route.fulfill(new Route.FulfillOptions()
+                .setStatus(status)
+                .setContentType("application/json")
+                .setBody(json));
+    }
+
+    private static Map<String, Object> fee() {
+        return Map.of(
+                "base", 250,
+                "baseMetres", 1000,
+                "perKilometre", 50,
+                "nightFrom", "22:00",
+                "nightUntil", "06:00",
+                "nightPercent", 150,
+                "freeAbove", 4000);
+    }
+
+    private void tariffsIn(String currency) {
+        tariff("/v1/order-tariff", Map.of("currency", currency, "fee", fee(), "cancellation", CANCELLATION));
+        tariff("/v1/courier-tariff", Map.of("currency", currency, "base", 200, "baseMetres", 1000, "perKilometre", 50));
+    }
+
+    private void tariff(String path, Map<String, Object> before) {
+        get(path, Map.of("terms", before, "version", 0, "source", "settings"));
+        platform.others.put("PUT " + path, after -> {
+            String at = "2026-11-23T10:00:00Z";
+            Map<String, Object> tariff =
+                    Map.of("terms", after, "version", 1, "source", "saved", "changedBy", ANA, "changedAt", at);
+            saved.add(after);
+            list(
+                    path + "/changes",
+                    List.of(Map.of("before", before, "after", after, "changedBy", ANA, "changedAt", at)));
+            get(path, tariff);
+            return tariff;
+        });
+    }
+
+    private void list(String path, List<?> items) {
+        get(path, Map.of("items", items));
+    }
+
+    private void get(String path, Object body) {
+        platform.others.put("GET " + path, _ -> body);
+    }
+}
