@@ -110,7 +110,7 @@ final class PageFiles {
 
     private static PageFile file(String path, byte[] content, String version) {
         if (!path.endsWith(".html")) {
-            return PageFile.of(path, content);
+            return PageFile.of(path, ScriptComments.strip(path, content));
         }
         String page = new String(content, StandardCharsets.UTF_8).replace("\"/0/", "\"/" + version + "/");
         return PageFile.of(path, page.getBytes(StandardCharsets.UTF_8));
