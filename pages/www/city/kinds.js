@@ -11,7 +11,7 @@ import { words } from './words.js';
 /**
  * @typedef {{
  *   icon: string, list: () => import('../shared/fresh.js').Fresh<any[]>, id: (thing: any) => string, name: (thing: any) => string, about: (thing: any) => string, isOver: (thing: any) => boolean,
- *   fields: (thing: any) => Field[], point?: (thing: any) => Point | undefined,
+ *   fields: (thing: any) => Field[], isWaiting?: (thing: any) => boolean, point?: (thing: any) => Point | undefined,
  *   read: (id: string) => Promise<Response>, add?: (answers: Answers, point?: Point) => Promise<any>, change: (thing: any, answers: Answers, match: string, point?: Point) => Promise<any>,
  *   retire?: (thing: any, match: string, isOver: boolean) => Promise<any>, isForGood?: boolean, party?: string, role?: import('../types.js').Role,
  * }} Kind `change` sends what was there with what is different, since it replaces all
@@ -29,24 +29,46 @@ const MATERIALS = /** @type {const} */ (['paper', 'plastic', 'metal', 'glass', '
 const name = (/** @type {any} */ thing) => ({ name: 'name', label: words.name, value: thing?.name, max: 80 });
 const address = (/** @type {any} */ thing) => ({ name: 'address', label: words.address, value: thing?.address, max: 200 });
 /** What is new lives by the city's clock, unless somebody says otherwise. @param {string} as the field's name @param {string} [known] */
-const zone = (as, known) => ({ name: as, label: words.timeZone, value: known ?? cityZone() ?? Intl.DateTimeFormat().resolvedOptions().timeZone, max: 60 });
+const zone = (as, known) => ({ name: as, label: words.timeZone, value: known ?? cityZone(), max: 60 });
 
 export const organisations = fresh(() => all('/v1/organisations', PAGES), 60);
 /** @param {string} kind @returns {[string, string][]} */
 const ofKind = kind => (organisations().value ?? []).filter(each => each.kind === kind && !each.retiredAt).map(each => [each.id, each.name]);
 
 const STORE = ['name', 'chainId', 'address', 'point', 'timeZone', 'hours', 'capabilities', 'reach', 'licences', 'preparationSeconds', 'loadCap', 'autoAccept', 'safetyStock'];
-const storeAnswers = (/** @type {Answers} */ { minutes, cap, ...said }, /** @type {Point | undefined} */ point) => ({ ...said, chainId: said.chainId || undefined, preparationSeconds: 60 * Number(minutes), loadCap: Number(cap), ...(point && { point }) });
+/** The API replaces the whole profile, so all of it is sent. @param {any} store @param {object} change @param {string} match */
+export const changeStore = (store, change, match) => insist('PUT', `/v1/stores/${store.id}`, { ...only(store, STORE), ...change }, { match });
+/** Saving such a store as an operator would confirm or discard its proposal unseen. @param {import('../types.js').Store} store */
+export const awaitsDecision = store => store.proposed?.state === 'waiting' || store.confirmed === false;
+
+const minutesOf = (/** @type {any} */ store) => Math.round((store?.preparationSeconds ?? 300) / 60);
+/** Seconds that the form shows rounded stay as they are unless the minutes were edited. @param {Answers} answers @param {Point | undefined} point @param {any} [store] */
+const storeAnswers = (answers, point, store) => ({
+  ...only(answers, ['name', 'address', 'phone', 'timeZone']), chainId: answers.chainId || undefined, loadCap: Number(answers.cap), ...(point && { point }),
+  preparationSeconds: store && Number(answers.minutes) === minutesOf(store) ? store.preparationSeconds : 60 * Number(answers.minutes),
+});
+
+/** A store keeps its chain also while the chain is retired or the list has not loaded. @param {string} [own] @returns {[string, string][]} */
+function chains(own) {
+  const others = ofKind('chain').filter(([id]) => id !== own);
+  return own ? [[own, organisations().value?.find(each => each.id === own)?.name ?? own], ...others] : others;
+}
+
+/** @type {Field[]} */
+const NEW_STORE = [
+  { name: 'opens', label: words.opens, kind: 'time', value: '08:00' }, { name: 'closes', label: words.closes, hint: words.allDay, kind: 'time', value: '22:00' },
+  { name: 'radius', label: words.radius, kind: 'number', value: 3000, min: 50, max: 20_000 },
+];
 
 /** @type {Record<'stores' | 'couriers' | 'points' | 'facilities' | 'organisations', Kind>} */
 export const KINDS = {
   stores: {
-    icon: 'shop', party: 'store', role: 'store', list: stores, id: store => store.id, name: store => store.name, about: store => store.address, isOver: () => false, point: store => store.point,
-    fields: store => [name(store), address(store), { name: 'chainId', label: words.chain, kind: 'choice', value: store?.chainId, options: [['', words.itsOwn], ...ofKind('chain')], isOptional: true },
-      { name: 'minutes', label: words.packsIn, kind: 'number', value: Math.round((store?.preparationSeconds ?? 300) / 60), min: 0, max: 120 }, { name: 'cap', label: words.ordersAtOnce, kind: 'number', value: store?.loadCap ?? 10, min: 1, max: 1000 }, zone('timeZone', store?.timeZone)],
+    icon: 'shop', party: 'store', role: 'store', list: stores, id: store => store.id, name: store => store.name, about: store => store.address, isOver: () => false, isWaiting: store => Boolean(store.waiting), point: store => store.point,
+    fields: store => [{ ...name(store), max: 100 }, address(store), { name: 'phone', label: words.phone, kind: 'tel', value: store?.phone, isOptional: true }, { name: 'chainId', label: words.chain, kind: 'choice', value: store?.chainId, options: [['', words.itsOwn], ...chains(store?.chainId)], isOptional: true },
+      { name: 'minutes', label: words.packsIn, kind: 'number', value: minutesOf(store), min: 0, max: 120 }, { name: 'cap', label: words.ordersAtOnce, kind: 'number', value: store?.loadCap ?? 10, min: 1, max: 1000 }, zone('timeZone', store?.timeZone), ...(store ? [] : NEW_STORE)],
     read: id => send('GET', `/v1/stores/${id}`),
-    add: (answers, point) => insist('POST', '/v1/stores', { ...storeAnswers(answers, point), hours: { weekly: DAYS.map(day => ({ day, opens: '08:00', closes: '22:00' })) }, reach: { radiusMetres: 3000 } }),
-    change: (store, answers, match, point) => insist('PUT', `/v1/stores/${store.id}`, { ...only(store, STORE), ...storeAnswers(answers, point) }, { match }),
+    add: (answers, point) => insist('POST', '/v1/stores', { ...storeAnswers(answers, point), hours: { weekly: DAYS.map(day => ({ day, opens: answers.opens, closes: answers.closes })) }, reach: { radiusMetres: Number(answers.radius) } }),
+    change: (store, answers, match, point) => changeStore(store, storeAnswers(answers, point, store), match),
   },
   couriers: {
     icon: 'scooter', party: 'courier', role: 'courier', list: fresh(() => all('/v1/couriers', PAGES), 60), id: courier => courier.courierId, name: courier => courier.name, about: courier => courier.phone ?? '', isOver: courier => Boolean(courier.retired),

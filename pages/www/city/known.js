@@ -29,8 +29,8 @@ const SILENT_SECONDS = { courier: 120, bin: 6 * 3600 };
 /** @param {StoreSummary} store @returns {Place} */
 const ofStore = store => ({
   key: `store:${store.id}`, layer: 'stores', id: store.id, name: store.name, where: store.address, at: store.point, what: store.capabilities,
-  state: store.availability !== 'open' ? words.availability[store.availability] : store.openNow ? words.availability.open : words.outsideHours,
-  isHot: false, isOver: !store.openNow,
+  state: store.confirmed === false ? words.notConfirmed : store.availability !== 'open' ? words.availability[store.availability] : store.openNow ? words.availability.open : words.outsideHours,
+  isHot: Boolean(store.waiting), isOver: !store.openNow || store.confirmed === false,
 });
 
 /** @param {Courier} courier @returns {Place} */

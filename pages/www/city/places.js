@@ -140,7 +140,8 @@ export function placesPage() {
   const places = chosenPlaces(lists, search, what, state);
   const chosen = places.find(place => place.key === of);
   const isEmpty = !places.length && shownLayers().every(name => LAYERS[name]().source.value);
+  const isNewCity = LAYERS.stores().source.value?.length === 0;
   return html`<main>${controls(places)}${as ? table(places) : html`
     <figure>${map(words.mapOf(places.length), { spots: spotsOf(places, of), fit: fit(places, chosen) }, 'city')}${legend}</figure>
-    <section class="stack beside" aria-label=${words.places(places.length)}>${chosen ? one(chosen) : isEmpty ? html`<div class="card empty">${icon('search')}<p><b>${words.nothingHere}</b></p></div>` : beside(places)}</section>`}</main>`;
+    <section class="stack beside" aria-label=${words.places(places.length)}>${chosen ? one(chosen) : isEmpty ? html`<div class="card empty">${icon('search')}<p><b>${isNewCity ? words.noneYet : words.nothingHere}</b></p>${isNewCity ? html`<a class="button go" href=${link({ view: 'book', kind: 'stores', id: 'new' }, {})}>${icon('plus')}${words.add.stores}</a>` : nothing}</div>` : beside(places)}</section>`}</main>`;
 }

@@ -3,7 +3,7 @@ import { ask, insist, newKey, sleep } from '../shared/api.js';
 import { draftOf, keepDraft } from '../shared/draft.js';
 import { draw, html, icon, live, nothing, tell, thumbs } from '../shared/draw.js';
 import { cornersOf, map } from '../shared/map.js';
-import { inFull } from '../shared/phone.js';
+import { readPhone } from '../shared/phone.js';
 import { clock, inThrees, money, reason, say } from '../shared/words.js';
 import { findItems, itemOf, seekItem, shop, wantItems } from './shop.js';
 import { words } from './words.js';
@@ -127,7 +127,7 @@ async function wrote(address) {
   form.address = address;
   keep();
   const corners = await cornersOf(address);
-  if (form.address !== address || corners.length === form.corners.length) { draw(); return; }
+  if (form.address !== address || JSON.stringify(corners) === JSON.stringify(form.corners)) { draw(); return; }
   form.corners = corners;
   // Who comes to this counter lives near it.
   const [nearest] = [...corners].sort((a, b) => awayFromHere(a.point) - awayFromHere(b.point));
@@ -150,7 +150,7 @@ async function order(event) {
   try {
     const placed = await insist('POST', '/v1/orders', {
       ...wish(), quoteId: quote.quoteId, payment: { method: form.isBrought ? form.method : 'cash' },
-      ...(form.isBrought && { destination: { point: form.point, address: form.address.trim() }, recipient: { name: form.name.trim(), phone: inFull(form.phone) } }),
+      ...(form.isBrought && { destination: { point: form.point, address: form.address.trim() }, recipient: { name: form.name.trim(), phone: await readPhone(form.phone, taken.fields.phone) } }),
     });
     const next = { id: placed.orderId, total: money(quote.total ?? quote.goodsTotal), isBrought: form.isBrought, code: '' };
     form = empty();

@@ -3,7 +3,8 @@ import { many } from '../shared/words/en.js';
 
 /** @type {typeof import('./zh.js').default} */
 export default {
-  tabs: { orders: 'Orders', stock: 'Stock', hours: 'Hours' },
+  tabs: { orders: 'Orders', stock: 'Stock', hours: 'Hours', store: 'Store' },
+  review: { store: 'An operator has yet to confirm this store. Until then it gets no orders.', change: 'A licence or address is waiting for confirmation.', refused: reason => `The operator refused: ${reason}` },
   whichStore: 'Which store?',
   noStore: 'Your login has no store',
   noStoreWhy: 'The chain or an operator can give you one.',
@@ -96,7 +97,7 @@ export default {
   phone: "The store's phone",
   phoneWhy: 'Customers and couriers call it',
   savePhone: 'Save the number',
-  noPhoneNumber: 'This is no phone number. A landline needs its area code.',
+  areaCode: 'A landline needs its area code.',
 
   states: { open: 'Open', busy: 'Busy', paused: 'Paused', closed: 'Closed' },
   stateMeans: { busy: 'No new orders. What is ringing stays.', paused: 'No new orders. What is ringing goes to the next store.', closed: 'Until you open again.' },
@@ -116,7 +117,7 @@ export default {
   counter: {
     title: 'Counter order', begin: 'Scan an item, or type its name and press Enter', how: 'How the customer gets it', bring: 'We bring it', fetch: 'They fetch it', fields: { address: 'Address', name: 'Who receives it', phone: 'Phone' },
     corner: 'Near which corner', where: 'Map with the store and the customer', tapMap: 'Tap the map where the customer lives.', pays: 'How they pay', methods: { cash: 'Cash at the door', card_at_door: 'Card or phone at the door' },
-    withDelivery: fee => `with ${fee} for delivery`, cannot: 'Not possible now. Try again later.', reasons: { out_of_reach: 'Too far to deliver.', item_sold_out: 'There are not so many here.', store_closed: 'The store is closed. Open it at the top right first.', store_busy: 'The store is set to busy. Change it at the top right first.', promise_unreachable: 'It cannot be there in time now.', no_courier: 'There is no courier now.' }, order: 'Order', orderFor: total => `Order · ${total}`,
+    withDelivery: fee => `with ${fee} for delivery`, cannot: 'Not possible now. Try again later.', reasons: { licence_missing: 'An item lacks its licence or may not be delivered. Stock shows which.', out_of_reach: 'Too far to deliver.', item_sold_out: 'There are not so many here.', store_closed: 'The store is closed. Open it at the top right first.', store_busy: 'The store is set to busy. Change it at the top right first.', promise_unreachable: 'It cannot be there in time now.', no_courier: 'There is no courier now.' }, order: 'Order', orderFor: total => `Order · ${total}`,
     done: 'Ordered', codeForCourier: 'The customer tells the courier this code at the door', codeForUs: 'The customer tells you this code when they fetch it', print: 'Print', next: 'Next order', putAway: 'Not wanted: clear it', isAway: 'Cleared',
   },
 };

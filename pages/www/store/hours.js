@@ -4,9 +4,9 @@ import { deviceCard } from '../shared/device.js';
 import { draw, html, icon, nothing, tell } from '../shared/draw.js';
 import { hoursCards } from '../shared/hours.js';
 import { allowSound, ring } from '../shared/sound.js';
-import { inFull } from '../shared/phone.js';
-import { reason, say } from '../shared/words.js';
-import { editProfile, shop } from './shop.js';
+import { readPhone } from '../shared/phone.js';
+import { reason, say, Sentence } from '../shared/words.js';
+import { editProfile, mustDecideFirst, shop } from './shop.js';
 import { words } from './words.js';
 
 /** @typedef {import('../types.js').Hours} Hours */
@@ -36,28 +36,24 @@ async function save() {
   }
 }
 
-/** An operator who saves would confirm the place and licences that are proposed, unseen. */
-const mayNotSave = () => shop.isOperator && !!shop.profile?.proposed;
-
 let wrongPhone = '';
 
 /** @param {SubmitEvent} event */
 async function savePhone(event) {
-  const phone = inFull(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('phone')));
-  wrongPhone = !phone || /^\+[1-9]\d{6,14}$/.test(phone) ? '' : words.noPhoneNumber;
-  if (wrongPhone) return;
+  const typed = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('phone')).trim();
+  wrongPhone = '';
   try {
-    await editProfile({ phone });
+    await editProfile({ phone: typed && await readPhone(typed, words.phone) });
     tell(say.saved);
   } catch (failure) {
-    wrongPhone = reason(failure);
+    wrongPhone = failure instanceof Sentence ? `${failure.message} · ${words.areaCode}` : reason(failure);
   }
 }
 
 const phoneCard = () => html`<form class="card" @submit=${(/** @type {SubmitEvent} */ event) => { event.preventDefault(); once('phone', () => savePhone(event)); }}>
   <label class="field">${words.phone}<small>${words.phoneWhy}</small><input name="phone" type="tel" maxlength="24" autocomplete="off" .value=${shop.profile?.phone ?? ''} aria-invalid=${wrongPhone ? 'true' : nothing} aria-describedby="wrong-phone"></label>
   <p class="wrong" id="wrong-phone" role="alert">${wrongPhone}</p>
-  <button ?disabled=${mayNotSave() || isUnderWay('phone')}>${words.savePhone}</button></form>`;
+  <button ?disabled=${mustDecideFirst() || isUnderWay('phone')}>${words.savePhone}</button></form>`;
 
 export function hoursPage() {
   const { week, today, special } = hoursCards(hours(), change);
@@ -65,6 +61,6 @@ export function hoursPage() {
   return html`<main class="split">
     ${week}
     <section class="stack">${today}${special}${phoneCard()}${deviceCard(bell)}</section>
-    ${draft ? html`<div class="end card across"><p class="wrong" role="alert">${mayNotSave() ? words.decideFirst : wrong}</p><div class="pair"><button @click=${() => { draft = null; wrong = ''; draw(); }}>${say.leaveIt}</button><button class="go" ?disabled=${mayNotSave() || isUnderWay('hours')} @click=${() => once('hours', save)}>${say.save}</button></div></div>` : nothing}
+    ${draft ? html`<div class="end card across"><p class="wrong" role="alert">${mustDecideFirst() ? words.decideFirst : wrong}</p><div class="pair"><button @click=${() => { draft = null; wrong = ''; draw(); }}>${say.leaveIt}</button><button class="go" ?disabled=${mustDecideFirst() || isUnderWay('hours')} @click=${() => once('hours', save)}>${say.save}</button></div></div>` : nothing}
   </main>`;
 }

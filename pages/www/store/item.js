@@ -1,13 +1,20 @@
 /// One item: how many there are, what it costs, what it is called, and what it looks like.
+import { currencySign, toMajor } from '../shared/amounts.js';
 import { insist, now } from '../shared/api.js';
-import { isUnderWay, once } from '../shared/deed.js';
+import { city } from '../shared/city.js';
+import { fieldPart, isUnderWay, once } from '../shared/deed.js';
 import { draw, html, nothing, sheet, thumbs, tell } from '../shared/draw.js';
 import { SMALL, camera, keepPhoto } from '../shared/photo.js';
+import { convert } from '../shared/typed.js';
 import { reason, say } from '../shared/words.js';
 import { count, readItem, replaceItem, shop } from './shop.js';
+import { words as terms } from './terms/words.js';
 import { words } from './words.js';
 
 /** @typedef {import('../types.js').Item} Item */
+
+/** The API's limit, in minor units. */
+const HIGHEST_PRICE = 100_000_000;
 
 /** @type {Partial<Item> | null} */
 let edited = null;
@@ -55,16 +62,18 @@ async function save(from) {
   const text = (/** @type {string} */ name) => String(form.get(name) ?? '').trim();
   const item = edited ?? {};
   const sku = item.sku && !isUnknown ? item.sku : text('sku');
-  const amount = Math.round(Number(text('price')) * 100);
+  const currency = item.price?.currency ?? city.currency;
   const onHand = Number(text('count'));
-  const changed = {
-    ...(text('name') !== item.name && { name: text('name') }),
-    ...(amount !== item.price?.amount && { price: { amount, currency: item.price?.currency ?? currency() } }),
-    ...(text('category') !== (item.category ?? '') && { category: text('category') }),
-    ...(form.has('onSale') !== (item.onSale ?? true) && { onSale: form.has('onSale') }),
-    ...(form.has('cold') !== (item.cold ?? false) && { cold: form.has('cold') }),
-  };
   try {
+    const amount = Number((await convert([{ name: 'price', label: say.price, kind: 'money', currency, max: HIGHEST_PRICE }], { price: String(form.get('price')) })).price);
+    const changed = {
+      ...(text('name') !== item.name && { name: text('name') }),
+      ...(amount !== item.price?.amount && { price: { amount, currency } }),
+      ...(text('category') !== (item.category ?? '') && { category: text('category') }),
+      ...(text('licence') !== (item.licence ?? '') && { licence: text('licence') || undefined }),
+      ...(form.has('onSale') !== (item.onSale ?? true) && { onSale: form.has('onSale') }),
+      ...(form.has('cold') !== (item.cold ?? false) && { cold: form.has('cold') }),
+    };
     if (isUnknown) {
       replaceItem(await insist('PUT', pathOf(sku), { ...changed, onHand, countedAt: new Date(now()).toISOString() }));
     } else {
@@ -83,8 +92,6 @@ async function save(from) {
     draw();
   }
 }
-
-const currency = () => shop.items?.[0]?.price.currency ?? 'CNY';
 
 /** @param {Blob} picture */
 const take = picture => once('photo', async () => {
@@ -107,10 +114,10 @@ function photoField({ photoId }) {
 }
 
 /** Whoever types a number means all of it. @param {FocusEvent} event */
-const select = ({ target }) => { if (target instanceof HTMLInputElement && target.type === 'number') target.select(); };
+const select = ({ target }) => { if (target instanceof HTMLInputElement && (target.type === 'number' || target.name === 'price')) target.select(); };
 
 /** @param {string} label @param {string} name @param {string | number | undefined} value @param {string} type */
-const field = (label, name, value, type = 'text') => html`<label class="field">${label}<input name=${name} type=${type} @focus=${select} min="0" step=${name === 'price' ? '0.01' : '1'} .value=${String(value ?? '')} ?required=${name !== 'category'} autocomplete="off"></label>`;
+const field = (label, name, value, type = 'text') => html`<label class="field">${label}<input name=${name} type=${type} @focus=${select} min=${type === 'number' ? 0 : nothing} inputmode=${name === 'price' ? 'decimal' : nothing} .value=${String(value ?? '')} ?required=${name !== 'category'} autocomplete="off"></label>`;
 
 /** @param {string} label @param {string} name @param {boolean} value */
 const tick = (label, name, value) => html`<label class="tick grow"><input type="checkbox" name=${name} .checked=${value}><span>${label}</span></label>`;
@@ -120,8 +127,10 @@ export const itemSheet = () => edited && sheet(isUnknown ? words.newItem : edite
   <form class="stack" @submit=${(/** @type {SubmitEvent} */ event) => { event.preventDefault(); once('item', () => save(/** @type {HTMLFormElement} */ (event.target))); }}>
     ${isUnknown ? field(words.barcode, 'sku', code) : nothing}
     ${field(words.onTheShelf, 'count', edited.onHand, 'number')}
-    <div class="pair">${field(say.price, 'price', edited.price ? (edited.price.amount / 100).toFixed(2) : '', 'number')}${field(words.category, 'category', edited.category)}</div>
+    <div class="pair">${field(`${say.price} (${currencySign(edited.price?.currency)})`, 'price', edited.price && toMajor(edited.price.amount, edited.price.currency))}${field(words.category, 'category', edited.category)}</div>
     ${field(say.name, 'name', edited.name)}
+    ${fieldPart({ name: 'licence', label: terms.licenceNeeded, kind: 'choice', value: edited.licence ?? '', isOptional: true, options: [['', terms.noneNeeded], ...Object.entries(terms.kinds)] })}
+    ${edited.categoryLicence ? html`<p class="soft">${terms.byCategory(terms.kinds[edited.categoryLicence])}</p>` : nothing}
     <div class="row">${tick(words.onSale, 'onSale', edited.onSale ?? true)}${tick(words.cold, 'cold', edited.cold ?? false)}</div>
     ${photoField(edited)}
     <p class="wrong" role="alert">${wrong}</p>

@@ -50,7 +50,8 @@ export async function enter(id, listener) {
   await readProfile();
   follow(`/v1/stores/${id}/offers?limit=200`, ({ items }) => { newest = items; take(); });
   keepLooking(readBags, 15_000);
-  keepLooking(readAvailability, 15_000);
+  // The profile includes the availability, and shows an operator's decision.
+  keepLooking(() => (shop.profile?.proposed ? readProfile() : readAvailability()), 15_000);
   keepLooking(readDeliveries, 8000);
 }
 
@@ -71,6 +72,8 @@ export async function readProfile() {
 
 /** @param {Store} profile */
 function takeProfile(profile) {
+  // Which items may be sold depends on the licences.
+  if (shop.profile && JSON.stringify(shop.profile.licences) !== JSON.stringify(profile.licences)) { isWanted = false; readUntil = 0; }
   shop.profile = profile;
   shop.availability = profile.availability;
   liveIn(profile.timeZone);
@@ -92,8 +95,19 @@ export async function changeAvailability(change) {
 export async function editProfile(change) {
   const { name, chainId, address, phone, point, timeZone, hours, capabilities, reach, licences, preparationSeconds, loadCap, autoAccept, safetyStock } = { ...shop.profile, ...change };
   const whole = { name, chainId, address, phone, point, timeZone, hours, capabilities, reach, licences, preparationSeconds, loadCap, autoAccept, safetyStock };
+  await writeProfile(() => insist('PUT', `/v1/stores/${shop.id}`, whole, { match: shop.tag }));
+}
+
+/** Submits all of the store's licences for an operator's review. @param {Store['licences']} licences */
+export const proposeLicences = licences => writeProfile(() => insist('PUT', `/v1/stores/${shop.id}/licence-proposal`, { licences }, { match: shop.tag }));
+
+/** Saving as an operator would confirm or discard the proposal unseen. */
+export const mustDecideFirst = () => shop.isOperator && (shop.profile?.proposed?.state === 'waiting' || shop.profile?.confirmed === false);
+
+/** @param {() => Promise<unknown>} write */
+async function writeProfile(write) {
   try {
-    await insist('PUT', `/v1/stores/${shop.id}`, whole, { match: shop.tag });
+    await write();
   } catch (failure) {
     // The next try goes on from what it is now.
     if (failure instanceof Refused && failure.status === 412) await readProfile();

@@ -2,8 +2,11 @@
 import { insist } from '../shared/api.js';
 import { isUnderWay, once } from '../shared/deed.js';
 import { draw, html, icon, live, nothing, repeat, tell, thumbs } from '../shared/draw.js';
+import { inTurn } from '../shared/later.js';
 import { money, reason } from '../shared/words.js';
 import { count, findItems, readItem, replaceItem, seekItem, shop, wantItems } from './shop.js';
+import { obstacleOf } from './terms/obstacle.js';
+import { words as terms } from './terms/words.js';
 import { words } from './words.js';
 
 /** @typedef {import('../types.js').Item} Item */
@@ -32,7 +35,7 @@ const KINDS = {
 };
 
 /** In this order, each by name. @type {((item: Item) => boolean)[]} */
-const RANKS = [KINDS.short, KINDS.low, item => has(item, LOW + 1, Infinity), KINDS.out, isOffSale];
+const RANKS = [KINDS.short, item => obstacle(item) !== '', KINDS.low, item => has(item, LOW + 1, Infinity), KINDS.out, isOffSale];
 
 /** What accepted orders need stays theirs. @param {Item} item */
 async function soldOut(item) {
@@ -59,7 +62,7 @@ const sellAgain = item => once(item.sku, async () => replaceItem(await insist('P
 let items = null;
 
 /** @param {Partial<Item>} item */
-const edit = item => import('./item.js').then(module => { items = module; module.edit(item, search.trim()); }, failure => tell(reason(failure)));
+const edit = item => inTurn(() => import('./item.js')).then(module => { items = module; module.edit(item, search.trim()); }, failure => tell(reason(failure)));
 
 /** Fetched with the first file. @type {typeof import('./file/file.js') | null} */
 let files = null;
@@ -70,16 +73,25 @@ async function bring(event) {
   event.target.value = '';
   if (!file) return;
   try {
-    files ??= await import(`./file/file.js`);
+    files ??= await inTurn(() => import('./file/file.js'));
     files?.bring(file);
   } catch (failure) {
     tell(reason(failure));
   }
 }
 
+/** @param {Item} item */
+const obstacle = item => (item.onSale === false ? '' : obstacleOf(item, shop.profile));
+
+/** @param {Item} item */
+function restriction(item) {
+  const text = obstacle(item);
+  return text ? html`<small class="hot">${text}</small>` : item.counterOnly ? html`<small>${terms.counterOnly}</small>` : nothing;
+}
+
 /** @param {Item} item @param {ReturnType<typeof thumbs>} thumb */
 const row = (item, thumb) => html`<li class=${KINDS.out(item) || isOffSale(item) ? 'over' : ''}>${thumb(item)}
-  <button class="plain grow named" @click=${() => edit(item)}><b>${item.name}${item.shortage ? html`<small class="hot">${words.ordersNeed(item.shortage)}</small>` : html`<small>${money(item.price)}</small>`}</b><span>${isOffSale(item) ? words.offSale : words.left(item.available)}</span></button>
+  <button class="plain grow named" @click=${() => edit(item)}><b>${item.name}${item.shortage ? html`<small class="hot">${words.ordersNeed(item.shortage)}</small>` : html`<small>${money(item.price)}</small>`}${restriction(item)}</b><span>${isOffSale(item) ? words.offSale : words.left(item.available)}</span></button>
   ${isOffSale(item) ? html`<button ?disabled=${isUnderWay(item.sku)} @click=${() => sellAgain(item)}>${words.sellAgain}</button>` : item.available === 0 ? html`<button @click=${() => edit(item)}>${item.shortage ? words.sortOut : words.backAgain}</button>`
     : html`<button class=${sure === item.sku ? 'hot' : ''} @click=${() => soldOut(item)}>${sure === item.sku ? words.surelySoldOut : words.soldOut}</button>`}
 </li>`;
@@ -113,9 +125,11 @@ export function stock() {
   wantItems();
   const all = shop.items ?? [];
   const found = search.trim() ? findItems(search) : all.filter(KINDS[kind]);
-  const listed = RANKS.flatMap(isOfRank => found.filter(isOfRank));
+  const listed = [...new Set(RANKS.flatMap(isOfRank => found.filter(isOfRank)))];
   const thumb = thumbs(all);
+  const blocked = all.filter(obstacle);
   return html`<main>
+    ${blocked.length ? html`<p class="note hot">${icon('warn')}<span>${terms.blocked(blocked.length)}</span><a href="#/store">${terms.toLicences}</a></p>` : nothing}
     <label class="find">${icon('search')}<input type="search" aria-label=${words.findItem} placeholder=${words.nameOrScan} .value=${live(search)} @keydown=${entered}
       @input=${(/** @type {Event & {target: HTMLInputElement}} */ event) => { search = event.target.value; draw(); }}>${icon('scan')}</label>
     <fieldset class="row wrap"><legend class="sr">${words.filter}</legend>

@@ -1,7 +1,7 @@
 /// The store's page: orders ring, are packed and fetched; stock, hours, and whether the store takes orders.
 import { Away, all, logIn, logOut, who } from '../shared/api.js';
 import { draw, ghost, html, icon, lostNote, nothing, show } from '../shared/draw.js';
-import { later } from '../shared/later.js';
+import { inTurn, later } from '../shared/later.js';
 import { line, onLine, watchLine } from '../shared/line.js';
 import { onScan } from '../shared/scanner.js';
 import { allowSound, stayAwake } from '../shared/sound.js';
@@ -12,10 +12,11 @@ import { enter, shop } from './shop.js';
 import { isOpen, statePage, stateName } from './state.js';
 import { words } from './words.js';
 
-const TABS = /** @type {const} */ ([['#/', 'bag', 'orders'], ['#/stock', 'shelf', 'stock'], ['#/hours', 'clock', 'hours']]);
+const TABS = /** @type {const} */ ([['#/', 'bag', 'orders'], ['#/stock', 'shelf', 'stock'], ['#/hours', 'clock', 'hours'], ['#/store', 'shop', 'store']]);
 
 const stock = later(() => import('./stock.js'));
 const hours = later(() => import('./hours.js'));
+const terms = later(() => import('./terms/page.js'));
 const counter = later(() => import('./counter.js'));
 const part = later(() => import('./part.js'));
 
@@ -28,13 +29,21 @@ const bar = () => html`<header class="bar">
   <a class="button state ${isOpen() ? '' : 'hot'}" href="#/state">${stateName()}${icon('down')}</a>
 </header>`;
 
+/** A store that is not confirmed gets no orders, and its staff must see why. @param {string} name of the view */
+function reviewNote(name) {
+  const { confirmed = true, proposed } = shop.profile ?? {};
+  if (!proposed || (confirmed && name)) return nothing;
+  const isRefused = proposed.state === 'refused';
+  return html`<a class="note ${isRefused || !confirmed ? 'hot' : ''}" href="#/store">${icon('clock')}<span>${isRefused ? words.review.refused(proposed.reason ?? '') : confirmed ? words.review.change : words.review.store}</span>${icon('go')}</a>`;
+}
+
 function page() {
   const [, name = '', id = ''] = here().split('/');
   const news = html`${lostNote(line, say.lineLost)}<p class="sr" role="status">${ringing().length ? words.newOrders(ringing().length) : ''}</p>`;
   if (name === 'part') return html`${part(module => module.part(id))}${news}`;
   // Elsewhere, too, a new order is a tap away.
   const call = name && ringing().length ? html`<a class="note now-rings" href="#/">${icon('bell')}<span>${words.newOrders(ringing().length)}</span>${icon('go')}</a>` : nothing;
-  return html`${bar()}${news}${call}${name === 'stock' ? stock(module => module.stock()) : name === 'hours' ? hours(({ hoursPage }) => hoursPage()) : name === 'state' ? statePage() : name === 'counter' ? counter(({ counterPage }) => counterPage()) : orders()}`;
+  return html`${bar()}${news}${call}${reviewNote(name)}${name === 'store' ? terms(({ termsPage }) => termsPage()) : name === 'stock' ? stock(module => module.stock()) : name === 'hours' ? hours(({ hoursPage }) => hoursPage()) : name === 'state' ? statePage() : name === 'counter' ? counter(({ counterPage }) => counterPage()) : orders()}`;
 }
 
 const nobody = () => html`<header class="bar">${icon('mark', 'mark')}<h1>${say.yike}</h1></header>
@@ -59,7 +68,7 @@ async function begin() {
   document.title = `${shop.profile?.name} · ${say.yike}`;
   show(page);
   // They will be wanted at once.
-  for (const soon of [import('./part.js'), import('./stock.js'), import('./item.js')]) soon.catch(() => {});
+  for (const soon of [() => import('./part.js'), () => import('./stock.js'), () => import('./item.js')]) inTurn(/** @type {() => Promise<unknown>} */ (soon)).catch(() => {});
   setInterval(() => {
     beat();
     if (waiting()) draw();
@@ -93,7 +102,7 @@ onScan(code => {
   const view = SCANNING[here()];
   // That of a new item is for its field, as is a customer's.
   if (!view || ['sku', 'code'].includes(document.activeElement?.getAttribute('name') ?? '')) return false;
-  view().then(module => module.scanned(code), () => {});
+  inTurn(view).then(module => module.scanned(code), () => {});
   return true;
 });
 document.addEventListener('visibilitychange', () => { if (!document.hidden) stayAwake(); });

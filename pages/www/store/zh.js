@@ -1,6 +1,7 @@
 /// 中文。en.js 里的键和这里一样。
 export default {
-  tabs: { orders: '订单', stock: '库存', hours: '时间' },
+  tabs: { orders: '订单', stock: '库存', hours: '时间', store: '店铺' },
+  review: { store: '店铺等待审核，通过后才能接单。', change: '证照或地址等待审核。', refused: (/** @type {string} */ reason) => `审核未通过：${reason}` },
   whichStore: '哪家店？',
   noStore: '您的账号没有店铺',
   noStoreWhy: '连锁总部或运营人员可以把店铺分给您。',
@@ -93,7 +94,7 @@ export default {
   phone: '店里的电话',
   phoneWhy: '顾客和骑手有事会打',
   savePhone: '保存号码',
-  noPhoneNumber: '电话号码不对。座机要带区号。',
+  areaCode: '座机要带区号。',
 
   states: { open: '营业中', busy: '忙碌', paused: '暂停', closed: '打烊' },
   stateMeans: { busy: '不收新单，正在响的照常', paused: '不收新单，正在响的转给下一家', closed: '直到重新开门' },
@@ -113,7 +114,7 @@ export default {
   counter: {
     title: '柜台下单', begin: '扫商品，或打名字再按回车', how: '怎么给顾客', bring: '送上门', fetch: '顾客来取', fields: { address: '地址', name: '谁收', phone: '电话' },
     corner: '靠近哪个路口', where: '地图：店和顾客家', tapMap: '在地图上点一下顾客家在哪里。', pays: '怎么付', methods: { cash: '到门口付现金', card_at_door: '到门口刷卡或扫码' },
-    withDelivery: (/** @type {string} */ fee) => `含配送费 ${fee}`, cannot: '现在不行。过一会儿再试。', reasons: { out_of_reach: '太远，送不到。', item_sold_out: '店里没有这么多。', store_closed: '店关门了，先在右上角开门。', store_busy: '店里太忙，先在右上角改。', promise_unreachable: '现在来不及送。', no_courier: '现在没有骑手。' }, order: '下单', orderFor: (/** @type {string} */ total) => `下单 ${total}`,
+    withDelivery: (/** @type {string} */ fee) => `含配送费 ${fee}`, cannot: '现在不行。过一会儿再试。', reasons: { licence_missing: '有商品缺少证照或不能配送，详见库存。', out_of_reach: '太远，送不到。', item_sold_out: '店里没有这么多。', store_closed: '店关门了，先在右上角开门。', store_busy: '店里太忙，先在右上角改。', promise_unreachable: '现在来不及送。', no_courier: '现在没有骑手。' }, order: '下单', orderFor: (/** @type {string} */ total) => `下单 ${total}`,
     done: '已下单', codeForCourier: '骑手到门口时，顾客报这个码', codeForUs: '顾客来取时报这个码', print: '打印', next: '下一单', putAway: '不要了，清空', isAway: '已清空',
   },
 };

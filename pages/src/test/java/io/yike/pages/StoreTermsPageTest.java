@@ -1,0 +1,285 @@
+package io.yike.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A store's licences, services and delivery area, on its own page and in the operator's register.
+class StoreTermsPageTest extends PageTest {
+
+    private static final String STORE = "/v1/stores/" + PretendStore.ID;
+    private static final String RECORD = "?view=book&kind=stores&id=" + PretendStore.ID;
+    private static final Map<String, Object> POINT = Map.of("lat", 41.152, "lng", -8.612);
+    private static final Map<String, Object> MEDICINE = Map.of("licence", "medicine", "number", "M-7");
+
+    private final Map<String, Object> store = new ConcurrentHashMap<>();
+    private final BlockingQueue<Map<String, Object>> sent = new LinkedBlockingQueue<>();
+
+    @BeforeEach
+    void aStoreInPorto() {
+        platform.city.set(PretendCity.PORTO);
+        store.putAll(platform.store.profile());
+        store.putAll(Map.of(
+                "name",
+                "Mercearia Bolhão",
+                "address",
+                "Rua Formosa 1",
+                "point",
+                POINT,
+                "licences",
+                List.of(),
+                "confirmed",
+                true));
+        platform.others.put("GET " + STORE, _ -> store);
+        accept("PUT " + STORE, store::putAll);
+        for (String list :
+                List.of("stores", "organisations", "memberships", "invitations", "couriers", "recycling-points")) {
+            platform.others.put("GET /v1/" + list, _ -> Map.of("items", List.of()));
+        }
+    }
+
+    @Test
+    void aStoreSubmitsALicenceAndSeesThatItWaits() throws InterruptedException {
+        accept("PUT " + STORE + "/licence-proposal", body -> propose(body.getOrDefault("licences", List.of())));
+        Page page = shop("#/store");
+
+        press(page, "Add a licence");
+        page.getByLabel("Kind of licence").selectOption("alcohol");
+        page.getByLabel("Licence number").fill("A-1");
+        page.getByLabel("Valid until").fill("2099-12-31");
+        press(page, "Send for confirmation");
+
+        assertThat(page.getByRole(AriaRole.LISTITEM)).containsText("Alcohol Waiting for confirmation");
+        assertThat(nextRequest())
+                .containsEntry(
+                        "licences", List.of(Map.of("licence", "alcohol", "number", "A-1", "validUntil", "2099-12-31")));
+        assertAccessible(page);
+
+        press(page, "Withdraw: Alcohol");
+        assertThat(nextRequest()).containsEntry("licences", List.of());
+    }
+
+    @Test
+    void aStoreDrawsItsAreaAndKeepsTheHoursOfAService() throws InterruptedException {
+        Map<String, Object> breakfast = Map.of("capability", "breakfast", "hours", Map.of("weekly", List.of()));
+        store.put("capabilities", List.of(breakfast));
+        Page page = shop("#/store");
+
+        page.getByLabel("Parcels").check();
+        press(page, "Save the services");
+        assertThat(nextRequest()).containsEntry("capabilities", List.of(breakfast, Map.of("capability", "parcels")));
+
+        page.getByText("Draw on the map").click();
+        int corners = 0;
+        for (int[] corner : new int[][] {{60, 40}, {240, 40}, {150, 190}}) {
+            page.getByRole(AriaRole.APPLICATION).click(new Locator.ClickOptions().setPosition(corner[0], corner[1]));
+            corners++;
+            assertThat(page.getByText("3. " + corners + " corner")).isVisible();
+        }
+        assertAccessible(page);
+        press(page, "Save the area");
+
+        assertThat(String.valueOf(nextRequest().get("reach")))
+                .matches("\\{polygon=\\[(\\{lat=41\\.1\\d*, lng=-8\\.[56]\\d*, datum=wgs84}(, )?){3}]}");
+    }
+
+    @Test
+    void anOwnerSeesThatTheStoreWaitsAndWhyAnItemIsNotOnSale() {
+        store.put("confirmed", false);
+        propose(List.of());
+        Map<String, Object> ibuprofen = new HashMap<>(item(Map.of("amount", 350, "currency", "EUR")));
+        ibuprofen.putAll(Map.of("categoryLicence", "medicine", "missingLicences", List.of("medicine")));
+        platform.others.put("GET " + STORE + "/items", _ -> Map.of("items", List.of(ibuprofen)));
+
+        Page page = shop("#/stock");
+
+        assertThat(page.getByText("An operator has yet to confirm this store")).isVisible();
+        assertThat(page.getByRole(AriaRole.LISTITEM)).containsText("Not on sale. Licence missing: Medicine");
+        assertAccessible(page);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EUR, '3,50', 350", "JPY, 350, 350", "KWD, 0.350, 350"})
+    void theFirstItemIsPricedInTheCitysCurrency(String currency, String typed, int amount) throws InterruptedException {
+        Map<String, String> city = new HashMap<>(PretendCity.PORTO);
+        city.put("currency", currency);
+        platform.city.set(city);
+        Map<String, Object> price = Map.of("amount", amount, "currency", currency);
+        platform.others.put("GET " + STORE + "/items", _ -> Map.of("items", List.of()));
+        platform.others.put("PUT " + STORE + "/items/ibu", body -> {
+            sent.add(body);
+            return item(price);
+        });
+        Page page = shop("#/stock");
+
+        press(page, "Add an item");
+        page.getByLabel("Barcode").fill("ibu");
+        page.getByLabel("Pieces in the store").fill("9");
+        page.getByRole(AriaRole.DIALOG).getByLabel("Name").fill("Ibuprofeno");
+        page.getByLabel("Licence needed").selectOption("medicine");
+        page.getByLabel("Price").fill("cheap");
+        press(page, "Save");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Price: ");
+        page.getByLabel("Price").fill(typed);
+        press(page, "Save");
+
+        assertThat(nextRequest()).containsEntry("price", price).containsEntry("licence", "medicine");
+    }
+
+    @Test
+    void anOperatorAddsTheFirstStoreOfAWesternCity() throws InterruptedException {
+        accept("POST /v1/stores", store::putAll);
+        Page page = operator("?view=book");
+        assertThat(page.getByText("Nothing here yet")).isVisible();
+
+        page.getByText("New store").click();
+        page.getByLabel("Name").fill("Mercearia");
+        page.getByLabel("Address").fill("Rua Formosa 1");
+        page.getByLabel("Latitude").fill("41.152");
+        page.getByLabel("Longitude").click();
+        page.getByLabel("Longitude").pressSequentially("-8.612");
+        page.getByLabel("Opens daily at").fill("07:30");
+        page.getByLabel("Phone").fill("12");
+        press(page, "Add it");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Phone: ");
+        page.getByLabel("Phone").fill("912 345 678");
+        press(page, "Add it");
+
+        Map<String, Object> created = nextRequest();
+        assertThat(created)
+                .containsEntry("point", POINT)
+                .containsEntry("phone", "+351912345678")
+                .containsEntry("timeZone", "Europe/Lisbon");
+        assertThat(String.valueOf(created.get("hours"))).contains("opens=07:30");
+        assertThat(page.getByText("Add a licence")).isVisible();
+        assertAccessible(page);
+    }
+
+    @Test
+    void anOperatorsEditChangesNothingElse() throws InterruptedException {
+        store.putAll(Map.of(
+                "chainId", "unlisted", "preparationSeconds", 90, "licences", List.of(MEDICINE), "safetyStock", 2));
+        Map<String, Object> expected = new HashMap<>(store);
+        expected.keySet().removeAll(List.of("id", "confirmed", "availability", "version", "registeredAt"));
+        expected.put("name", "Renamed");
+        Page page = operator(RECORD);
+
+        assertThat(page.getByLabel("Latitude")).isVisible();
+        page.getByLabel("Name").fill("Renamed");
+        press(page, "Save");
+
+        assertThat(nextRequest()).isEqualTo(expected);
+    }
+
+    @Test
+    void anOperatorFindsAndConfirmsAWaitingLicence() throws InterruptedException {
+        propose(List.of(MEDICINE));
+        store.put("waiting", true);
+        platform.others.put("GET /v1/stores", _ -> Map.of("items", List.of(store)));
+        accept("POST " + STORE + "/review", _ -> {
+            store.remove("proposed");
+            store.put("licences", List.of(MEDICINE));
+        });
+        Page page = operator("?view=book");
+
+        assertThat(page.getByRole(AriaRole.LISTITEM)).containsText("Waiting for confirmation");
+        page.getByText("Mercearia Bolhão").click();
+        assertThat(page.getByRole(AriaRole.REGION).first()).containsText("M-7");
+        assertThat(page.getByText("Add a licence")).isDisabled();
+        assertAccessible(page);
+        press(page, "Confirm");
+
+        assertThat(nextRequest()).containsEntry("decision", "confirm");
+        assertThat(page.getByRole(AriaRole.LISTITEM)).hasCount(1);
+        assertThat(page.getByRole(AriaRole.LISTITEM)).containsText("Medicine Confirmed");
+    }
+
+    @Test
+    void anOperatorTrustsAChain() {
+        Map<String, Object> trust = new ConcurrentHashMap<>(Map.of("trusted", false));
+        platform.others.put(
+                "GET /v1/organisations/7",
+                _ -> Map.of("id", "7", "kind", "chain", "name", "Pingo", "party", "chain:7"));
+        platform.others.put("GET /v1/trusted-chains/7", _ -> trust);
+        accept("PUT /v1/trusted-chains/7", trust::putAll);
+        Page page = operator("?view=book&kind=organisations&id=7");
+
+        press(page, "Trust this chain");
+
+        assertThat(page.getByText("Stop trusting this chain")).isVisible();
+        assertThat(trust).containsEntry("trusted", true);
+    }
+
+    @Test
+    void anOperatorAddsARestrictedCategory() throws InterruptedException {
+        platform.others.put(
+                "GET /v1/restricted-categories",
+                _ -> Map.of(
+                        "groups",
+                        List.of(Map.of("licence", "alcohol", "categories", List.of("*wine"))),
+                        "exceptions",
+                        List.of("料酒")));
+        accept("PUT /v1/restricted-categories", _ -> {});
+        Page page = operator("?view=book&kind=categories");
+
+        assertThat(page.getByLabel("Alcohol")).hasValue("*wine");
+        page.getByLabel("Alcohol").fill("*wine\n\n ginjinha ");
+        assertAccessible(page);
+        press(page, "Save");
+
+        Map<String, Object> list = nextRequest();
+        assertThat(list).containsEntry("exceptions", List.of("料酒"));
+        assertThat(String.valueOf(list.get("groups"))).contains("{licence=alcohol, categories=[*wine, ginjinha]}");
+    }
+
+    private void accept(String request, Consumer<Map<String, Object>> effect) {
+        platform.others.put(request, body -> {
+            effect.accept(body);
+            sent.add(body);
+            return store;
+        });
+    }
+
+    private Map<String, Object> nextRequest() throws InterruptedException {
+        return Objects.requireNonNull(sent.poll(A_MINUTE.toSeconds(), TimeUnit.SECONDS), "The page sent no request");
+    }
+
+    private void propose(Object licences) {
+        store.put(
+                "proposed",
+                Map.of("address", "Rua Formosa 1", "point", POINT, "licences", licences, "state", "waiting"));
+    }
+
+    private static Map<String, Object> item(Map<String, Object> price) {
+        return Map.of("sku", "ibu", "name", "Ibuprofeno", "price", price, "onHand", 9, "available", 9, "shortage", 0);
+    }
+
+    private static void assertAccessible(Page page) {
+        assertThat(Browsers.obstacles(page)).isEmpty();
+    }
+
+    private Page shop(String view) {
+        return browsers.open(platform.uri() + "/store/" + view, 390, "en-GB");
+    }
+
+    private Page operator(String view) {
+        platform.party = "operator:1";
+        return browsers.open(platform.uri() + "/city/" + view, 390, "en-GB");
+    }
+}

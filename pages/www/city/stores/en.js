@@ -1,0 +1,31 @@
+/// English. The keys are those of zh.js.
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  newStore: 'This store is waiting for confirmation',
+  changedStore: 'A change is waiting for confirmation',
+  wasRefused: 'You refused this store',
+  reviewMeans: 'Check the address, and each licence against the original or the official register.',
+  proposedPlace: (address, lat, lng) => `Proposed address: ${address} (${lat}, ${lng})`,
+  confirm: 'Confirm',
+  confirmed: 'Confirmed',
+  refuse: 'Refuse',
+  refused: 'Refused',
+  reason: 'Reason',
+  reasonMeans: 'The store will see it',
+  hours: 'Opening hours',
+  stock: 'Items and stock',
+
+  trusted: 'Trusted chain',
+  notTrusted: 'Each store needs confirmation',
+  trustMeans: 'The stores of a trusted chain need no confirmation one by one, including those that are waiting now. Their licences still do.',
+  trust: 'Trust this chain',
+  distrust: 'Stop trusting this chain',
+
+  title: 'Categories that need a licence',
+  intro: 'A store can sell an item in one of these categories only with the licence. Changes apply to all items at once.',
+  syntax: 'Write one category per line. Case, accents and a plural s do not matter. A * at the start or end stands for more words: *wine matches "Red wine" but not "Wine glasses".',
+  exceptions: 'Exceptions',
+  exceptionsMean: 'These need no licence although a line above matches them',
+  badLine: (list, line) => `${list}: "${line}" needs a word, at most 62 characters, and * only at its start or end.`,
+};
