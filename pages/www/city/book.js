@@ -22,7 +22,7 @@ const places = later(() => import('./placed.js'), aLine);
 const ROWS = 100;
 const NEW = 'new';
 
-/** What is open: as it was when it was opened, so that nobody's change is written over unseen. @type {{key: string, thing: any, match: string, wrong: string, place?: ReturnType<typeof import('./placed.js').placeToAsk>}} */
+/** What is open: as it was when it was opened, so that nobody's change is written over unseen. @type {{key: string, thing: any, match: string, wrong: string, place?: ReturnType<typeof import('./placed.js').placeToAsk> & {placeOf: typeof import('./placed.js').placeOf}}} */
 let opened = { key: '', thing: null, match: '', wrong: '' };
 
 /** An open record stays on the screen while it is read again. @param {keyof typeof KINDS} name @param {string} id */
@@ -65,9 +65,9 @@ function explain(failure, fields) {
 }
 
 /** The place that the form shows; undefined if it was not edited. @param {import('./kinds.js').Answers} answers */
-async function editedPlace(answers) {
+function editedPlace(answers) {
   const isSame = opened.thing && (opened.place?.fields ?? []).every(({ name, value }) => answers[name] === String(value ?? ''));
-  return isSame ? undefined : (await import('./placed.js')).placeOf(answers);
+  return isSame ? undefined : opened.place?.placeOf(answers);
 }
 
 /** @param {keyof typeof KINDS} name @param {SubmitEvent} event */
@@ -80,7 +80,7 @@ function save(name, event) {
     opened.wrong = '';
     try {
       const answers = await readAnswers(fields, Object.fromEntries(fields.map(field => [field.name, typed[field.name] ?? ''])));
-      const point = kind.point && await editedPlace(typed);
+      const point = kind.point && editedPlace(typed);
       if (thing) {
         await write(name, () => kind.change(thing, answers, match, point));
       } else {
@@ -99,8 +99,8 @@ function save(name, event) {
 const retire = (name, isOver) => once('retire', () => write(name, async () => KINDS[name].retire?.(opened.thing, opened.match, isOver)), isOver ? words.isRetired : words.isBack);
 
 /** Tapped on the map, or typed. @param {Kind} kind @param {any} thing */
-const placePart = (kind, thing) => places(({ placeToAsk }) => {
-  const { part, fields } = opened.place ??= placeToAsk(thing ? kind.point?.(thing) : undefined);
+const placePart = (kind, thing) => places(({ placeOf, placeToAsk }) => {
+  const { part, fields } = opened.place ??= { ...placeToAsk(thing ? kind.point?.(thing) : undefined), placeOf };
   return html`<fieldset class="stack"><legend>${words.place}</legend>${part()}<div class="pair">${repeat(fields, field => `${opened.key} ${field.name} ${field.value}`, fieldPart)}</div></fieldset>`;
 });
 

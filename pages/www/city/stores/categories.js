@@ -46,7 +46,7 @@ function save(event, match) {
 }
 
 /** @param {string} name @param {import('../../shared/draw.js').Part} label @param {string[]} lines */
-const box = (name, label, lines) => html`<label class="field">${label}<textarea name=${name} rows=${lines.length ? 8 : 2} spellcheck="false" .value=${lines.join('\n')}></textarea></label>`;
+const box = (name, label, lines) => html`<label class="field">${label}<textarea name=${name} rows="6" spellcheck="false" .value=${lines.join('\n')}></textarea></label>`;
 
 /** @param {import('../../shared/draw.js').Part} picks the register's other kinds */
 export function categoriesPage(picks) {

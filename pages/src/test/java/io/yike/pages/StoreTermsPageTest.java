@@ -275,11 +275,18 @@ class StoreTermsPageTest extends PageTest {
     }
 
     private Page shop(String view) {
-        return browsers.open(platform.uri() + "/store/" + view, 390, "en-GB");
+        return open("/store/" + view);
     }
 
     private Page operator(String view) {
         platform.party = "operator:1";
-        return browsers.open(platform.uri() + "/city/" + view, 390, "en-GB");
+        return open("/city/" + view);
+    }
+
+    private Page open(String path) {
+        Page page = browsers.open("about:blank", 390, "en-GB");
+        new PretendMap().serve(page);
+        page.navigate(platform.uri() + path);
+        return page;
     }
 }
