@@ -1,6 +1,6 @@
 /// The page of whoever runs the city: what there is, what is missing, what is stuck, what is being done about it, and the book of all.
 import { logOut } from '../shared/api.js';
-import { followAddress, link, view } from '../shared/address.js';
+import { followAddress, go, link, view } from '../shared/address.js';
 import { questionPart } from '../shared/deed.js';
 import { html, icon, lostNote, nothing, show } from '../shared/draw.js';
 import { enter } from '../shared/enter.js';
@@ -8,6 +8,7 @@ import { keepFresh } from '../shared/fresh.js';
 import { later } from '../shared/later.js';
 import { line } from '../shared/line.js';
 import { isChinese, say, switchLanguage } from '../shared/words.js';
+import { isOpen, setupPage } from './setup/setup.js';
 import { words } from './words.js';
 
 const places = later(() => import('./places.js'));
@@ -18,8 +19,22 @@ const stuck = later(() => import('./stuck.js'));
 const countStuck = later(() => import('./stuck.js'), () => 0);
 const plans = later(() => import('./plans/plans.js'));
 const book = later(() => import('./book.js'));
+const applications = later(() => import('./applications/applications.js'));
+const recycling = later(() => import('./recycling/recycling.js'));
 
-const TABS = /** @type {const} */ ([['', 'city', 'places'], ['missing', 'search', 'missing'], ['stuck', 'warn', 'stuck'], ['plans', 'home', 'plans'], ['book', 'people', 'book']]);
+const TABS = /** @type {const} */ ([['', 'city', 'places'], ['missing', 'search', 'missing'], ['stuck', 'warn', 'stuck'], ['plans', 'home', 'plans'], ['book', 'people', 'book'], ['setup', 'key', 'setup']]);
+/** The tab of each view that has none of its own. @type {Record<string, string>} */
+const TAB_OF = { unmet: 'missing', applications: 'book', recycling: 'setup' };
+
+/** An operator who opens the page without a view sees the checklist until the city can take orders. */
+let isChoosingFirstView = !location.search;
+
+function chooseFirstView() {
+  const open = isOpen();
+  if (open === undefined && !view().view) return;
+  isChoosingFirstView = false;
+  if (!open && !view().view) go(link({ view: 'setup' }), true);
+}
 
 /** @param {string} name @returns {import('../shared/draw.js').Part} */
 function viewOf(name) {
@@ -29,14 +44,17 @@ function viewOf(name) {
     case 'stuck': return stuck(({ stuckPage }) => stuckPage());
     case 'plans': return plans(({ plansPage }) => plansPage());
     case 'book': return book(({ bookPage }) => bookPage());
+    case 'setup': return setupPage();
+    case 'applications': return applications(({ applicationsPage }) => applicationsPage());
+    case 'recycling': return recycling(({ recyclingPage }) => recyclingPage());
     default: return places(({ placesPage }) => placesPage());
   }
 }
 
 function page() {
+  if (isChoosingFirstView) chooseFirstView();
   const { view: open = '' } = view();
-  // The same by reason and week.
-  const here = open === 'unmet' ? 'missing' : open;
+  const here = TAB_OF[open] ?? open;
   const waiting = countStuck(({ stuckThings }) => stuckThings().length);
   document.body.classList.toggle('plan', here === '' || here === 'missing');
   const title = TABS.find(([name]) => name === here)?.[2] ?? 'places';
