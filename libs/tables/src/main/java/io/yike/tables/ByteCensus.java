@@ -12,6 +12,8 @@ final class ByteCensus {
     private static final int LETTERS_PER_FAULT = 3;
 
     private final int[] first = {-1, -1, -1};
+    private final HighByteRuns runs = new HighByteRuns();
+    private int previous;
     private long count;
     private long zerosAtEven;
     private long zerosAtOdd;
@@ -19,6 +21,7 @@ final class ByteCensus {
 
     private int utf8Missing;
     private int utf8Lead;
+    private boolean utf8FollowsLetter;
     private long utf8Faults;
     private long utf8Pairs;
     private long utf8Longer;
@@ -49,6 +52,8 @@ final class ByteCensus {
             if (next >= 0x80 || gbPlace > 0) {
                 gb18030(next);
             }
+            runs.add(next);
+            previous = next;
         }
     }
 
@@ -57,7 +62,7 @@ final class ByteCensus {
             if ((next & 0xC0) == 0x80) {
                 utf8Missing--;
                 if (utf8Missing == 0) {
-                    utf8Letter();
+                    utf8Letter(next);
                 }
                 return;
             }
@@ -66,6 +71,7 @@ final class ByteCensus {
         }
         if (next >= 0x80) {
             utf8Lead = next;
+            utf8FollowsLetter = HighByteRuns.isLetter(previous);
             utf8Missing = next < 0xC2 ? 0 : next < 0xE0 ? 1 : next < 0xF0 ? 2 : next < 0xF5 ? 3 : 0;
             if (utf8Missing == 0) {
                 utf8Faults++;
@@ -73,13 +79,16 @@ final class ByteCensus {
         }
     }
 
-    private void utf8Letter() {
+    private void utf8Letter(int last) {
         if (utf8Lead >= 0xE0) {
             utf8Longer++;
         } else {
             utf8Pairs++;
             // U+0180 to U+037F and U+0500 to U+05BF: phonetic signs, loose accents, Armenian.
-            if ((utf8Lead >= 0xC6 && utf8Lead <= 0xCD) || (utf8Lead >= 0xD4 && utf8Lead <= 0xD6)) {
+            boolean isRare = (utf8Lead >= 0xC6 && utf8Lead <= 0xCD) || (utf8Lead >= 0xD4 && utf8Lead <= 0xD6);
+            boolean isCombiningAccent = utf8Lead == 0xCC && utf8FollowsLetter;
+            // Common Chinese characters end in a byte from 0xA1.
+            if (isRare && !isCombiningAccent && last >= 0xA1) {
                 utf8Rare++;
             }
         }
@@ -149,10 +158,22 @@ final class ByteCensus {
     }
 
     /// A few Chinese letters in GB18030 may by chance be UTF-8, but then of signs that no table of goods holds.
+    boolean isUtf8ByChance() {
+        return utf8Longer == 0 && utf8Rare > 0 && isWholeGb18030();
+    }
+
     boolean isUtf8() {
         long faults = utf8Faults + (utf8Missing > 0 ? 1 : 0);
-        boolean isChance = utf8Longer == 0 && utf8Rare > 0 && isWholeGb18030();
-        return (faults == 0 || utf8Longer + utf8Pairs > faults * LETTERS_PER_FAULT) && !isChance;
+        return faults == 0 || utf8Longer + utf8Pairs > faults * LETTERS_PER_FAULT;
+    }
+
+    /// A code page gives almost any bytes a meaning; only control characters give a binary file away.
+    boolean isText() {
+        return controls <= 1 || controls * 20 < count;
+    }
+
+    HighByteRuns runs() {
+        return runs;
     }
 
     boolean isWholeGb18030() {

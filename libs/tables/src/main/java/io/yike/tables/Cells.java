@@ -1,15 +1,39 @@
 package io.yike.tables;
 
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+
 /// What somebody meant by a cell.
-final class Cells {
+public final class Cells {
 
     private static final String FORMULAS = "=+-@";
 
+    private static final Pattern PLACEHOLDER = Pattern.compile("NaN|nan|NULL|null|None|undefined|<NA>|N/A|"
+            + "#(?:N/[AD]|NV|NAME\\?|NOME\\?|(?:REF|VALUE|VALOR|DIV/0|NULL|NULO|NUM|NÚM|SPILL|CALC)!)");
+    private static final Pattern CONTROLS =
+            Pattern.compile("(?<! ) *+[\\p{Cc}\\p{Zl}\\p{Zp}][ \\p{Cc}\\p{Zl}\\p{Zp}]*+");
+    private static final Pattern LONE_SURROGATES = Pattern.compile("\\p{Cs}");
+
     private Cells() {}
 
+    /// Whether a program wrote the cell in place of a missing value or a failed formula: `NaN`, `#N/A`.
+    public static boolean isPlaceholder(String cell) {
+        return !cell.isEmpty()
+                && !Character.isDigit(cell.charAt(0))
+                && PLACEHOLDER.matcher(cell).matches();
+    }
+
+    /// At most that many characters, never half of one.
+    public static String cut(String text, int longest) {
+        return text.length() <= longest || text.codePointCount(0, text.length()) <= longest
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, longest));
+    }
+
     /// Without blanks around it, on one line, and without the marks that tell spreadsheets "this is text": `="0692"`
-    /// and a leading apostrophe.
-    static String clean(String cell) {
+    /// and a leading apostrophe. Accents are composed (NFC), and PostgreSQL can store the result.
+    static String clean(String written) {
+        String cell = written.indexOf(0) < 0 ? written : written.replace("\0", "");
         int from = 0;
         int to = cell.length();
         while (from < to && isBlank(cell.charAt(from))) {
@@ -23,14 +47,24 @@ final class Cells {
         }
         String text = cell.substring(from, to);
         if (text.startsWith("=\"") && text.endsWith("\"") && text.length() > 2) {
-            return clean(text.substring(2, text.length() - 1));
+            return normal(text.substring(2, text.length() - 1)).strip();
         }
-        if (text.length() > 1 && text.charAt(0) == '\'' && isMarked(text)) {
-            return text.substring(1);
+        return normal(text.length() > 1 && text.charAt(0) == '\'' && isMarked(text) ? text.substring(1) : text);
+    }
+
+    private static String normal(String text) {
+        boolean hasControls = false;
+        boolean hasSurrogates = false;
+        boolean isLatin = true;
+        for (int i = 0; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            hasControls |= Character.isISOControl(letter) || letter == 0x2028 || letter == 0x2029;
+            hasSurrogates |= Character.isSurrogate(letter);
+            isLatin &= letter < 0x300;
         }
-        return text.indexOf('\n') < 0 && text.indexOf('\r') < 0 && text.indexOf('\t') < 0
-                ? text
-                : text.replaceAll("\\s*[\\n\\r\\t]+\\s*", " ");
+        String oneLine = hasControls ? CONTROLS.matcher(text).replaceAll(" ") : text;
+        String whole = hasSurrogates ? LONE_SURROGATES.matcher(oneLine).replaceAll("\uFFFD") : oneLine;
+        return isLatin ? whole : Normalizer.normalize(whole, Normalizer.Form.NFC);
     }
 
     private static boolean isMarked(String text) {
@@ -39,7 +73,7 @@ final class Cells {
 
     /// No-break, zero-width and ideographic blanks, and byte order marks within a text, too.
     private static boolean isBlank(char character) {
-        return (character <= ' ' && character != 0)
+        return character <= ' '
                 || Character.isSpaceChar(character)
                 || character == '\u200B'
                 || character == '\u2060'

@@ -1,45 +1,125 @@
 package io.yike.tables;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.text.Normalizer;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A number as people write it: `350`, `３５０`, `1,499.00`, `¥3.50`, `3.5元`, `120.0`. Never one with an exponent,
-/// and none whose comma could be a decimal one.
+/// A number as people write it: `350`, `３５０`, `1,499.00`, `1.499,00`, `1 499`, `¥3.50`, `0,25 €`, `120.0`.
+/// Never one with an exponent.
 ///
 /// @param isMoney whether it is written as an amount of money with its smaller unit: with a sign of money, two
 /// decimals, or a fraction
-public record Figure(BigDecimal value, boolean isMoney) {
+/// @param sign its currency sign or code in lower case; empty if it has none
+public record Figure(BigDecimal value, boolean isMoney, String sign) {
 
-    private static final String SIGN = "(?:\\p{Sc}|元|圆|块|(?i:cny|rmb))";
-    private static final Pattern FIGURE = Pattern.compile(
-            SIGN + "? ?-?(?:[0-9]{1,3}(?:,[0-9]{3}){1,5}|[0-9]{1,18})(?:\\.[0-9]{1,15})? ?" + SIGN + "?");
-    private static final Pattern BESIDE_DIGITS = Pattern.compile(SIGN + "|[ ,]");
-    private static final Pattern OF_MONEY = Pattern.compile(SIGN);
+    private static final Pattern FIGURE =
+            Pattern.compile("([-+]?)([^-+0-9 .,]{1,5})? ?([-+]?)([0-9.,][0-9.,' ]{0,60}?) ?([^-+0-9 .,']{1,5})?");
+    private static final Pattern WITH_POINT = number("\\.", ",");
+    private static final Pattern WITH_COMMA = number(",", "\\.");
+    private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
+    private static final Pattern WITHIN_TEXT = Pattern.compile("[0-9]+(?:[.,'][0-9]+| [0-9]{3}(?![0-9])){0,6}");
+
+    /// Spreadsheets keep this many digits; more decimals are noise, as in 3.4999999999999996.
+    private static final MathContext SPREADSHEET = new MathContext(15);
 
     private static final Pattern WAS_CODE = Pattern.compile(
-            "[0-9]+\\.0+|[0-9]\\.[0-9]+[Ee][+-]?[0-9]+|[0-9][Ee]\\+[0-9]+|[0-9]{1,3}(?:[., ][0-9]{3}){2,}");
+            "[0-9]+[.,]0+|[0-9][.,][0-9]+[Ee][+-]?[0-9]+|[0-9][Ee]\\+[0-9]+|[0-9]{1,3}(?:[., ][0-9]{3}){2,}");
 
-    public static Optional<Figure> read(String cell) {
+    private static Pattern number(String decimal, String grouping) {
+        String fraction = decimal + "[0-9]{1,30}";
+        return Pattern.compile("(?:[1-9][0-9]{0,2}([" + grouping + "' ])[0-9]{3}(?:\\1[0-9]{3}){0,4}|[0-9]{1,18})(?:"
+                + fraction + ")?|" + fraction);
+    }
+
+    /// Reads a cell that holds only a number, with or without a currency sign.
+    ///
+    /// @param mark decides a number that can be read in two ways
+    public static Optional<Figure> read(String cell, DecimalMark mark) {
         if (isPlain(cell)) {
-            return Optional.of(of(new BigDecimal(cell), false));
+            return Optional.of(of(new BigDecimal(cell), ""));
         }
-        String text = Normalizer.normalize(cell, Normalizer.Form.NFKC).strip();
-        if (!FIGURE.matcher(text).matches()) {
+        Matcher parts = FIGURE.matcher(normal(cell));
+        if (!parts.matches() || (parts.group(2) != null && parts.group(5) != null)) {
             return Optional.empty();
         }
-        BigDecimal value = new BigDecimal(BESIDE_DIGITS.matcher(text).replaceAll(""));
-        return Optional.of(of(value, OF_MONEY.matcher(text).find()));
+        String sign = Objects.requireNonNullElse(parts.group(2), Objects.requireNonNullElse(parts.group(5), ""));
+        String plusOrMinus = parts.group(1) + parts.group(3);
+        if (plusOrMinus.length() > 1 || (!sign.isEmpty() && !CurrencySigns.isSign(sign))) {
+            return Optional.empty();
+        }
+        return value(Objects.requireNonNull(parts.group(4)), mark)
+                .map(value -> of(plusOrMinus.equals("-") ? value.negate() : value, sign));
     }
 
-    private static Figure of(BigDecimal value, boolean hasSign) {
+    /// The first number in a text such as `约120㎡` or `1.200,5 m²`.
+    public static Optional<BigDecimal> find(String cell, DecimalMark mark) {
+        return firstNumber(cell).flatMap(digits -> value(digits, mark));
+    }
+
+    static Optional<String> firstNumber(String cell) {
+        Matcher number = WITHIN_TEXT.matcher(normal(cell));
+        return number.find() ? Optional.ofNullable(number.group()) : Optional.empty();
+    }
+
+    private static String normal(String cell) {
+        return Normalizer.normalize(cell, Normalizer.Form.NFKC)
+                .strip()
+                .replace('\u2212', '-')
+                .replace('’', '\'')
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private static Optional<BigDecimal> value(String digits, DecimalMark preferred) {
+        DecimalMark mark = fits(digits, preferred) ? preferred : preferred.other();
+        if (!fits(digits, mark)) {
+            return Optional.empty();
+        }
+        StringBuilder plain = new StringBuilder();
+        for (int i = 0; i < digits.length(); i++) {
+            char letter = digits.charAt(i);
+            if (letter == mark.symbol()) {
+                plain.append('.');
+            } else if (letter >= '0' && letter <= '9') {
+                plain.append(letter);
+            }
+        }
+        return Optional.of(new BigDecimal(plain.toString()));
+    }
+
+    private static boolean fits(String digits, DecimalMark mark) {
+        return (mark == DecimalMark.POINT ? WITH_POINT : WITH_COMMA)
+                .matcher(digits)
+                .matches();
+    }
+
+    /// The mark with which alone the digits are a number.
+    static Optional<DecimalMark> evidentMark(String digits) {
+        boolean point = fits(digits, DecimalMark.POINT);
+        return point == fits(digits, DecimalMark.COMMA)
+                ? Optional.empty()
+                : Optional.of(point ? DecimalMark.POINT : DecimalMark.COMMA);
+    }
+
+    static boolean isAmbiguous(String digits) {
+        return AMBIGUOUS.matcher(digits).matches();
+    }
+
+    private static Figure of(BigDecimal written, String sign) {
+        BigDecimal value = written.scale() > 3 ? written.round(SPREADSHEET) : written;
         return new Figure(
                 value,
-                hasSign || value.scale() == 2 || value.stripTrailingZeros().scale() > 0);
+                !sign.isEmpty()
+                        || value.scale() == 2
+                        || value.stripTrailingZeros().scale() > 0,
+                sign);
     }
 
-    /// Digits with at most one point among them, as in most cells: a file has millions of them.
+    /// Digits with at most two decimals after a point, as in most cells: a file has millions of them.
     private static boolean isPlain(String text) {
         int point = text.length();
         for (int i = 0; i < text.length(); i++) {
@@ -51,7 +131,7 @@ public record Figure(BigDecimal value, boolean isMoney) {
             }
         }
         int decimals = text.length() - point - 1;
-        return point > 0 && point <= 18 && decimals != 0 && decimals <= 15;
+        return point > 0 && point <= 18 && decimals != 0 && decimals <= 2;
     }
 
     /// Whether a code, such as a barcode, was taken for a number on its way: `6901234567892.0`, `6.90123E+12`,

@@ -1,6 +1,7 @@
 package io.yike.tables;
 
 import io.yike.tables.Columns.Known;
+import io.yike.tables.UnreadableTable.Kind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,36 @@ public record Heading(List<String> texts, Map<String, Integer> places) {
             }
         }
         return new Reading(new Heading(texts, Map.copyOf(places)), twice);
+    }
+
+    /// With the user's assignments, which overrule the names.
+    Heading assigning(List<String> assigned, Columns columns) throws UnreadableTable {
+        Map<String, Integer> result = new HashMap<>(places);
+        Set<String> taken = new HashSet<>();
+        for (int i = 0; i < assigned.size(); i++) {
+            String field = assigned.get(i);
+            if (field.isEmpty() || field.equals(ReadOptions.AUTO)) {
+                continue;
+            }
+            result.values().remove(Integer.valueOf(i));
+            if (field.equals(ReadOptions.IGNORE)) {
+                continue;
+            }
+            if (!columns.fields().contains(field)) {
+                throw new UnreadableTable(Kind.UNKNOWN_FIELD, field);
+            }
+            if (!taken.add(field)) {
+                throw new UnreadableTable(Kind.COLUMN_TWICE, field);
+            }
+            result.put(field, i);
+        }
+        return new Heading(texts, Map.copyOf(result));
+    }
+
+    /// The heading of a known column; empty if it has none.
+    public String text(String column) {
+        int place = places.getOrDefault(column, texts.size());
+        return place < texts.size() ? texts.get(place) : "";
     }
 
     public boolean has(String column) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Rows of a sheet in which a cell that is merged over several rows stands in each of them, as people read it.
@@ -30,6 +31,11 @@ final class MergedRecords implements Records {
         this.rows = rows;
         this.spans =
                 spans.stream().sorted(Comparator.comparingLong(Span::first)).toList();
+    }
+
+    @Override
+    public void expect(int width, Set<Integer> numbers, DecimalMark mark) {
+        rows.expect(width, numbers, mark);
     }
 
     @Override

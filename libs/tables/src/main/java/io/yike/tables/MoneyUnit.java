@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The unit that amounts of money are written in.
 public enum MoneyUnit {
-    /// Yuan.
+    /// Euros, yuan.
     MAJOR,
-    /// Fen.
+    /// Cents, fen.
     MINOR;
 
     /// Tells the unit of a column by all of its amounts: a list in yuan has a 3.50 somewhere, but most of its prices

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -23,12 +24,21 @@ final class SheetRecords implements Records {
 
     private final XMLStreamReader xml;
     private final SharedTexts texts;
+    private final CellStyles styles;
+    private Set<Integer> numberColumns = Set.of();
+    private DecimalMark decimalMark = DecimalMark.POINT;
     private long row;
-    private int rows;
 
-    SheetRecords(XMLStreamReader xml, SharedTexts texts) {
+    SheetRecords(XMLStreamReader xml, SharedTexts texts, CellStyles styles) {
         this.xml = xml;
         this.texts = texts;
+        this.styles = styles;
+    }
+
+    @Override
+    public void expect(int width, Set<Integer> numbers, DecimalMark mark) {
+        numberColumns = numbers;
+        decimalMark = mark;
     }
 
     @Override
@@ -40,8 +50,7 @@ final class SheetRecords implements Records {
                         && xml.getLocalName().equals("row")) {
                     String named = xml.getAttributeValue(null, "r");
                     row = Math.max(row + 1, named == null ? 0 : Long.parseLong(named));
-                    rows++;
-                    if (rows > MOST_ROWS) {
+                    if (row > MOST_ROWS) {
                         throw new UnreadableTable(Kind.TOO_LARGE, "");
                     }
                     List<String> cells = cells();
@@ -70,7 +79,7 @@ final class SheetRecords implements Records {
             }
             if (event == XMLStreamConstants.START_ELEMENT && xml.getLocalName().equals("c")) {
                 int column = column(xml.getAttributeValue(null, "r"), next);
-                String cell = cell(String.valueOf(xml.getAttributeValue(null, "t")));
+                String cell = cell(column);
                 next = column + 1;
                 letters += next <= KEPT_COLUMNS ? cell.length() : 0;
                 if (next <= KEPT_COLUMNS && !cell.isEmpty() && letters <= TextRecords.LONGEST) {
@@ -107,7 +116,9 @@ final class SheetRecords implements Records {
     }
 
     /// Of a formula, what it came to.
-    private String cell(String type) throws XMLStreamException {
+    private String cell(int column) throws XMLStreamException {
+        String type = String.valueOf(xml.getAttributeValue(null, "t"));
+        String style = xml.getAttributeValue(null, "s");
         String value = "";
         while (true) {
             int event = xml.next();
@@ -117,14 +128,14 @@ final class SheetRecords implements Records {
             if (event == XMLStreamConstants.START_ELEMENT) {
                 String element = xml.getLocalName();
                 String text = Workbook.text(xml);
-                if (element.equals("v") || element.equals("is")) {
-                    value = value(type, text);
+                if ((element.equals("v") || element.equals("is")) && !text.isBlank()) {
+                    value = value(type, text, style, column);
                 }
             }
         }
     }
 
-    private String value(String type, String text) {
+    private String value(String type, String text, @Nullable String style, int column) {
         return switch (type) {
             case "s" -> {
                 int index = Integer.parseInt(text.strip());
@@ -134,9 +145,19 @@ final class SheetRecords implements Records {
                 yield texts.get(index);
             }
             case "b" -> text.strip().equals("1") ? "true" : "false";
-            case "str", "inlineStr", "e", "d" -> text;
-            default -> number(text.strip());
+            case "str", "inlineStr", "e", "d" -> Workbook.unescaped(text);
+            default ->
+                numberColumns.contains(column)
+                        ? unambiguous(number(text.strip()))
+                        : styles.apply(style, number(text.strip()));
         };
+    }
+
+    /// A numeric cell is never ambiguous, so 1.234 gets a fourth decimal. With the country's mark, it does not
+    /// mislead the detection for numbers that were typed as text.
+    private String unambiguous(String number) {
+        boolean needsZero = Figure.isAmbiguous(number.startsWith("-") ? number.substring(1) : number);
+        return (needsZero ? number + "0" : number).replace('.', decimalMark.symbol());
     }
 
     /// `6.901234567892E12` is a barcode, and 3.4999999999999996 is 3.5.

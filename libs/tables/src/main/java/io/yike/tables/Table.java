@@ -1,44 +1,51 @@
 package io.yike.tables;
 
+import io.yike.tables.HeadingSearch.Found;
 import io.yike.tables.Records.Line;
+import io.yike.tables.TableReading.Column;
+import io.yike.tables.TableSource.Part;
 import io.yike.tables.UnreadableTable.Kind;
-import io.yike.tables.Workbook.Sheet;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.Reader;
-import java.io.StringReader;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A table as somebody saved it, one row at a time: separated text in any encoding and with any separator, or a
-/// workbook. The heading is the line, among the first ones, that names the most columns that the import knows. What
-/// stands above it, blank rows and a heading that comes again are read over.
+/// workbook. The heading is the line, among the first ones, that names the most columns that the import knows.
+/// Rows above it, repeated headings and blank rows are skipped; [#reading] names all but the blank ones.
 ///
 /// ```java
-/// try (Table table = Table.open(file, columns, null)) {
+/// try (Table table = Table.open(file, columns, ReadOptions.in("PT"))) {
 ///     for (TableRow row = table.next(); row != null; row = table.next()) { … }
 /// }
 /// ```
 public final class Table implements Closeable {
 
-    /// What may stand above the heading.
-    private static final int FIRST_LINES = 30;
-    private static final int FIRST_LETTERS = 1 << 16;
-    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|', '\uFF0C', '\uFF1B');
+    /// The decimal mark and the examples come from this many rows.
+    private static final int SURVEYED_ROWS = 10_000;
 
-    private final Closeable file;
-    private final boolean isText;
+    private static final int MOST_COLUMNS_SHOWN = 256;
+
+    private final TableSource source;
+    private final Columns columns;
+    private final ReadOptions options;
+    private final RowLog log = new RowLog();
+    private final Set<String> ignored = new LinkedHashSet<>();
+    private final Map<Integer, String> examples = new HashMap<>();
+    private final Heading firstHeading;
+    private final DecimalMark decimalMark;
 
     /// Sheets that come after the one in hand.
     private final Deque<Part> parts;
@@ -51,52 +58,75 @@ public final class Table implements Closeable {
 
     private long last;
 
-    /// A sheet, and where its heading stands.
-    private record Part(Found found, Opening rows) {}
-
-    @FunctionalInterface
-    private interface Opening {
-
-        Records open() throws IOException;
+    private Table(TableSource source, Columns columns, ReadOptions options) throws IOException {
+        this.source = source;
+        this.columns = columns;
+        this.options = options;
+        this.parts = new ArrayDeque<>(source.parts());
+        Part first = parts.remove();
+        this.heading = heading(first.found());
+        this.firstHeading = heading;
+        this.decimalMark = survey(first);
+        this.records = begin(first);
     }
 
-    private Table(Records records, Closeable file, Heading heading, boolean isText, Collection<Part> parts) {
-        this.records = records;
-        this.file = file;
-        this.heading = heading;
-        this.isText = isText;
-        this.parts = new ArrayDeque<>(parts);
-    }
-
-    /// Opens it behind its heading.
+    /// Opens it behind its heading. The lines of several sheets are counted on.
     ///
-    /// @param declared the encoding that the sender names; the content knows better
     /// @throws UnreadableTable if it is no table with one of the columns
-    public static Table open(Path path, Columns columns, @Nullable Charset declared) throws IOException {
-        return open(path, columns, declared, false);
-    }
-
-    /// The same with all sheets of a workbook that name as many of the columns, one after another: offices keep one for
-    /// each street. Their lines are counted on.
-    public static Table openAll(Path path, Columns columns) throws IOException {
-        return open(path, columns, null, true);
-    }
-
-    private static Table open(Path path, Columns columns, @Nullable Charset declared, boolean isAll)
-            throws IOException {
-        byte[] first = new byte[4];
-        try (InputStream bytes = Files.newInputStream(path)) {
-            bytes.readNBytes(first, 0, first.length);
+    public static Table open(Path path, Columns columns, ReadOptions options) throws IOException {
+        TableSource source = TableSource.open(path, columns, options);
+        try {
+            return new Table(source, columns, options);
+        } catch (IOException | RuntimeException failure) {
+            source.close();
+            throw failure;
         }
-        return switch (HexFormat.of().formatHex(first)) {
-            case "504b0304" -> workbook(path, columns, isAll);
-            case "d0cf11e0" -> throw new UnreadableTable(Kind.OLD_WORKBOOK, "");
-            default -> text(path, columns, declared);
-        };
     }
 
     public Heading heading() {
         return heading;
+    }
+
+    /// The user's choice, else what the file's numbers show, else the country's.
+    public DecimalMark decimalMark() {
+        return decimalMark;
+    }
+
+    /// Where the import records the rows that it uses or skips.
+    public RowLog log() {
+        return log;
+    }
+
+    /// The headings of ignored columns, of all sheets so far.
+    public List<String> ignored() {
+        return List.copyOf(ignored);
+    }
+
+    /// How the file has been read so far. The columns are those of the first sheet.
+    public TableReading reading() {
+        Map<Integer, String> fields = new HashMap<>();
+        firstHeading.places().forEach((field, place) -> fields.put(place, field));
+        List<String> texts = firstHeading.texts();
+        int width = Math.max(
+                texts.size(),
+                examples.keySet().stream().mapToInt(i -> i + 1).max().orElse(0));
+        List<Column> shown = IntStream.range(0, Math.min(width, MOST_COLUMNS_SHOWN))
+                .mapToObj(i -> new Column(
+                        i < texts.size() ? RowLog.shortened(texts.get(i)) : "",
+                        fields.get(i),
+                        examples.getOrDefault(i, "")))
+                .toList();
+        Charset encoding = source.encoding();
+        return new TableReading(
+                encoding == null ? null : encoding.name(),
+                encoding == null ? List.of() : TextFile.choices(encoding, options.conventions()),
+                decimalMark.wireValue(),
+                source.parts().getFirst().found().line(),
+                columns.fields(),
+                shown,
+                log.sampleRows(),
+                log.skippedCount(),
+                log.skippedRows());
     }
 
     /// Null after the last one.
@@ -105,39 +135,119 @@ public final class Table implements Closeable {
         while (row == null && !parts.isEmpty()) {
             Part part = parts.remove();
             records.close();
-            records = part.rows().open();
-            heading = passHeading(records, part.found());
             passed += last;
-            last = 0;
+            heading = heading(part.found());
+            records = begin(part);
             row = nextOfPart();
         }
         return row;
     }
 
+    private Heading heading(Found found) throws UnreadableTable {
+        String twice = found.twice();
+        if (twice != null && !options.assignsColumns()) {
+            throw new UnreadableTable(Kind.COLUMN_TWICE, twice);
+        }
+        Heading assigned = found.heading().assigning(options.columns(), columns);
+        ignored.addAll(assigned.ignored());
+        return assigned;
+    }
+
+    private Records begin(Part part) throws IOException {
+        last = part.found().line();
+        return behindHeading(part, log);
+    }
+
+    private Records behindHeading(Part part, RowLog skipped) throws IOException {
+        Records opened = part.rows().open();
+        try {
+            long headingLine = part.found().line();
+            Line line = headingLine == 0 ? null : opened.next();
+            for (; line != null && line.number() < headingLine; line = opened.next()) {
+                List<String> cells = cleaned(line);
+                if (!isBlank(line, cells)) {
+                    skipped.skipped(passed + line.number(), cells, "above_heading");
+                }
+            }
+            Set<Integer> numbers = heading.places().entrySet().stream()
+                    .filter(place -> columns.holdsNumbers(place.getKey()))
+                    .map(Map.Entry::getValue)
+                    .collect(Collectors.toSet());
+            opened.expect(heading.texts().size(), numbers, options.conventions().decimalMark());
+            return opened;
+        } catch (IOException | RuntimeException failure) {
+            opened.close();
+            throw failure;
+        }
+    }
+
+    /// Collects an example of each column, and returns the decimal mark.
+    private DecimalMark survey(Part part) throws IOException {
+        DecimalMark.Census census = new DecimalMark.Census();
+        try (Records rows = behindHeading(part, new RowLog())) {
+            Line line = rows.next();
+            for (int count = 0; line != null && count < SURVEYED_ROWS; count++, line = rows.next()) {
+                List<String> cells = cleaned(line);
+                TableRow row = row(line, cells);
+                if (row.flaw() != null) {
+                    continue;
+                }
+                for (int i = 0; i < Math.min(cells.size(), MOST_COLUMNS_SHOWN); i++) {
+                    if (!cells.get(i).isEmpty()) {
+                        examples.putIfAbsent(i, RowLog.shortened(cells.get(i)));
+                    }
+                }
+                row.fields().forEach((field, cell) -> {
+                    if (columns.holdsNumbers(field)) {
+                        census.add(field, cell, columns.holdsCounts(field));
+                    }
+                });
+            }
+        }
+        return Objects.requireNonNullElse(
+                options.decimalMark(),
+                census.result().orElse(options.conventions().decimalMark()));
+    }
+
     private @Nullable TableRow nextOfPart() throws IOException {
         for (Line line = records.next(); line != null; line = records.next()) {
             last = line.number();
-            boolean isBlank = line.flaw() == null;
-            List<String> cells = new ArrayList<>(line.cells().size());
-            for (String each : line.cells()) {
-                String cell = Cells.clean(each);
-                isBlank &= cell.isEmpty();
-                cells.add(cell);
+            List<String> cells = cleaned(line);
+            if (isBlank(line, cells)) {
+                continue;
             }
-            if (!isBlank && !cells.equals(heading.texts())) {
+            if (!cells.equals(heading.texts())) {
                 return row(line, cells);
             }
+            log.skipped(passed + line.number(), cells, "repeated_heading");
         }
         return null;
     }
 
+    private static List<String> cleaned(Line line) {
+        List<String> cells = new ArrayList<>(line.cells().size());
+        for (String cell : line.cells()) {
+            cells.add(Cells.clean(cell));
+        }
+        return cells;
+    }
+
+    private static boolean isBlank(Line line, List<String> cells) {
+        for (String cell : cells) {
+            if (!cell.isEmpty()) {
+                return false;
+            }
+        }
+        return line.flaw() == null;
+    }
+
     private TableRow row(Line line, List<String> cells) {
         RowFlaw flaw = line.flaw();
-        int columns = heading.texts().size();
+        int width = heading.texts().size();
         if (flaw == null
-                && isText
-                && cells.size() > columns
-                && cells.stream().skip(columns).anyMatch(cell -> !cell.isEmpty())) {
+                && source.encoding() != null
+                && cells.size() > width
+                && cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty())) {
             flaw = RowFlaw.TOO_MANY_CELLS;
         }
         Map<String, String> fields = new HashMap<>();
@@ -153,114 +263,8 @@ public final class Table implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (file) {
+        try (source) {
             records.close();
-        }
-    }
-
-    /// Where a heading stands.
-    private record Found(
-            Heading heading, long line, @Nullable String twice) {
-
-        boolean isBetterThan(@Nullable Found other) {
-            return other == null
-                    || heading.places().size() > other.heading.places().size();
-        }
-    }
-
-    private static @Nullable Found find(Records records, Columns columns) throws IOException {
-        Found best = null;
-        Line line = records.next();
-        for (int i = 0; line != null && i < FIRST_LINES; i++) {
-            Heading.Reading reading = Heading.read(line.cells(), columns);
-            Found found = new Found(reading.heading(), line.number(), reading.twice());
-            if (!found.heading.places().isEmpty() && found.isBetterThan(best)) {
-                best = found;
-            }
-            line = records.next();
-        }
-        return best;
-    }
-
-    private static Heading passHeading(Records records, Found found) throws IOException {
-        if (found.twice != null) {
-            throw new UnreadableTable(Kind.COLUMN_TWICE, found.twice);
-        }
-        Line line = records.next();
-        while (line != null && line.number() < found.line) {
-            line = records.next();
-        }
-        return found.heading;
-    }
-
-    private static Table text(Path path, Columns columns, @Nullable Charset declared) throws IOException {
-        Charset encoding = TextFile.tellEncoding(path, declared);
-        char[] letters = new char[FIRST_LETTERS];
-        int count = 0;
-        try (Reader reader = TextFile.read(path, encoding)) {
-            for (int read = 0; read >= 0 && count < letters.length; count += Math.max(read, 0)) {
-                read = reader.read(letters, count, letters.length - count);
-            }
-        }
-        String beginning = new String(letters, 0, count);
-        if (beginning.stripLeading().startsWith("<")) {
-            throw new UnreadableTable(Kind.WEB_PAGE, "");
-        }
-        Found best = null;
-        char separator = ',';
-        for (char candidate : SEPARATORS) {
-            Found found = find(new TextRecords(new StringReader(beginning), candidate), columns);
-            if (found != null && found.isBetterThan(best)) {
-                best = found;
-                separator = candidate;
-            }
-        }
-        if (best == null) {
-            throw new UnreadableTable(Kind.NO_HEADING, "");
-        }
-        TextRecords records = new TextRecords(TextFile.read(path, encoding), separator);
-        try {
-            Heading heading = passHeading(records, best);
-            records.expect(heading.texts().size());
-            return new Table(records, records, heading, true, List.of());
-        } catch (IOException | RuntimeException failure) {
-            records.close();
-            throw failure;
-        }
-    }
-
-    private static Table workbook(Path path, Columns columns, boolean isAll) throws IOException {
-        Workbook workbook = Workbook.open(path);
-        try {
-            List<Part> parts = new ArrayList<>();
-            List<String> names = new ArrayList<>();
-            for (Sheet sheet : workbook.sheets()) {
-                Opening rows = () -> workbook.records(sheet, columns.areOfForms());
-                try (Records records = rows.open()) {
-                    Found found = find(records, columns);
-                    Found best = parts.isEmpty() ? null : parts.getFirst().found();
-                    if (found != null && (best == null || !best.isBetterThan(found))) {
-                        if (found.isBetterThan(best)) {
-                            parts.clear();
-                            names.clear();
-                        }
-                        parts.add(new Part(found, rows));
-                        names.add(sheet.name());
-                    }
-                }
-            }
-            if (parts.isEmpty()) {
-                throw new UnreadableTable(Kind.NO_HEADING, "");
-            }
-            if (parts.size() > 1 && !isAll) {
-                throw new UnreadableTable(Kind.SEVERAL_SHEETS, names.getFirst() + ", " + names.getLast());
-            }
-            Part first = parts.removeFirst();
-            Records records = first.rows().open();
-            return new Table(records, workbook, passHeading(records, first.found()), false, parts);
-        } catch (IOException | RuntimeException failure) {
-            workbook.close();
-            throw failure;
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.yike.tables;
 
+import static io.yike.tables.Conventions.GB18030;
+import static io.yike.tables.Conventions.WINDOWS_1252;
+
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,24 +13,24 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Text files in the encodings that are met in China. What tells the encoding is a byte order mark, then the content,
-/// and where both UTF-8 and GB18030 could be meant, what the sender declares.
+/// Text files in the encodings that spreadsheets save. The encoding comes from the user's choice, a byte order
+/// mark, the content, the declared charset and the country, in that order.
 public final class TextFile {
 
     private static final int BYTE_ORDER_MARK = 0xFEFF;
-    private static final Charset GB18030 = Charset.forName("GB18030");
     private static final int BUFFER = 1 << 16;
 
     private TextFile() {}
 
     /// The text, without a byte order mark. A byte that means nothing becomes U+FFFD.
     ///
-    /// @param declared by the sender, who is often wrong
     /// @throws UnreadableTable if it is no text
-    public static Reader open(Path file, @Nullable Charset declared) throws IOException {
-        return read(file, tellEncoding(file, declared));
+    public static Reader open(Path file, ReadOptions options) throws IOException {
+        return read(file, encoding(file, options));
     }
 
     static Reader read(Path file, Charset encoding) throws IOException {
@@ -39,8 +42,29 @@ public final class TextFile {
         return reader;
     }
 
-    /// Looks at the whole file: its first Chinese letter may stand at the end.
-    static Charset tellEncoding(Path file, @Nullable Charset declared) throws IOException {
+    /// The encodings to offer to a user who sees wrong letters.
+    static List<String> choices(Charset used, Conventions conventions) {
+        return Stream.of(used, StandardCharsets.UTF_8, conventions.codePage(), WINDOWS_1252, GB18030)
+                .map(Charset::name)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    static Charset encoding(Path file, ReadOptions options) throws IOException {
+        String chosen = options.encoding();
+        if (chosen == null) {
+            return detect(file, options.declared(), options.conventions().codePage());
+        }
+        try {
+            return Charset.forName(chosen);
+        } catch (IllegalArgumentException unknown) {
+            throw new UnreadableTable(Kind.UNKNOWN_ENCODING, chosen);
+        }
+    }
+
+    /// Looks at the whole file: its first letter outside ASCII may stand at the end.
+    private static Charset detect(Path file, @Nullable Charset declared, Charset local) throws IOException {
         ByteCensus census = new ByteCensus();
         try (InputStream bytes = Files.newInputStream(file)) {
             byte[] buffer = new byte[BUFFER];
@@ -48,6 +72,7 @@ public final class TextFile {
                 census.add(buffer, count);
             }
         }
+        census.runs().add('\n');
         Charset marked = census.marked();
         if (marked != null) {
             return marked;
@@ -59,15 +84,32 @@ public final class TextFile {
         if (isChinese && census.isWholeGb18030()) {
             return GB18030;
         }
-        if (census.isUtf8()) {
+        if (census.isUtf8() && !(local.equals(GB18030) && census.isUtf8ByChance())) {
             return StandardCharsets.UTF_8;
         }
         if (declared != null && !isChinese && !declared.name().startsWith("UTF") && census.hasNoZeros()) {
             return declared;
         }
-        if (census.isGb18030()) {
+        return codePage(census, local);
+    }
+
+    /// The country's code page, unless the bytes clearly belong to another.
+    private static Charset codePage(ByteCensus census, Charset local) throws UnreadableTable {
+        HighByteRuns runs = census.runs();
+        boolean isMultiByte = local.newEncoder().maxBytesPerChar() > 1;
+        if (isMultiByte && runs.looksWestern() && census.isText()) {
+            return WINDOWS_1252;
+        }
+        // Korean bytes cannot be distinguished from Chinese ones.
+        boolean isChinese = local.equals(GB18030)
+                || (local.equals(WINDOWS_1252) && runs.looksChinese())
+                || (runs.hasOnlyPairs() && !local.name().endsWith("949"));
+        if (isChinese && census.isGb18030()) {
             return GB18030;
         }
-        throw new UnreadableTable(Kind.NOT_TEXT, "");
+        if (local.equals(GB18030) || !census.isText()) {
+            throw new UnreadableTable(Kind.NOT_TEXT, "");
+        }
+        return local;
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Lines of separated cells (RFC 4180, and what people make of it). A quote within a cell is a letter; one at its
@@ -31,9 +32,9 @@ final class TextRecords implements Records {
         this.separator = separator;
     }
 
-    /// How many cells a whole line has.
-    void expect(int columns) {
-        this.columns = columns;
+    @Override
+    public void expect(int width, Set<Integer> numbers, DecimalMark mark) {
+        this.columns = width;
     }
 
     @Override

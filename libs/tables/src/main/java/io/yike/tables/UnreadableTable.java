@@ -23,7 +23,11 @@ public final class UnreadableTable extends IOException {
         SEVERAL_SHEETS,
         /// No line names a column that the import knows.
         NO_HEADING,
-        COLUMN_TWICE
+        COLUMN_TWICE,
+        /// The user assigned a column to a field that the import does not have.
+        UNKNOWN_FIELD,
+        /// The user chose an encoding that does not exist.
+        UNKNOWN_ENCODING
     }
 
     UnreadableTable(Kind kind, String detail) {

@@ -39,7 +39,11 @@ final class Workbook implements Closeable {
     /// As in `B3:B12`.
     private static final Pattern CORNERS = Pattern.compile("([A-Z]{1,3})([0-9]{1,7}):[A-Z]{1,3}([0-9]{1,7})");
 
+    /// XML cannot hold control characters, so a workbook writes a carriage return as `_x000D_`.
+    private static final Pattern ESCAPE = Pattern.compile("_x([0-9A-Fa-f]{4})_");
+
     private final ZipFile zip;
+    private final CellStyles styles = new CellStyles();
     private final BoundedXml index = new BoundedXml(MOST_OF_INDEX);
     private final BoundedXml content = new BoundedXml(MOST);
     private final SharedTexts texts = new SharedTexts();
@@ -81,7 +85,7 @@ final class Workbook implements Closeable {
     /// @param isForm whether a cell that is merged over several rows is meant for each of them
     Records records(Sheet sheet, boolean isForm) throws IOException {
         try {
-            Records rows = new SheetRecords(content.open(bytes(sheet.part())), texts);
+            Records rows = new SheetRecords(content.open(bytes(sheet.part())), texts, styles);
             return isForm ? new MergedRecords(rows, spans(sheet)) : rows;
         } catch (XMLStreamException | ZipException | RuntimeException damaged) {
             throw damaged(damaged);
@@ -138,13 +142,25 @@ final class Workbook implements Closeable {
                 String target = Objects.requireNonNullElse(relations.getAttributeValue(null, "Target"), "");
                 String part = target.startsWith("/") ? target.substring(1) : folder + target;
                 parts.put(String.valueOf(relations.getAttributeValue(null, "Id")), part);
-                if (String.valueOf(relations.getAttributeValue(null, "Type")).endsWith("/sharedStrings")) {
+                String type = String.valueOf(relations.getAttributeValue(null, "Type"));
+                if (type.endsWith("/sharedStrings")) {
                     readTexts(part);
+                } else if (type.endsWith("/styles") && zip.getEntry(part) != null) {
+                    try (BoundedXml.Part xml = content.open(bytes(part))) {
+                        styles.read(xml);
+                    }
                 }
             }
         }
         try (BoundedXml.Part workbook = index.open(bytes(main))) {
-            while (toElement(workbook, "sheet")) {
+            while (toElement(workbook, "sheet", "workbookPr")) {
+                if (workbook.getLocalName().equals("workbookPr")) {
+                    String is1904 = workbook.getAttributeValue(null, "date1904");
+                    if ("1".equals(is1904) || "true".equals(is1904)) {
+                        styles.countFrom1904();
+                    }
+                    continue;
+                }
                 named = oneMore(named);
                 String part = parts.get(String.valueOf(relation(workbook)));
                 String state = Objects.requireNonNullElse(workbook.getAttributeValue(null, "state"), "visible");
@@ -200,32 +216,43 @@ final class Workbook implements Closeable {
                 if (xml.getLocalName().equals("rPh")) {
                     isPronunciation = false;
                 } else if (xml.getLocalName().equals("si")) {
-                    texts.add(text.toString());
+                    texts.add(unescaped(text.toString()));
                 }
             }
         }
     }
 
-    /// The text of the element in hand; beyond what a cell can hold, its beginning.
+    static String unescaped(String text) {
+        return text.contains("_x")
+                ? ESCAPE.matcher(text)
+                        .replaceAll(escape -> Matcher.quoteReplacement(
+                                String.valueOf((char) Integer.parseInt(String.valueOf(escape.group(1)), 16))))
+                : text;
+    }
+
+    /// The text of the element in hand, without its pronunciation; beyond what a cell can hold, its beginning.
     static String text(XMLStreamReader xml) throws XMLStreamException {
         StringBuilder text = new StringBuilder();
+        boolean isPronunciation = false;
         for (int depth = 1; depth > 0; ) {
             int event = xml.next();
             if (event == XMLStreamConstants.START_ELEMENT) {
                 depth++;
+                isPronunciation |= xml.getLocalName().equals("rPh");
             } else if (event == XMLStreamConstants.END_ELEMENT) {
                 depth--;
-            } else if (xml.hasText() && text.length() <= TextRecords.LONGEST) {
+                isPronunciation &= !xml.getLocalName().equals("rPh");
+            } else if (!isPronunciation && xml.hasText() && text.length() <= TextRecords.LONGEST) {
                 text.append(xml.getText());
             }
         }
         return text.toString();
     }
 
-    private static boolean toElement(XMLStreamReader xml, String name) throws XMLStreamException {
+    private static boolean toElement(XMLStreamReader xml, String... names) throws XMLStreamException {
+        List<String> wanted = List.of(names);
         while (xml.hasNext()) {
-            if (xml.next() == XMLStreamConstants.START_ELEMENT
-                    && xml.getLocalName().equals(name)) {
+            if (xml.next() == XMLStreamConstants.START_ELEMENT && wanted.contains(xml.getLocalName())) {
                 return true;
             }
         }

@@ -2,6 +2,7 @@ package io.yike.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.tables.Conventions.DateOrder;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.util.stream.Stream;
@@ -25,19 +26,30 @@ class FigureTest {
                 "¥3.50 | 3.5 | true",
                 "￥ 12 | 12 | true",
                 "3.5元 | 3.5 | true",
-                "CNY 6 | 6 | true"
+                "CNY 6 | 6 | true",
+                "1,5 | 1.5 | true",
+                "0,25 € | 0.25 | true",
+                "1.499,00 EUR | 1499 | true",
+                "R$ 1.499,90 | 1499.9 | true",
+                "1 499 | 1499 | false",
+                "1’499.50 | 1499.5 | true",
+                "1.250.000 | 1250000 | false",
+                "1,200円 | 1200 | true",
+                "-€2 | -2 | true",
+                "3.4999999999999996 | 3.5 | true"
             })
     void readsNumbersAsPeopleWriteThem(String cell, BigDecimal value, boolean isMoney) {
-        assertThat(Figure.read(cell)).get().satisfies(figure -> {
+        assertThat(Figure.read(cell, DecimalMark.POINT)).get().satisfies(figure -> {
             assertThat(figure.value()).isEqualByComparingTo(value);
             assertThat(figure.isMoney()).isEqualTo(isMoney);
         });
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "1,5", "1.499,00", "1e3", "NaN", "about 5", "1 499", "99999999999999999999"})
+    @ValueSource(
+            strings = {"", "1,5,0", "1.49,00", "1e3", "NaN", "about 5", "1 49", "5 pcs", "€5$", "99999999999999999999"})
     void readsNothingThatCouldBeAnotherNumber(String cell) {
-        assertThat(Figure.read(cell)).isEmpty();
+        assertThat(Figure.read(cell, DecimalMark.POINT)).isEmpty();
     }
 
     @ParameterizedTest
@@ -46,6 +58,7 @@ class FigureTest {
         "6.901234567892E12, true",
         "6.90123E+12, true",
         "7E+12, true",
+        "'5,60123E+12', true",
         "6.901.234.567.892, true",
         "6901234567892, false",
         "milk-1.0, false",
@@ -65,9 +78,49 @@ class FigureTest {
         assertThat(unit("128", "399", "1200")).isEqualTo("?");
     }
 
+    @Test
+    void theMarkDecidesOnlyAmbiguousNumbers() {
+        assertThat(Stream.of("1.250", "1,250", "0.250", "1.25", "1234.567")
+                        .map(cell -> Figure.read(cell, DecimalMark.COMMA)
+                                .orElseThrow()
+                                .value()
+                                .doubleValue()))
+                .containsExactly(1250.0, 1.25, 0.25, 1.25, 1234.567);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "€, EUR, true",
+        "eur, EUR, true",
+        "¥, JPY, true",
+        "¥, CNY, true",
+        "r$, BRL, true",
+        "$, USD, true",
+        "元, EUR, false",
+        "¥, EUR, false",
+        "$, CNY, false",
+        "cny, JPY, false"
+    })
+    void matchesSignsToCurrencies(String sign, String currency, boolean isAllowed) {
+        assertThat(CurrencySigns.allows(sign, currency)).isEqualTo(isAllowed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "46380, CN, 2026-12-24T00:00",
+        "2026/12/18, CN, 2026-12-18T00:00",
+        "01/02/2026 20:51, PT, 2026-02-01T20:51",
+        "01/02/2026 8:51 PM, US, 2026-01-02T20:51"
+    })
+    void readsDatesAsTheCountryWritesThem(String cell, String country, LocalDateTime time) {
+        assertThat(LocalTimes.read(cell, Conventions.of(country).dateOrder())).contains(time);
+    }
+
     private static String unit(String... cells) {
         MoneyUnit.Census census = new MoneyUnit.Census();
-        Stream.of(cells).flatMap(cell -> Figure.read(cell).stream()).forEach(census::add);
+        Stream.of(cells)
+                .flatMap(cell -> Figure.read(cell, DecimalMark.POINT).stream())
+                .forEach(census::add);
         return census.told(null).map(MoneyUnit::name).orElse("?");
     }
 
@@ -81,12 +134,12 @@ class FigureTest {
                 "46374.86875"
             })
     void readsTimesOfSpreadsheets(String cell) {
-        assertThat(LocalTimes.read(cell)).contains(LocalDateTime.of(2026, 12, 18, 20, 51));
+        assertThat(LocalTimes.read(cell, DateOrder.YEAR)).contains(LocalDateTime.of(2026, 12, 18, 20, 51));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "12/18/2026 20:51", "2026/12/18", "2026/13/18 20:51", "20:51"})
+    @ValueSource(strings = {"", "12/18/2026 20:51", "01/02/2026", "2026/13/18 20:51", "20:51"})
     void readsNoTimeThatCouldBeAnother(String cell) {
-        assertThat(LocalTimes.read(cell)).isEmpty();
+        assertThat(LocalTimes.read(cell, DateOrder.YEAR)).isEmpty();
     }
 }

@@ -190,7 +190,7 @@ class TableTest {
     }
 
     private Table open(byte[] bytes) throws IOException {
-        return Table.open(Files.write(folder.resolve("table"), bytes), GOODS, null);
+        return Table.open(Files.write(folder.resolve("table"), bytes), GOODS, ReadOptions.in("CN"));
     }
 
     static String shown(TableRow row) {

@@ -96,7 +96,7 @@ class WorkbookTest {
         });
 
         List<Map<String, String>> read = new ArrayList<>();
-        try (Table table = Table.open(file, shops, null)) {
+        try (Table table = Table.open(file, shops, ReadOptions.in("CN"))) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
                 read.add(row.fields());
             }
@@ -138,7 +138,7 @@ class WorkbookTest {
                 "说明");
 
         List<String> rows = new ArrayList<>();
-        try (Table table = Table.openAll(file, GOODS)) {
+        try (Table table = Table.open(file, GOODS, ReadOptions.in("CN").withAllSheets(true))) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
                 rows.add(row.line() + " " + row.fields().get("sku")
                         + row.fields().get("name"));
@@ -205,10 +205,70 @@ class WorkbookTest {
                 "<row><c t='s'><v>0</v></c></row><row>" + cell + "</row><row>" + cell + cell + "</row>",
                 "<si><t>条码</t></si><si><t>" + "x".repeat(10_000) + "</t></si>");
 
-        try (Table table = Table.open(file, GOODS, null)) {
+        try (Table table = Table.open(file, GOODS, ReadOptions.in("CN"))) {
             assertThat(table.next()).isNotNull().extracting(TableRow::flaw).isNull();
             assertThat(table.next()).isEqualTo(new TableRow(3, List.of(), Map.of(), RowFlaw.TOO_LONG));
         }
+    }
+
+    @Test
+    void keepsTheZerosThatAFormatShows() throws IOException {
+        save(book -> {
+            Worksheet sheet = book.newWorksheet("a");
+            heading(sheet, 0);
+            sheet.value(1, 0, 123);
+            sheet.style(1, 0).format("000000").set();
+            sheet.value(2, 0, 124);
+        });
+
+        assertThat(rows()).containsExactly("2 000123|-|-|-", "3 124|-|-|-");
+    }
+
+    @Test
+    void decodesEscapesAndSkipsPronunciationsAndEmptyValues() throws IOException {
+        zip("""
+                <row><c t='s'><v>0</v></c><c t='s'><v>1</v></c></row>
+                <row><c><v>1</v></c><c t='s'><v>2</v></c></row>
+                <row><c><v>2</v></c><c t='inlineStr'><is><t>牛奶</t><rPh><t>niunai</t></rPh></is></c></row>
+                <row><c><v>3</v></c><c t='s'><v/></c></row>
+                <row><c><v>4</v></c><c t='str'><v>a_x005F_x000D__x0000__xD800_</v></c></row>""", "<si><t>sku</t></si><si><t>name</t></si><si><t>Milk_x000D_</t></si>");
+
+        assertThat(rows()).containsExactly("2 1|Milk|-|-", "3 2|牛奶|-|-", "4 3|-|-|-", "5 4|a_x000D_\uFFFD|-|-");
+    }
+
+    @Test
+    void countsDatesFrom1904WhereTheWorkbookDoes() throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            part(zip, "xl/workbook.xml", "<workbook><workbookPr date1904='1'/><sheet name='a' id='r1'/></workbook>");
+            part(zip, "xl/_rels/workbook.xml.rels", """
+                    <r><Relationship Id="r1" Type="x/worksheet" Target="sheet.xml"/>
+                    <Relationship Id="r2" Type="x/styles" Target="styles.xml"/></r>""");
+            part(zip, "xl/styles.xml", "<s><cellXfs><xf numFmtId='0'/><xf numFmtId='22'/></cellXfs></s>");
+            part(zip, "xl/sheet.xml", """
+                    <w><sheetData><row><c t='str'><v>sku</v></c><c t='str'><v>name</v></c></row>
+                    <row><c><v>44918</v></c><c s='1'><v>44918.5</v></c></row></sheetData></w>""");
+        }
+
+        assertThat(rows()).containsExactly("2 44918|46380.5|-|-");
+    }
+
+    @Test
+    void aNumericCellIsNeverReadAsThousands() throws IOException {
+        save(book -> {
+            Worksheet sheet = book.newWorksheet("a");
+            heading(sheet, 0);
+            sheet.value(1, 2, 1.234);
+            sheet.value(2, 2, "1.234");
+        });
+
+        List<Double> prices = new ArrayList<>();
+        try (Table table = Table.open(file, GOODS.withNumbers("price"), ReadOptions.in("PT"))) {
+            for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
+                Figure.read(row.fields().getOrDefault("price", ""), table.decimalMark())
+                        .ifPresent(price -> prices.add(price.value().doubleValue()));
+            }
+        }
+        assertThat(prices).containsExactly(1.234, 1234.0);
     }
 
     private static void heading(Worksheet sheet, int row) {
@@ -260,7 +320,7 @@ class WorkbookTest {
 
     private List<String> rows() throws IOException {
         List<String> rows = new ArrayList<>();
-        try (Table table = Table.open(file, GOODS, null)) {
+        try (Table table = Table.open(file, GOODS, ReadOptions.in("CN"))) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
                 rows.add(row.line() + " " + TableTest.shown(row));
             }

@@ -1,0 +1,133 @@
+package io.yike.tables;
+
+import io.yike.tables.HeadingSearch.Found;
+import io.yike.tables.UnreadableTable.Kind;
+import io.yike.tables.Workbook.Sheet;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A file whose kind, encoding, separator, sheets and headings have been detected.
+///
+/// @param parts the text, or the sheets to read; never empty
+/// @param encoding null for a workbook
+record TableSource(List<Part> parts, @Nullable Charset encoding, Closeable file) implements Closeable {
+
+    private static final int FIRST_LETTERS = 1 << 16;
+    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|', '\uFF0C', '\uFF1B');
+
+    /// A text or a sheet, and where its heading stands.
+    record Part(String name, Found found, Opening rows) {}
+
+    /// Opens the rows from the first one, any number of times.
+    @FunctionalInterface
+    interface Opening {
+
+        Records open() throws IOException;
+    }
+
+    static TableSource open(Path path, Columns columns, ReadOptions options) throws IOException {
+        byte[] first = new byte[4];
+        try (InputStream bytes = Files.newInputStream(path)) {
+            bytes.readNBytes(first, 0, first.length);
+        }
+        return switch (HexFormat.of().formatHex(first)) {
+            case "504b0304" -> workbook(path, columns, options);
+            case "d0cf11e0" -> throw new UnreadableTable(Kind.OLD_WORKBOOK, "");
+            default -> text(path, columns, options);
+        };
+    }
+
+    private static TableSource text(Path path, Columns columns, ReadOptions options) throws IOException {
+        Charset encoding = TextFile.encoding(path, options);
+        char[] letters = new char[FIRST_LETTERS];
+        int count = 0;
+        try (Reader reader = TextFile.read(path, encoding)) {
+            for (int read = 0; read >= 0 && count < letters.length; count += Math.max(read, 0)) {
+                read = reader.read(letters, count, letters.length - count);
+            }
+        }
+        String beginning = new String(letters, 0, count);
+        if (beginning.stripLeading().startsWith("<")) {
+            throw new UnreadableTable(Kind.WEB_PAGE, "");
+        }
+        Part named = null;
+        Part shaped = null;
+        for (char separator : SEPARATORS) {
+            HeadingSearch search = new HeadingSearch(new TextRecords(new StringReader(beginning), separator), columns);
+            Opening rows = () -> new TextRecords(TextFile.read(path, encoding), separator);
+            Found found = search.byNames();
+            if (found != null && (named == null || found.isBetterThan(named.found()))) {
+                named = new Part("", found, rows);
+            }
+            // In a tie the comma loses, since it may be the decimal mark.
+            Found guessed = options.assignsColumns() ? search.byShape() : null;
+            if (guessed != null && (shaped == null || !shaped.found().isBetterThan(guessed))) {
+                shaped = new Part("", guessed, rows);
+            }
+        }
+        return new TableSource(choose(named == null ? List.of() : List.of(named), shaped), encoding, () -> {});
+    }
+
+    /// A single known name may be a title or a cell, so the shape of the table counts for more.
+    private static List<Part> choose(List<Part> named, @Nullable Part shaped) throws UnreadableTable {
+        if (shaped != null && (named.isEmpty() || named.getFirst().found().score() < 2)) {
+            return List.of(shaped);
+        }
+        if (named.isEmpty()) {
+            throw new UnreadableTable(Kind.NO_HEADING, "");
+        }
+        return named;
+    }
+
+    private static TableSource workbook(Path path, Columns columns, ReadOptions options) throws IOException {
+        Workbook workbook = Workbook.open(path);
+        try {
+            List<Part> named = new ArrayList<>();
+            Part shaped = null;
+            for (Sheet sheet : workbook.sheets()) {
+                Opening rows = () -> workbook.records(sheet, columns.areOfForms());
+                HeadingSearch search;
+                try (Records records = rows.open()) {
+                    search = new HeadingSearch(records, columns);
+                }
+                Found found = search.byNames();
+                Found best = named.isEmpty() ? null : named.getFirst().found();
+                if (found != null && (best == null || !best.isBetterThan(found))) {
+                    if (found.isBetterThan(best)) {
+                        named.clear();
+                    }
+                    named.add(new Part(sheet.name(), found, rows));
+                }
+                Found guessed = shaped == null && options.assignsColumns() ? search.byShape() : null;
+                if (guessed != null) {
+                    shaped = new Part(sheet.name(), guessed, rows);
+                }
+            }
+            List<Part> parts = choose(named, shaped);
+            if (parts.size() > 1 && !options.allSheets()) {
+                throw new UnreadableTable(
+                        Kind.SEVERAL_SHEETS,
+                        parts.getFirst().name() + ", " + parts.getLast().name());
+            }
+            return new TableSource(parts, null, workbook);
+        } catch (IOException | RuntimeException failure) {
+            workbook.close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}
