@@ -244,6 +244,9 @@ paths:
         - {name: trial, in: query, description: Look only; nothing changes., schema: {type: boolean, default: false}}
         - {name: allSheets, in: query, description: 'Of a workbook, all sheets that look like a register; else one with several is refused (`several_sheets`).', schema: {type: boolean, default: false}}
         - {name: name, in: query, description: What the file is called., schema: {type: string, minLength: 1, maxLength: 120}, example: register.csv}
+        - {$ref: '#/components/parameters/FileColumns'}
+        - {$ref: '#/components/parameters/FileDecimalMark'}
+        - {$ref: '#/components/parameters/FileEncoding'}
       requestBody:
         required: true
         content:
@@ -405,6 +408,10 @@ paths:
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {name: datum, in: query, description: Of the coordinates in the file., schema: {type: string, enum: [wgs84, gcj02, bd09], default: wgs84}}
+        - {name: trial, in: query, description: A dry run; nothing changes., schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/FileColumns'}
+        - {$ref: '#/components/parameters/FileDecimalMark'}
+        - {$ref: '#/components/parameters/FileEncoding'}
       requestBody:
         required: true
         content:
@@ -502,6 +509,10 @@ paths:
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {name: datum, in: query, description: Of the coordinates in the file., schema: {type: string, enum: [wgs84, gcj02, bd09], default: gcj02}}
+        - {name: trial, in: query, description: A dry run; nothing changes., schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/FileColumns'}
+        - {$ref: '#/components/parameters/FileDecimalMark'}
+        - {$ref: '#/components/parameters/FileEncoding'}
       requestBody:
         required: true
         content:
@@ -1073,6 +1084,23 @@ components:
     ETag: {description: 'Version of the representation, for `If-Match`.', schema: {type: string}, example: '"7"'}
   parameters:
     OutletId: {name: outletId, in: path, required: true, description: The outlet., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
+    FileColumns:
+      name: columns
+      in: query
+      description: >-
+        Assigns the file's columns by position, separated by commas: one of `reading.fields`, `ignore`, or `auto` to go by the heading. Columns after the last entry are `auto`.
+        With this parameter, a file with unknown, missing or repeated headings is read instead of refused, so that a dry run with `auto` returns its columns.
+      schema: {type: string, maxLength: 4000, pattern: '^[A-Za-z,]+$'}
+    FileDecimalMark:
+      name: decimalMark
+      in: query
+      description: "How to read a number such as `1.250`: `point` or `comma` is the decimal mark. Default: what the file's other numbers show, else the custom of the city's country."
+      schema: {type: string, pattern: '^(point|comma)$'}
+    FileEncoding:
+      name: encoding
+      in: query
+      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content and the city's country."
+      schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}
     ImportId: {name: importId, in: path, required: true, description: The import., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
     SpaceId: {name: spaceId, in: path, required: true, description: The space., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
     StudyId: {name: studyId, in: path, required: true, description: The study., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
@@ -1305,6 +1333,7 @@ components:
         merged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Lines about an outlet that is known.'}
         unchanged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Lines that said nothing new.'}
         ignoredColumns: {type: array, maxItems: 200, items: {type: string}}
+        reading: {$ref: '#/components/schemas/TableReading'}
         importedAt: {type: string, format: date-time}
     SameOutlet:
       type: object
@@ -1328,6 +1357,40 @@ components:
         categories: {type: array, maxItems: 12, items: {$ref: '#/components/schemas/CategoryCode'}}
         outletId: {type: string, format: uuid, description: 'What it became, or was added to.'}
         candidates: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/SameOutlet'}, description: 'Which outlets it may be.'}
+    TableReading:
+      type: object
+      description: How the file was read. Only in the response to the upload.
+      required: [encodings, decimalMark, headingLine, fields, columns, sampleRows, skippedCount, skippedRows]
+      properties:
+        encoding: {type: string, description: Absent for a workbook.}
+        encodings: {type: array, items: {type: string}, description: Values for the parameter `encoding`; empty for a workbook.}
+        decimalMark: {type: string, description: '`point` or `comma`.'}
+        headingLine: {type: integer, format: int64, description: 'From 1; 0 if the file has no heading.'}
+        fields: {type: array, items: {type: string}, description: The fields that a column can be assigned to.}
+        columns: {type: array, items: {$ref: '#/components/schemas/TableColumn'}, description: In the order of the file.}
+        sampleRows: {type: array, items: {$ref: '#/components/schemas/TableSampleRow'}, description: 'The first five usable rows, and up to three later ones with letters outside ASCII.'}
+        skippedCount: {type: integer, format: int64, description: 'Rows that were left out, without blank ones.'}
+        skippedRows: {type: array, items: {$ref: '#/components/schemas/TableSkippedRow'}, description: 'The first 1,000 of them.'}
+    TableColumn:
+      type: object
+      required: [heading, example]
+      properties:
+        heading: {type: string, description: Empty if the column has none.}
+        field: {type: string, description: Absent if the column is ignored.}
+        example: {type: string, description: Its first value; empty if it has none.}
+    TableSampleRow:
+      type: object
+      required: [line, values]
+      properties:
+        line: {type: integer, format: int64}
+        values: {type: object, additionalProperties: {type: string}, description: 'By field. Numbers have a decimal point and no grouping.'}
+    TableSkippedRow:
+      type: object
+      required: [line, reason, text]
+      properties:
+        line: {type: integer, format: int64}
+        reason: {type: string, description: '`above_heading`, `repeated_heading`, `note` (also totals), `unreadable`, `name_missing`, `place_missing`, `place_outside_city`, `people_missing` or `people_invalid`.'}
+        text: {type: string, description: The beginning of the row.}
     OutletImportPage:
       type: object
       additionalProperties: false
@@ -1462,7 +1525,8 @@ components:
       properties:
         people: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
         places: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
-        skipped: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Lines without a place, or without people.'}
+        skipped: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Lines without a place, or without people; `reading` names them.'}
+        reading: {$ref: '#/components/schemas/TableReading'}
         importedAt: {type: string, format: date-time}
     NewSpace:
       type: object
@@ -1492,6 +1556,8 @@ components:
         added: {type: integer, format: int32, minimum: 0, maximum: 10000000}
         known: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'That were there already.'}
         unplaced: {type: array, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 10000000}, description: 'Lines that say neither which space they mean, nor where in the city it is; the first 1,000.'}
+        unknownCategories: {type: array, maxItems: 100, items: {type: string}, description: 'Words in the column of categories that the rulebook does not know; the first 100.'}
+        reading: {$ref: '#/components/schemas/TableReading'}
     SpaceList:
       type: object
       additionalProperties: false
@@ -1654,7 +1720,7 @@ components:
         category: {$ref: '#/components/schemas/CategoryCode'}
         minutes: {type: integer, format: int32, minimum: 0, maximum: 60}
         pace: {$ref: '#/components/schemas/Pace'}
-        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
+        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'People counted by the study. As in the coverage, people whose reach is unknown (at the edge of the map or far from any street) are left out.'}
         reachedBefore: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
         sites: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/ChosenSite'}}
         curve: {type: array, maxItems: 51, items: {$ref: '#/components/schemas/CurvePoint'}}

@@ -4,6 +4,8 @@ import static io.yike.kit.wire.Words.constant;
 import static io.yike.kit.wire.Words.time;
 import static io.yike.kit.wire.Words.word;
 
+import io.yike.city.wire.Readings;
+import io.yike.city.wire.Intakes;
 import io.yike.city.importing.ImportOutlets.Decided;
 import io.yike.city.importing.ImportOutlets.Decision;
 import io.yike.city.importing.OutletImports.ImportLine;
@@ -45,10 +47,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class OutletImportsController implements OutletImportsApi {
 
+    private static final int NAMED_COLUMNS = 200;
+
     private final ImportOutlets importOutlets;
     private final OutletImports imports;
     private final Outlets outlets;
     private final Rulebooks rulebooks;
+    private final Intakes intakes;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
 
@@ -57,12 +62,14 @@ class OutletImportsController implements OutletImportsApi {
             OutletImports imports,
             Outlets outlets,
             Rulebooks rulebooks,
+            Intakes intakes,
             Idempotency idempotency,
             CurrentCaller currentCaller) {
         this.importOutlets = importOutlets;
         this.imports = imports;
         this.outlets = outlets;
         this.rulebooks = rulebooks;
+        this.intakes = intakes;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
     }
@@ -74,19 +81,19 @@ class OutletImportsController implements OutletImportsApi {
             String datum,
             Boolean trial,
             Boolean allSheets,
-            @Nullable String name) {
+            @Nullable String name, @Nullable String columns, @Nullable String decimalMark, @Nullable String encoding) {
         currentCaller.get().require(Role.OPERATOR);
-        Intake intake = Uploads.intake(datum, rulebooks.rules());
+        Intake intake = intakes.intake(datum, intakes.options(columns, decimalMark, encoding).withAllSheets(allSheets));
         String said = String.join(
-                " ", datum, trial.toString(), allSheets.toString(), String.valueOf(name), Uploads.hash(body));
+                " ", datum, trial.toString(), allSheets.toString(), String.valueOf(name), Uploads.hash(body) + intake.options().choices());
         return idempotency.once("importOutlets", idempotencyKey, said, OutletImportJson.class, () -> {
-            Register register = Uploads.read(body, file -> Register.read(file, intake, allSheets));
+            Register register = Uploads.read(body, file -> Register.read(file, intake));
             if (register.lines().isEmpty()) {
                 throw Refusals.rule("nothing_imported", "No line of the file took effect", "name");
             }
             OutletImport done = importOutlets.read(register, name, trial);
             return ResponseEntity.created(URI.create("/v1/outlet-imports/" + done.id()))
-                    .body(json(done));
+                    .body(json(done).reading(Readings.json(register.reading())));
         });
     }
 
@@ -163,7 +170,7 @@ class OutletImportsController implements OutletImportsApi {
                 .added(done.added())
                 .merged(done.merged())
                 .unchanged(done.unchanged())
-                .ignoredColumns(done.ignoredColumns())
+                .ignoredColumns(done.ignoredColumns().stream().limit(NAMED_COLUMNS).toList())
                 .importedAt(time(done.importedAt()));
     }
 

@@ -1,5 +1,6 @@
 package io.yike.city.outlets;
 
+import io.yike.city.register.WeeklyHours;
 import io.yike.city.outlets.Outlet.Profile;
 import io.yike.city.register.DailyHours;
 import io.yike.city.register.Entry;
@@ -68,6 +69,10 @@ public final class Entries {
     }
 
     private static @Nullable OpeningHours hours(Entry entry) {
+        WeeklyHours weekly = entry.weekly();
+        if (weekly != null) {
+            return weekly.toOpeningHours();
+        }
         DailyHours open = entry.open();
         if (open == null) {
             return null;

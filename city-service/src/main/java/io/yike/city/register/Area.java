@@ -15,6 +15,8 @@ public record Area(double south, double west, double north, double east) {
     /// So many times as far from the middle as three quarters of the outlets, one is still in the city.
     private static final double OUTSKIRTS = 5;
 
+    static final Area EARTH = new Area(-90, -180, 90, 180);
+
     public Area {
         if (!(south <= north && west <= east)) {
             throw new IllegalArgumentException("south must not exceed north, nor west east");
@@ -28,7 +30,7 @@ public record Area(double south, double west, double north, double east) {
                 .filter(Degrees::areOnEarth)
                 .toList();
         if (valid.isEmpty()) {
-            return new Area(-90, -180, 90, 180);
+            return EARTH;
         }
         double north = quantile(valid, Degrees::north, 0.5);
         double east = quantile(valid, Degrees::east, 0.5);
@@ -48,6 +50,11 @@ public record Area(double south, double west, double north, double east) {
                 .skip((long) (share * places.size()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /// With the neighbouring towns.
+    public Area widened() {
+        return new Area(south - LEAST, west - LEAST, north + LEAST, east + LEAST);
     }
 
     public boolean contains(Coordinate point) {

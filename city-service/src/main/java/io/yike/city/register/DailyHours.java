@@ -13,7 +13,7 @@ public record DailyHours(int opens, int closes) {
     private static final int DAY = 24 * 60;
     private static final String PART = "(早上|早|上午|中午|下午|晚上|晚|次日|凌晨)?([0-9]{1,2})(?:[:点时.](半|[0-9]{2})?分?)?";
     private static final Pattern SPAN = Pattern.compile("(?:每天|每日|周一至周日)?" + PART + "(?:-+|—+|–|~+|至|到)" + PART);
-    private static final Pattern ALL_DAY = Pattern.compile("全天(?:营业|候)?|(?:7[x×*])?24(?:小时|h)(?:营业)?|昼夜营业");
+    private static final Pattern ALL_DAY = Pattern.compile("全天(?:营业|候)?|(?:7[x×*])?24(?:小时|h|horas)(?:营业)?|24/7|昼夜营业");
 
     /// Reads `07:00-22:00`, `8点半至20点`, `24小时`, and their like.
     static Optional<DailyHours> read(String text) {

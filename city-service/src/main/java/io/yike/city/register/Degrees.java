@@ -17,18 +17,20 @@ record Degrees(double north, double east) {
             Pattern.compile("[()\\[\\]【】:]|东经|北纬|经度|纬度|(?<![A-Z])[EN](?![A-Z])", Pattern.CASE_INSENSITIVE);
 
     /// As nearly all are written.
-    private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,3}\\.[0-9]{1,15}");
+    private static final Pattern DECIMAL = Pattern.compile("[-+]?[0-9]{1,3}\\.[0-9]{1,30}(?:[eE][-+]?[0-9]{1,2})?");
 
-    /// As in `121.4737`, `121°28'25.3"` or `西经8.61`.
+    /// Both in one cell and with decimal commas, as in `41,151; -8,611`.
+    private static final Pattern COMMA_PAIR = Pattern.compile("(-?[0-9]+),([0-9]+)[,;/\\s]+(-?[0-9]+),([0-9]+)");
+
+    /// As in `121.4737`, `121°28'25.3"` or `西经8.61`. O is west (oeste).
     private static final Pattern ANGLE = Pattern.compile(
-            "(-|西经|南纬|[WS])?([0-9]{1,3}(?:\\.[0-9]+)?)"
-                    + "(?:[°度](?:([0-9]{1,2}(?:\\.[0-9]+)?)(?:['’′分](?:([0-9]{1,2}(?:\\.[0-9]+)?)(?:\"|”|″|秒|['’′]{2})?)?)?)?)?([WS])?");
+            "(-|西经|南纬|[WSO])?([0-9]{1,3}(?:\\.[0-9]+)?)"
+                    + "(?:[°度](?:([0-9]{1,2}(?:\\.[0-9]+)?)(?:['’′分](?:([0-9]{1,2}(?:\\.[0-9]+)?)(?:\"|”|″|秒|['’′]{2})?)?)?)?)?([WSO])?");
 
     /// From two columns, or from one with both; empty where there are none, or zeros.
     static Optional<Degrees> read(Map<String, String> fields) {
         String place = fields.getOrDefault("place", "");
-        String[] both =
-                place.isEmpty() ? new String[] {""} : BETWEEN.split(plain(place).strip(), 2);
+        String[] both = place.isEmpty() ? new String[] {""} : split(plain(place).strip());
         Optional<Double> east = angle(fields.getOrDefault("longitude", both[0]));
         Optional<Double> north = angle(fields.getOrDefault("latitude", both.length > 1 ? both[1] : ""));
         return east.isEmpty() || north.isEmpty() || (east.get() == 0 && north.get() == 0)
@@ -36,13 +38,20 @@ record Degrees(double north, double east) {
                 : Optional.of(new Degrees(north.get(), east.get()));
     }
 
+    private static String[] split(String place) {
+        Matcher pair = COMMA_PAIR.matcher(place);
+        return BETWEEN.split(pair.matches() ? pair.replaceFirst("$1.$2 $3.$4") : place, 2);
+    }
+
     /// Whoever takes a ring or a letter for the sign of degrees means them.
     private static String plain(String text) {
-        String normal = Normalizer.normalize(text.replaceAll("[º˚]", "°"), Normalizer.Form.NFKC);
+        String normal = Normalizer.normalize(text.replaceAll("[º˚]", "°").replace('\u2212', '-'), Normalizer.Form.NFKC);
         return AROUND.matcher(normal).replaceAll("");
     }
 
-    private static Optional<Double> angle(String text) {
+    /// No angle reaches 1,000, so a comma is always the decimal mark.
+    private static Optional<Double> angle(String written) {
+        String text = written.replace(',', '.');
         if (DECIMAL.matcher(text).matches()) {
             return Optional.of(Double.valueOf(text));
         }
@@ -64,7 +73,11 @@ record Degrees(double north, double east) {
     }
 
     Optional<Coordinate> asWritten(Area city, Datum datum) {
-        return areOnEarth() ? Optional.of(datum.toWgs84(north, east)).filter(city::contains) : Optional.empty();
+        try {
+            return areOnEarth() ? Optional.of(datum.toWgs84(north, east)).filter(city::contains) : Optional.empty();
+        } catch (IllegalArgumentException shiftedOffTheEarth) {
+            return Optional.empty();
+        }
     }
 
     boolean areOnEarth() {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param trade as written where it tells more than the name what can be mended there, or where nobody knows the
 /// category; left out likewise
 /// @param isClosed for good; left out where the line does not say so
+/// @param weekly the hours where they differ by weekday or have a break; left out otherwise
 public record Entry(
         String name,
         @Nullable String kind,
@@ -30,7 +31,8 @@ public record Entry(
         @Nullable Boolean isChain,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer squareMetres,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String trade,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean isClosed) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean isClosed,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WeeklyHours weekly) {
 
     /// What somebody says who is no register.
     public static Entry told(
@@ -46,6 +48,7 @@ public record Entry(
                 "",
                 null,
                 isChain,
+                null,
                 null,
                 null,
                 null);
@@ -66,6 +69,7 @@ public record Entry(
                 isChain,
                 squareMetres,
                 trade,
-                isClosed);
+                isClosed,
+                weekly);
     }
 }

@@ -1,5 +1,6 @@
 package io.yike.city.register;
 
+import io.yike.tables.ReadOptions;
 import io.yike.tables.TableRow;
 import io.yike.travel.Datum;
 import java.util.List;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param datum of its longitudes and latitudes; GCJ-02 for what was taken from a Chinese map
 /// @param city where its outlets must lie; null: where most of them do
 /// @param kinds what its trades are called here
-public record Intake(Datum datum, @Nullable Area city, Kinds kinds) {
+public record Intake(Datum datum, @Nullable Area city, Kinds kinds, ReadOptions options) {
 
     Area cityOf(List<TableRow> rows) {
         return city == null

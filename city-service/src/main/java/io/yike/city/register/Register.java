@@ -1,5 +1,11 @@
 package io.yike.city.register;
 
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import io.yike.tables.TableReading;
+import io.yike.tables.Figure;
+import io.yike.tables.DecimalMark;
+import io.yike.tables.Cells;
 import io.yike.city.objects.ObjectWords;
 import io.yike.tables.Columns;
 import io.yike.tables.Columns.Like;
@@ -24,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// taken, or waits for review, or is refused, and says why. Titles, blank lines, totals and notes are no lines.
 ///
 /// @param ignored columns that nobody reads
-public record Register(List<Line> lines, List<String> ignored) {
+public record Register(List<Line> lines, List<String> ignored, TableReading reading) {
 
     private static final Columns COLUMNS = new Columns(
             Map.ofEntries(
@@ -32,50 +38,58 @@ public record Register(List<Line> lines, List<String> ignored) {
                             "name",
                             List.of(
                                     "网点名称", "店铺名称", "门店名称", "商户名称", "商铺名称", "招牌名称", "店名", "企业名称", "单位名称", "名称",
-                                    "字号名称")),
+                                    "字号名称", "nome", "nome do estabelecimento", "designação", "denominação", "estabelecimento", "nome fantasia")),
                     Map.entry(
-                            "kind", List.of("业态", "业态类型", "经营业态", "类别", "行业", "分类", "类型", "经营类别", "category", "type")),
-                    Map.entry("district", List.of("所属街道", "街道", "街镇", "镇街", "所属街镇", "乡镇", "district")),
-                    Map.entry("address", List.of("详细地址", "经营地址", "地址", "经营场所", "门牌地址", "住所")),
-                    Map.entry("longitude", List.of("经度", "lng", "lon", "东经")),
+                            "kind", List.of("业态", "业态类型", "经营业态", "类别", "行业", "分类", "类型", "经营类别", "category", "type", "categoria", "tipo", "atividade", "actividade", "ramo", "fclass")),
+                    Map.entry("district", List.of("所属街道", "街道", "街镇", "镇街", "所属街镇", "乡镇", "district", "freguesia", "bairro")),
+                    Map.entry("address", List.of("详细地址", "经营地址", "地址", "经营场所", "门牌地址", "住所", "morada", "endereço", "addr:full", "addr:street", "rua")),
+                    Map.entry("houseNumber", List.of("addr:housenumber", "número de porta", "nº de porta", "porta")),
+                    Map.entry("shop", List.of()),
+                    Map.entry("amenity", List.of()),
+                    Map.entry("craft", List.of()),
+                    Map.entry("leisure", List.of()),
+                    Map.entry("longitude", List.of("经度", "lng", "lon", "东经", "long")),
                     Map.entry("latitude", List.of("纬度", "lat", "北纬")),
-                    Map.entry("place", List.of("经纬度", "坐标", "位置坐标", "coordinates")),
+                    Map.entry("place", List.of("经纬度", "坐标", "位置坐标", "coordinates", "coordenadas")),
                     Map.entry("code", List.of("统一社会信用代码", "社会信用代码", "信用代码", "营业执照号", "credit code")),
-                    Map.entry("hours", List.of("营业时间", "经营时间", "开放时间", "营业时段", "opening hours")),
-                    Map.entry("phone", List.of("联系电话", "电话", "联系方式", "手机", "手机号", "电话号码")),
-                    Map.entry("chain", List.of("是否连锁", "连锁", "chain")),
-                    Map.entry("status", List.of("经营状态", "营业状态", "登记状态", "企业状态", "存续状态", "状态", "status")),
-                    Map.entry("area", List.of("经营面积", "营业面积", "使用面积", "建筑面积", "面积", "floor area"))),
+                    Map.entry("hours", List.of("营业时间", "经营时间", "开放时间", "营业时段", "opening hours", "horário", "horário de funcionamento")),
+                    Map.entry("phone", List.of("联系电话", "电话", "联系方式", "手机", "手机号", "电话号码", "telefone", "telemóvel", "contacto")),
+                    Map.entry("chain", List.of("是否连锁", "连锁", "chain", "cadeia", "rede")),
+                    Map.entry("status", List.of("经营状态", "营业状态", "登记状态", "企业状态", "存续状态", "状态", "status", "situação")),
+                    Map.entry("area", List.of("经营面积", "营业面积", "使用面积", "建筑面积", "面积", "floor area", "área de venda", "área útil"))),
             List.of(
                     new Like("place", List.of("经纬度")),
                     new Like("longitude", List.of("经度", "longitude")),
                     new Like("latitude", List.of("纬度", "latitude")),
                     new Like("place", List.of("坐标")),
                     new Like("area", List.of("面积")),
-                    new Like("phone", List.of("电话", "手机", "phone", "telephone")),
-                    new Like("hours", List.of("营业时", "经营时", "服务时", "hours")),
+                    new Like("phone", List.of("电话", "手机", "phone", "telefone")),
+                    new Like("hours", List.of("营业时", "经营时", "服务时", "hours", "horario")),
                     new Like("code", List.of("信用代码", "执照号")),
                     new Like("chain", List.of("连锁")),
                     new Like("status", List.of("状态")),
                     new Like("kind", List.of("业态", "类别", "类型", "行业")),
-                    new Like("address", List.of("地址", "地点", "门牌", "address")),
+                    new Like("address", List.of("地址", "地点", "门牌", "address", "morada", "endereco")),
                     new Like("district", List.of("街道", "街镇", "乡镇")),
-                    new Like("name", List.of("名称", "店名", "招牌", "商户", "name"))));
-    private static final Pattern NOTE = Pattern.compile(
-            "(?:合计|总计|小计|共计|汇总|注|备注|说明|填表人|填报人|制表|审核|total|note)(?:[^\\p{L}].*|人.*|单位.*)?", Pattern.CASE_INSENSITIVE);
+                    new Like("name", List.of("名称", "店名", "招牌", "商户", "name", "nome")))).withNumbers("area");
+
+    /// OpenStreetMap keys that hold a kind; an export has a column for each.
+    private static final List<String> OSM_KEYS = List.of("shop", "amenity", "craft", "leisure");
+
+    private static final int LONGEST_NAME = 200;
+
 
     /// Says nothing of what an outlet offers; its name may.
     private static final Pattern GENERAL =
-            Pattern.compile("|(?:其他|其它|个体|综合|批发|零售|和|商业|商贸|商户|(?:生活|居民|社区)?服务|网点|店铺|门店|业|类|/|-)+");
+            Pattern.compile("|(?:其他|其它|个体|综合|批发|零售|和|商业|商贸|商户|(?:生活|居民|社区)?服务|网点|店铺|门店|业|类|/|-){1,30}|yes|(?i:outros?|comércio|serviços)");
 
-    private static final Pattern METRES = Pattern.compile("[0-9][0-9,]*(?:\\.[0-9]+)?");
     private static final int LARGEST = 1_000_000;
-    private static final Pattern YES = Pattern.compile("是|√|✓|连锁|有|y|yes|true|1", Pattern.CASE_INSENSITIVE);
-    private static final Pattern NO = Pattern.compile("否|×|x|非连锁|不是|无|n|no|false|0", Pattern.CASE_INSENSITIVE);
+    private static final Pattern YES = Pattern.compile("是|√|✓|连锁|有|y|yes|sim|true|1", Pattern.CASE_INSENSITIVE);
+    private static final Pattern NO = Pattern.compile("否|×|x|非连锁|不是|无|n|no|não|nao|false|0", Pattern.CASE_INSENSITIVE);
 
     /// Not for a while, as 停业 and 歇业 may be.
     private static final Pattern CLOSED =
-            Pattern.compile("(?<!未|非)(?:注销|吊销|撤销|关闭|关停|闭店|关店|已关|倒闭|迁出|搬离|closed)", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("(?<!未|非)(?:注销|吊销|撤销|关闭|关停|闭店|关店|已关|倒闭|迁出|搬离|closed|encerrad[oa](?! temp))", Pattern.CASE_INSENSITIVE);
 
     private static final ObjectWords WORDS = ObjectWords.usual();
 
@@ -83,38 +97,29 @@ public record Register(List<Line> lines, List<String> ignored) {
     ///
     /// @throws io.yike.tables.UnreadableTable if it is no table with such columns
     public static Register read(Path file, Intake intake) throws IOException {
-        return read(file, intake, false);
-    }
-
-    /// Reads a workbook, too.
-    ///
-    /// @param allSheets of it; else it must be clear which one is meant
-    public static Register read(Path file, Intake intake, boolean allSheets) throws IOException {
-        try (Table table = allSheets ? Table.openAll(file, COLUMNS) : Table.open(file, COLUMNS, null)) {
-            List<TableRow> rows = new ArrayList<>();
-            for (TableRow row = table.next(); row != null; row = table.next()) {
-                if (!isNote(row)) {
-                    rows.add(row);
+        try (Table table = Table.open(file, COLUMNS, intake.options())) {
+            List<TableRow> rows = Rows.all(table);
+            Area city = intake.cityOf(rows);
+            List<Line> lines = new ArrayList<>();
+            for (TableRow row : rows) {
+                Line line = line(row, intake, city, table.decimalMark());
+                lines.add(line);
+                if (line.verdict() == Verdict.REFUSED) {
+                    table.log().skipped(row, row.flaw() == null ? "name_missing" : "unreadable");
+                } else {
+                    table.log().used(row, () -> sample(line.entry()));
                 }
             }
-            Area city = intake.cityOf(rows);
-            return new Register(
-                    rows.stream().map(row -> line(row, intake, city)).toList(),
-                    table.heading().ignored());
+            return new Register(List.copyOf(lines), table.ignored(), table.reading());
         }
     }
 
-    /// Totals and notes stand below the lines, and have neither an address nor a place.
-    static boolean isNote(TableRow row) {
-        String first =
-                row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
-        return row.flaw() == null
-                && !row.fields().containsKey("address")
-                && !row.fields().containsKey("longitude")
-                && NOTE.matcher(first).matches();
+    private static Map<String, String> sample(Entry entry) {
+        return Rows.sample(
+                entry.place(), "name", entry.name(), "kind", entry.kind(), "address", entry.address(), "area", entry.squareMetres());
     }
 
-    private static Line line(TableRow row, Intake intake, Area city) {
+    private static Line line(TableRow row, Intake intake, Area city, DecimalMark mark) {
         List<Flaw> flaws = new ArrayList<>();
         Map<String, String> fields = row.fields();
         String name = fields.getOrDefault("name", "");
@@ -124,9 +129,9 @@ public record Register(List<Line> lines, List<String> ignored) {
         } else if (name.isEmpty()) {
             flaws.add(Flaw.NAME_MISSING);
         }
-        String written = fields.getOrDefault("kind", "");
-        String told = GENERAL.matcher(written).matches() ? name : written;
-        Optional<String> kind = intake.kinds().find(told);
+        List<String> tags = OSM_KEYS.stream().flatMap(key -> Stream.ofNullable(fields.get(key))).toList();
+        String written = fields.getOrDefault("kind", tags.isEmpty() ? "" : tags.getFirst());
+        Optional<String> kind = kind(fields, tags, name, intake.kinds());
         if (kind.isEmpty()) {
             flaws.add(Flaw.KIND_UNKNOWN);
         }
@@ -138,25 +143,42 @@ public record Register(List<Line> lines, List<String> ignored) {
         }
         String hours = fields.getOrDefault("hours", "");
         Optional<DailyHours> open = DailyHours.read(hours);
-        if (open.isEmpty() && hours.length() > 1) {
+        Optional<WeeklyHours> weekly = open.isPresent() ? Optional.empty() : WeeklyHours.read(hours);
+        if (open.isEmpty() && weekly.isEmpty() && hours.length() > 1) {
             flaws.add(Flaw.HOURS_UNKNOWN);
         }
         String chain = fields.getOrDefault("chain", "");
         Entry entry = new Entry(
-                name,
+                Cells.cut(name, LONGEST_NAME),
                 kind.orElse(null),
                 fields.getOrDefault("district", ""),
-                fields.getOrDefault("address", ""),
+                address(fields),
                 place.orElse(null),
                 creditCode.orElse(null),
                 fields.getOrDefault("phone", ""),
                 hours,
                 open.orElse(null),
                 YES.matcher(chain).matches() ? Boolean.TRUE : NO.matcher(chain).matches() ? Boolean.FALSE : null,
-                squareMetres(fields.getOrDefault("area", "")),
+                squareMetres(fields.getOrDefault("area", ""), mark),
                 trade(written, name, kind.isPresent()),
-                CLOSED.matcher(fields.getOrDefault("status", "")).find() ? Boolean.TRUE : null);
+                CLOSED.matcher(fields.getOrDefault("status", "")).find() ? Boolean.TRUE : null,
+                weekly.orElse(null));
         return new Line(row.line(), List.copyOf(flaws), entry);
+    }
+
+    /// By the column of kinds, else by OpenStreetMap's tags, and by the name only where neither says anything.
+    private static Optional<String> kind(Map<String, String> fields, List<String> tags, String name, Kinds kinds) {
+        Predicate<String> isGeneral = GENERAL.asMatchPredicate();
+        String written = fields.getOrDefault("kind", "");
+        Optional<String> named = isGeneral.test(written) ? Optional.empty() : kinds.find(written);
+        return named.or(() -> tags.stream().flatMap(tag -> kinds.whole(tag).stream()).findFirst())
+                .or(() -> isGeneral.test(written) && tags.stream().allMatch(isGeneral) ? kinds.find(name) : Optional.empty());
+    }
+
+    private static String address(Map<String, String> fields) {
+        String street = fields.getOrDefault("address", "");
+        String number = fields.get("houseNumber");
+        return street.isEmpty() || number == null ? street : street + " " + number;
     }
 
     private static @Nullable String trade(String written, String name, boolean isKnown) {
@@ -168,13 +190,8 @@ public record Register(List<Line> lines, List<String> ignored) {
     }
 
     /// As in `120`, `约120㎡` or `1,200.5 平方米`.
-    static @Nullable Integer squareMetres(String text) {
-        Matcher number = METRES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC));
-        if (!number.find()) {
-            return null;
-        }
-        long metres = Math.round(
-                Double.parseDouble(Objects.requireNonNull(number.group()).replace(",", "")));
+    static @Nullable Integer squareMetres(String text, DecimalMark mark) {
+        long metres = Figure.find(text, mark).map(number -> Math.round(number.doubleValue())).orElse(0L);
         return metres > 0 && metres <= LARGEST ? Math.toIntExact(metres) : null;
     }
 

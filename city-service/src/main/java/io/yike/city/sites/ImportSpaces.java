@@ -35,11 +35,14 @@ class ImportSpaces {
 
     /// What became of the lines.
     ///
-    /// @param unplaced the numbers of those that name no space, or no place in the city
-    record Imported(int added, int known, List<Long> unplaced) {}
+    /// @param file as it was read
+    record Imported(int added, int known, IdleSpaces file) {}
 
+    /// Reads a file and adds its new spaces.
+    ///
+    /// @param trial a dry run: only counts them
     @Transactional
-    public Imported read(Path file, Intake intake) throws IOException {
+    public Imported read(Path file, Intake intake, boolean trial) throws IOException {
         IdleSpaces read = IdleSpaces.read(file, intake);
         spaces.lock();
         Map<String, List<Space>> known =
@@ -50,11 +53,13 @@ class ImportSpaces {
             List<Space> alike = known.computeIfAbsent(idle.name(), _ -> new ArrayList<>());
             if (alike.stream().noneMatch(space -> space.point().metresTo(idle.place()) <= THERE)) {
                 Space space = new Space(ids.next(), idle.name(), idle.place(), idle.squareMetres(), idle.kinds(), null);
-                spaces.add(space, now);
+                if (!trial) {
+                    spaces.add(space, now);
+                }
                 alike.add(space);
                 added++;
             }
         }
-        return new Imported(added, read.spaces().size() - added, read.unplaced());
+        return new Imported(added, read.spaces().size() - added, read);
     }
 }

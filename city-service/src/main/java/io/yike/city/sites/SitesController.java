@@ -4,6 +4,9 @@ import static io.yike.kit.wire.Words.constant;
 import static io.yike.kit.wire.Words.time;
 import static io.yike.kit.wire.Words.word;
 
+import org.jspecify.annotations.Nullable;
+import io.yike.city.wire.Readings;
+import io.yike.city.wire.Intakes;
 import io.yike.city.register.Intake;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.rules.Rules.Category;
@@ -52,9 +55,11 @@ import tools.jackson.databind.json.JsonMapper;
 class SitesController implements SitesApi {
 
     private static final int NAMED_LINES = 1_000;
+    private static final int NAMED_CATEGORIES = 100;
 
     private final Spaces spaces;
     private final ImportSpaces importSpaces;
+    private final Intakes intakes;
     private final StudySites studySites;
     private final Rulebooks rulebooks;
     private final Idempotency idempotency;
@@ -67,6 +72,7 @@ class SitesController implements SitesApi {
     SitesController(
             Spaces spaces,
             ImportSpaces importSpaces,
+            Intakes intakes,
             StudySites studySites,
             Rulebooks rulebooks,
             Idempotency idempotency,
@@ -77,6 +83,7 @@ class SitesController implements SitesApi {
             Clock clock) {
         this.spaces = spaces;
         this.importSpaces = importSpaces;
+        this.intakes = intakes;
         this.studySites = studySites;
         this.rulebooks = rulebooks;
         this.idempotency = idempotency;
@@ -116,21 +123,21 @@ class SitesController implements SitesApi {
     }
 
     @Override
-    public ResponseEntity<SpaceImportJson> importSpaces(String idempotencyKey, Resource body, String datum) {
+    public ResponseEntity<SpaceImportJson> importSpaces(String idempotencyKey, Resource body, String datum, Boolean trial,
+            @Nullable String columns, @Nullable String decimalMark, @Nullable String encoding) {
         currentCaller.get().require(Role.OPERATOR);
-        Intake intake = Uploads.intake(datum, rulebooks.rules());
-        return idempotency.once(
-                "importSpaces", idempotencyKey, datum + Uploads.hash(body), SpaceImportJson.class, () -> {
-                    Imported done = Uploads.read(body, file -> importSpaces.read(file, intake));
-                    if (done.added() + done.known() == 0) {
-                        throw Refusals.rule("nothing_imported", "No line of the file took effect", "name");
-                    }
-                    return ResponseEntity.status(HttpStatus.CREATED)
-                            .body(new SpaceImportJson(
-                                    done.added(),
-                                    done.known(),
-                                    done.unplaced().stream().limit(NAMED_LINES).toList()));
-                });
+        Intake intake = intakes.intake(datum, intakes.options(columns, decimalMark, encoding));
+        String request = datum + Uploads.hash(body) + (trial ? " trial" : "") + intake.options().choices();
+        return idempotency.once("importSpaces", idempotencyKey, request, SpaceImportJson.class, () -> {
+            Imported done = Uploads.read(body, file -> importSpaces.read(file, intake, trial));
+            if (done.added() + done.known() == 0 && !trial) {
+                throw Refusals.rule("nothing_imported", "No line of the file took effect", "name");
+            }
+            return ResponseEntity.status(HttpStatus.CREATED)
+                    .body(new SpaceImportJson(done.added(), done.known(), done.file().unplaced().stream().limit(NAMED_LINES).toList())
+                            .unknownCategories(done.file().unknownKinds().stream().limit(NAMED_CATEGORIES).toList())
+                            .reading(Readings.json(done.file().reading())));
+        });
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.yike.city.walking;
 
+import io.yike.tables.ReadOptions;
+import io.yike.city.register.PopulationTable.Dwelling;
+import io.yike.city.register.PopulationTable;
+import io.yike.city.register.Area;
 import io.yike.city.demand.Cell;
 import io.yike.city.reach.People;
 import io.yike.city.walking.Population.Home;
@@ -29,17 +33,6 @@ import org.springframework.transaction.annotation.Transactional;
 /// known, they are spread over its buildings by floor area; the total stays exact.
 @Service
 class ImportPopulation {
-
-    private static final Columns COLUMNS = new Columns(Map.of(
-            "lat", List.of("latitude", "纬度", "y"),
-            "lng", List.of("lon", "longitude", "经度", "x"),
-            "people", List.of("population", "residents", "人口", "人数", "人口数", "常住人口", "实有人口", "总人口", "pop", "z"),
-            "community", List.of("小区", "社区"),
-            "communityPeople", List.of("小区人口", "社区人口"),
-            "floorArea", List.of("area", "建筑面积", "面积"),
-            "district", List.of("所属街道", "街道", "街镇", "镇街", "乡镇")));
-
-    private static final int LONGEST_NAME = 120;
 
     /// Of people or square metres: a figure beyond it is a mistake.
     private static final int MOST = 2_000_000_000;
@@ -87,48 +80,21 @@ class ImportPopulation {
         }
     }
 
-    /// What is known from now on.
-    ///
-    /// @param skipped lines without a place, or without people
-    record Imported(Population.Census census, int skipped) {}
+    /// The population that the file describes.
+    record Imported(Population.Census census, PopulationTable.Summary file) {}
 
-    /// Reads it; empty if no line named a place with people.
+    /// Reads it, and replaces the population unless no line names a place with people.
     ///
+    /// @param city null to accept any place
+    /// @param trial a dry run: only counts
     /// @throws io.yike.tables.UnreadableTable if it is no table with these columns
     /// @throws ProblemException if a figure is beyond all measure
     @Transactional
-    public Optional<Imported> read(Path file, Datum datum) throws IOException {
+    public Imported read(Path file, Datum datum, @Nullable Area city, ReadOptions options, boolean trial) throws IOException {
         Map<Cell, Sum> cells = new TreeMap<>();
         Map<String, Community> communities = new HashMap<>();
-        int places = 0;
-        int skipped = 0;
-        try (Table table = Table.open(file, COLUMNS, null)) {
-            for (TableRow row = table.next(); row != null; row = table.next()) {
-                Optional<Coordinate> place = place(row, datum);
-                if (place.isEmpty()) {
-                    skipped++;
-                    continue;
-                }
-                Double people = number(row, "people");
-                String community = row.fields().get("community");
-                String named = row.fields().getOrDefault("district", "").strip();
-                String district = named.substring(0, Math.min(named.length(), LONGEST_NAME));
-                if (people != null) {
-                    cells.computeIfAbsent(Cell.of(place.get()), _ -> new Sum())
-                            .add(place.get(), Math.max(0, people), district);
-                    places++;
-                } else if (community != null) {
-                    Community whole = communities.computeIfAbsent(community, _ -> new Community());
-                    Double total = number(row, "communityPeople");
-                    Double area = number(row, "floorArea");
-                    whole.people = total == null ? whole.people : Math.round(Math.max(0, total));
-                    whole.buildings.add(new Building(place.get(), area == null ? 1 : Math.max(0, area), district));
-                    places++;
-                } else {
-                    skipped++;
-                }
-            }
-        }
+        PopulationTable.Summary summary =
+                PopulationTable.read(file, datum, city, options, dwelling -> add(dwelling, cells, communities));
         communities.values().forEach(community -> {
             long[] people = People.spread(
                     community.people,
@@ -141,17 +107,32 @@ class ImportPopulation {
                         .add(building.place(), (double) people[i], building.district());
             }
         });
-        if (places == 0) {
-            return Optional.empty();
-        }
         if (cells.values().stream().mapToDouble(cell -> cell.people).sum() > MOST) {
             throw tooMany("people", "all lines together");
         }
         Instant now = clock.instant();
         List<Home> homes = homes(cells);
-        population.replace(ids.next(), homes, places, now);
+        if (!trial && summary.used() > 0) {
+            population.replace(ids.next(), homes, summary.used(), now);
+        }
         long people = homes.stream().mapToLong(Home::people).sum();
-        return Optional.of(new Imported(new Population.Census(people, places, now), skipped));
+        return new Imported(new Population.Census(people, summary.used(), now), summary);
+    }
+
+    private static void add(Dwelling dwelling, Map<Cell, Sum> cells, Map<String, Community> communities) {
+        Double people = dwelling.people();
+        String community = dwelling.community();
+        if (people != null) {
+            cells.computeIfAbsent(Cell.of(dwelling.place()), _ -> new Sum())
+                    .add(dwelling.place(), bounded(people, "people", dwelling), dwelling.district());
+        } else if (community != null) {
+            Community whole = communities.computeIfAbsent(community, _ -> new Community());
+            Double total = dwelling.communityPeople();
+            Double area = dwelling.floorArea();
+            whole.people = total == null ? whole.people : Math.round(bounded(total, "communityPeople", dwelling));
+            whole.buildings.add(new Building(
+                    dwelling.place(), area == null ? 1 : bounded(area, "floorArea", dwelling), dwelling.district()));
+        }
     }
 
     /// What is left over of one cell goes to the next, so that the sum stays.
@@ -173,35 +154,12 @@ class ImportPopulation {
         return homes;
     }
 
-    /// Exchanged figures are put right where only so they are on the earth.
-    private static Optional<Coordinate> place(TableRow row, Datum datum) {
-        Double latitude = number(row, "lat");
-        Double longitude = number(row, "lng");
-        if (latitude == null || longitude == null) {
-            return Optional.empty();
-        }
-        boolean isExchanged = Math.abs(latitude) > 90 && Math.abs(longitude) <= 90;
-        double north = isExchanged ? longitude : latitude;
-        double east = isExchanged ? latitude : longitude;
-        return Math.abs(north) <= 90 && Math.abs(east) <= 180
-                ? Optional.of(datum.toWgs84(north, east))
-                : Optional.empty();
-    }
-
-    private static @Nullable Double number(TableRow row, String column) {
-        String text = row.fields().get(column);
-        double number;
-        try {
-            number = text == null
-                    ? Double.NaN
-                    : Double.parseDouble(text.replace(",", "").strip());
-        } catch (NumberFormatException noNumber) {
-            return null;
-        }
+    /// Grids mark a cell without data by a negative number.
+    private static double bounded(double number, String column, Dwelling dwelling) {
         if (number > MOST) {
-            throw tooMany(column, "line " + row.line());
+            throw tooMany(column, "line " + dwelling.line());
         }
-        return Double.isFinite(number) ? number : null;
+        return Math.max(0, number);
     }
 
     private static ProblemException tooMany(String column, String where) {

@@ -1,5 +1,9 @@
 package io.yike.city.walking;
 
+import org.jspecify.annotations.Nullable;
+import io.yike.tables.ReadOptions;
+import io.yike.city.wire.Readings;
+import io.yike.city.wire.Intakes;
 import io.yike.city.walking.ImportPopulation.Imported;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
@@ -21,30 +25,36 @@ import org.springframework.web.bind.annotation.RestController;
 class PeopleController implements PeopleApi {
 
     private final ImportPopulation importPopulation;
+    private final Intakes intakes;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
 
-    PeopleController(ImportPopulation importPopulation, Idempotency idempotency, CurrentCaller currentCaller) {
+    PeopleController(ImportPopulation importPopulation, Intakes intakes, Idempotency idempotency, CurrentCaller currentCaller) {
         this.importPopulation = importPopulation;
+        this.intakes = intakes;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
     }
 
     @Override
-    public ResponseEntity<PopulationJson> importPopulation(String idempotencyKey, Resource body, String datum) {
+    public ResponseEntity<PopulationJson> importPopulation(String idempotencyKey, Resource body, String datum, Boolean trial,
+            @Nullable String columns, @Nullable String decimalMark, @Nullable String encoding) {
         currentCaller.get().require(Role.OPERATOR);
         Datum given = Places.datum(datum);
-        return idempotency.once(
-                "importPopulation", idempotencyKey, datum + Uploads.hash(body), PopulationJson.class, () -> {
-                    Imported done = Uploads.read(body, file -> importPopulation.read(file, given))
-                            .orElseThrow(() ->
-                                    Refusals.rule("nothing_imported", "No line of the file took effect", "people"));
-                    return ResponseEntity.status(HttpStatus.CREATED)
-                            .body(new PopulationJson()
-                                    .people(done.census().people())
-                                    .places(done.census().places())
-                                    .skipped(done.skipped())
-                                    .importedAt(Words.time(done.census().importedAt())));
-                });
+        ReadOptions options = intakes.options(columns, decimalMark, encoding);
+        String request = datum + Uploads.hash(body) + (trial ? " trial" : "") + options.choices();
+        return idempotency.once("importPopulation", idempotencyKey, request, PopulationJson.class, () -> {
+            Imported done = Uploads.read(body, file -> importPopulation.read(file, given, intakes.surroundings(), options, trial));
+            if (done.census().places() == 0 && !trial) {
+                throw Refusals.rule("nothing_imported", "No line of the file took effect", "people");
+            }
+            return ResponseEntity.status(HttpStatus.CREATED)
+                    .body(new PopulationJson()
+                            .people(done.census().people())
+                            .places(done.census().places())
+                            .skipped(done.file().skipped())
+                            .reading(Readings.json(done.file().reading()))
+                            .importedAt(Words.time(done.census().importedAt())));
+        });
     }
 }

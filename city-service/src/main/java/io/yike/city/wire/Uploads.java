@@ -55,15 +55,6 @@ public final class Uploads {
         }
     }
 
-    /// What a register is read with.
-    ///
-    /// @param datum of its coordinates
-    public static Intake intake(String datum, Rules rules) {
-        Rules.Area named = rules.area();
-        Area city = named == null ? null : new Area(named.south(), named.west(), named.north(), named.east());
-        return new Intake(Places.datum(datum), city, new Kinds(rules.aliasesByCategory()));
-    }
-
     /// Tells one file from another.
     public static String hash(Resource body) {
         try {

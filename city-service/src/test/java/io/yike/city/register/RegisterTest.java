@@ -3,6 +3,7 @@ package io.yike.city.register;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.yike.tables.ReadOptions;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import java.io.IOException;
@@ -30,7 +31,8 @@ class RegisterTest {
             "hairdresser", List.of("理发"),
             "fresh_food", List.of("果蔬"),
             "convenience_store", List.of("便利店", "小超市")));
-    private static final Intake INTAKE = new Intake(Datum.GCJ02, new Area(31.0, 121.2, 31.2, 121.5), KINDS);
+    private static final ReadOptions CHINA = ReadOptions.in("CN");
+    private static final Intake INTAKE = new Intake(Datum.GCJ02, new Area(31.0, 121.2, 31.2, 121.5), KINDS, CHINA);
     private static final List<List<String>> ROWS = List.of(
             List.of("西城区网点台账（2026年）", "", "", "", "", "", "", ""),
             List.of("序号", "网点名称", "业态", "详细地址", "经度", "纬度", "统一社会信用代码", "营业时间"),
@@ -65,7 +67,7 @@ class RegisterTest {
     @Test
     void tellsFromTheOthersWhichPlacesAreMistakes() throws IOException {
         List<Line> lines =
-                Register.read(csv(), new Intake(Datum.GCJ02, null, KINDS)).lines();
+                Register.read(csv(), new Intake(Datum.GCJ02, null, KINDS, CHINA)).lines();
 
         assertThat(lines)
                 .extracting(Line::flaws)
@@ -88,7 +90,7 @@ class RegisterTest {
                 "商户招牌名称,门牌地址（详细）,GPS经度坐标,GPS纬度坐标\n" + others
                         + "店,一街5号,\"%s\",%s\n".formatted(east.replace("\"", "\"\""), north));
 
-        Register register = Register.read(file, new Intake(Datum.WGS84, null, KINDS));
+        Register register = Register.read(file, new Intake(Datum.WGS84, null, KINDS, CHINA));
 
         Coordinate place =
                 Objects.requireNonNull(register.lines().getLast().entry().place());
@@ -121,9 +123,13 @@ class RegisterTest {
 
     @Test
     void readsTheWorkbookLikeTheText() throws IOException {
+        Intake allSheets = new Intake(INTAKE.datum(), INTAKE.city(), KINDS, CHINA.withAllSheets(true));
+
         assertThat(Register.read(workbook(), INTAKE))
-                .isEqualTo(Register.read(csv(), INTAKE))
-                .isEqualTo(Register.read(workbook(), INTAKE, true));
+                .isEqualTo(Register.read(workbook(), allSheets))
+                .usingRecursiveComparison()
+                .ignoringFields("reading.encoding", "reading.encodings")
+                .isEqualTo(Register.read(csv(), INTAKE));
     }
 
     @ParameterizedTest

@@ -1,0 +1,90 @@
+package io.yike.city.register;
+
+import io.yike.tables.Cells;
+import io.yike.tables.Table;
+import io.yike.tables.TableRow;
+import io.yike.travel.Coordinate;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// What the city's three imports do alike with the rows of a table.
+final class Rows {
+
+    /// Longer than any name, address or opening hours.
+    private static final int LONGEST_FIELD = 300;
+
+    private static final Pattern NOTE = Pattern.compile(
+            "(?:合计|总计|小计|共计|汇总|注|备注|说明|填表人|填报人|制表|审核|(?:sub)?total|notes?|notas?|fonte)(?:[^\\p{L}].*|人.*|单位.*)?",
+            Pattern.CASE_INSENSITIVE);
+
+    private Rows() {}
+
+    /// The next row that is no total or note, without placeholders such as `#N/A`; null after the last.
+    static @Nullable TableRow next(Table table) throws IOException {
+        for (TableRow written = table.next(); written != null; written = table.next()) {
+            Map<String, String> fields = new HashMap<>();
+            written.fields().forEach((field, cell) -> {
+                if (!Cells.isPlaceholder(cell)) {
+                    fields.put(field, Cells.cut(cell, LONGEST_FIELD));
+                }
+            });
+            TableRow row = new TableRow(written.line(), written.cells(), fields, written.flaw());
+            if (!isNote(row)) {
+                return row;
+            }
+            table.log().skipped(row, "note");
+        }
+        return null;
+    }
+
+    static List<TableRow> all(Table table) throws IOException {
+        List<TableRow> rows = new ArrayList<>();
+        for (TableRow row = next(table); row != null; row = next(table)) {
+            rows.add(row);
+        }
+        return rows;
+    }
+
+    /// Totals and notes stand below the lines, and have neither an address nor a place.
+    private static boolean isNote(TableRow row) {
+        String first =
+                row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
+        return row.flaw() == null
+                && NOTE.matcher(first).matches()
+                && row.fields().getOrDefault("address", first).equals(first)
+                && Degrees.read(row.fields()).isEmpty();
+    }
+
+    /// The values of a sample row.
+    ///
+    /// @param others fields and their values in turn; those without a value are left out
+    static Map<String, String> sample(@Nullable Coordinate place, @Nullable Object... others) {
+        Map<String, String> values = new HashMap<>();
+        if (place != null) {
+            values.put("latitude", decimal(place.latitude()));
+            values.put("longitude", decimal(place.longitude()));
+        }
+        for (int i = 0; i < others.length; i += 2) {
+            Object value = others[i + 1];
+            String text = value instanceof Double number ? decimal(number) : value == null ? "" : value.toString();
+            if (!text.isEmpty()) {
+                values.put(String.valueOf(others[i]), text);
+            }
+        }
+        return values;
+    }
+
+    private static String decimal(double number) {
+        return BigDecimal.valueOf(number)
+                .setScale(6, RoundingMode.HALF_UP)
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+}

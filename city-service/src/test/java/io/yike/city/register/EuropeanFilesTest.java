@@ -1,0 +1,165 @@
+package io.yike.city.register;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.yike.city.register.IdleSpaces.Idle;
+import io.yike.city.register.PopulationTable.Dwelling;
+import io.yike.city.rules.Rules;
+import io.yike.tables.ReadOptions;
+import io.yike.tables.TableReading.SkippedRow;
+import io.yike.travel.Coordinate;
+import io.yike.travel.Datum;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Files as offices in Portugal save them, and as OpenStreetMap exports them.
+class EuropeanFilesTest {
+
+    private static final Kinds KINDS = new Kinds(JsonMapper.shared()
+            .readValue(Objects.requireNonNull(Rules.class.getResourceAsStream("/rulebook.json")), Rules.class)
+            .aliasesByCategory());
+    private static final Area PORTO = new Area(41.1, -8.7, 41.2, -8.5);
+    private static final Intake INTAKE = new Intake(Datum.WGS84, PORTO, KINDS, ReadOptions.in("PT"));
+    private static final Coordinate CENTRE = new Coordinate(41.151, -8.611);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void readsAPortugueseRegister() throws IOException {
+        Register register = Register.read(file("""
+                Designação;Categoria;Morada;Latitude;Longitude;Área (m²);NIF
+                Farmácia São João;Farmácia;Rua Um 1;41,151;-8,611;1.200,5;1
+                Talho do Zé;;Rua Dois 2;41,151;8,611 O;18,5;2
+                #N/D;Padaria;Rua Três 3;41,151;-8,611;;3
+                Total;;;;;1.219;
+                """), INTAKE);
+
+        assertThat(register.lines().subList(0, 2))
+                .extracting(Line::entry)
+                .extracting(Entry::name, Entry::kind, Entry::place, Entry::squareMetres)
+                .containsExactly(
+                        tuple("Farmácia São João", "pharmacy", CENTRE, 1_201),
+                        tuple("Talho do Zé", "fresh_food", CENTRE, 19));
+        assertThat(register.ignored()).containsExactly("NIF");
+        assertThat(register.reading().skippedRows())
+                .extracting(SkippedRow::line, SkippedRow::reason)
+                .containsExactly(tuple(4L, "name_missing"), tuple(5L, "note"));
+    }
+
+    @Test
+    void readsAnOpenStreetMapExport() throws IOException {
+        Register register = Register.read(file("""
+                name,shop,amenity,addr:street,addr:housenumber,opening_hours,@lat,@lon
+                A,butcher,,Rua Um,7,24/7,41.151,-8.611
+                B,,cafe,,,Mo-Fr 08:00-20:00,41.151,-8.611
+                Café Moda,clothes,,,,,41.151,-8.611
+                """), INTAKE);
+
+        assertThat(register.lines())
+                .extracting(line -> line.entry().kind(), line -> line.entry().address(), Line::flaws)
+                .containsExactly(
+                        tuple("fresh_food", "Rua Um 7", List.of()),
+                        tuple("tea_coffee", "", List.of()),
+                        tuple(null, "", List.of(Flaw.KIND_UNKNOWN)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "greengrocer, fresh_food",
+        "shop=bakery;pastry, bakery",
+        "fresh_food, fresh_food",
+        "FARMACIA, pharmacy",
+        "Restaurantes, restaurant",
+        "carpets, ''",
+        "bank, ''"
+    })
+    void findsKinds(String written, String kind) {
+        assertThat(KINDS.find(written).orElse("")).isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Mo-We 08:00-20:00 | 1:480-1200 2:480-1200 3:480-1200",
+                "Sa-Mo 22:00-02:00 | 1:1320-120 6:1320-120 7:1320-120",
+                "Mo 9:30-12:30, 14:30-19:00; PH off; Dec 25 off | 1:570-750 1:870-1140",
+                "Mo-We 09:00-18:00; Tu off; We 10:00-00:00 | 1:540-1080 3:600-1440",
+                "Mo 09:00-12:00, Mo, Su,PH 18:00-26:00 | 1:540-720 1:1080-120 7:1080-120",
+                "De segunda a terça das 9h às 19h30; Sáb. 9h-13h | 1:540-1170 2:540-1170 6:540-780"
+            })
+    void readsOpeningHours(String text, String periods) {
+        assertThat(WeeklyHours.read(text).orElseThrow().periods().stream()
+                        .map(period -> period.day().getValue() + ":" + period.opens() + "-" + period.closes())
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(periods);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Apr-Oct 09:00-20:00",
+                "Mo-Fr sunrise-sunset",
+                "Mo 25:00-26:00",
+                "Mo 09:00-13:00,12:00-18:00",
+                "Tu 11:00-13:00; 14:00-20:00",
+                "Mo-Fr 09:00-18:00; Sa[1] 09:00-12:00",
+                "off"
+            })
+    void doesNotGuessOpeningHours(String text) {
+        assertThat(WeeklyHours.read(text)).isEmpty();
+    }
+
+    @Test
+    void readsPopulationAndNamesSkippedRows() throws IOException {
+        List<Dwelling> dwellings = new ArrayList<>();
+        Path file = file("""
+                lat;lng;habitantes
+                41.151;-8.611;1.250
+                -8,611;41,151;840
+                41.151;-8.611;muitos
+                41.151;-8.611;
+                ;;5
+                38.7;-9.1;5
+                """);
+
+        PopulationTable.Summary summary =
+                PopulationTable.read(file, Datum.WGS84, PORTO, INTAKE.options(), dwellings::add);
+
+        assertThat(dwellings)
+                .extracting(Dwelling::place, Dwelling::people)
+                .containsExactly(tuple(CENTRE, 1_250.0), tuple(CENTRE, 840.0));
+        assertThat(summary.reading().skippedRows())
+                .extracting(SkippedRow::reason)
+                .containsExactly("people_invalid", "people_missing", "place_missing", "place_outside_city");
+    }
+
+    @Test
+    void readsTheCategoriesOfSpacesAndNamesUnknownOnes() throws IOException {
+        IdleSpaces read = IdleSpaces.read(file("""
+                nome;coordenadas;área;category
+                Quiosque;41,151 -8,611;18,5;pharmacy, car wash, banco
+                """), INTAKE);
+
+        assertThat(read.spaces()).containsExactly(new Idle("Quiosque", CENTRE, 19, List.of("pharmacy", "car_wash")));
+        assertThat(read.unknownKinds()).containsExactly("banco");
+    }
+
+    private Path file(String text) throws IOException {
+        return Files.writeString(folder.resolve("file.csv"), text, Charset.forName("windows-1252"));
+    }
+}
