@@ -73,6 +73,31 @@ class ItemFilesIT {
     }
 
     @Test
+    void aDryRunShowsUnknownColumnsAndTheUserAssignsThem() {
+        byte[] file =
+                "Lager\nNr;Ware;Betrag;Notiz\nb1;Brötchen;0,25;frisch\n".getBytes(Charset.forName("windows-1252"));
+        String trials = "/v1/stores/" + store + "/import-trials";
+
+        Answer refused = till.post(trials, file, CSV);
+        Answer columns = till.post(trials + "?columns=auto", file, CSV);
+        Answer imported = till.post(imports + "?columns=sku,name,price", file, CSV);
+
+        assertThat(refused.text("/fields/0/code")).isEqualTo("no_heading");
+        assertThat(columns.text("/reading/columns/1/heading"))
+                .as(columns.body())
+                .isEqualTo("Ware");
+        assertThat(columns.text("/reading/columns/1/example")).isEqualTo("Brötchen");
+        assertThat(imported.text("/ignoredColumns/0")).as(imported.body()).isEqualTo("Notiz");
+        assertThat(imported.text("/reading/skippedRows/0/text")).isEqualTo("Lager");
+        assertThat(till.get(imports + "/" + imported.text("/id")).text("/reading/sampleRows/0/values/name"))
+                .isEqualTo("Brötchen");
+        assertThat(price("b1")).isEqualTo(25);
+        assertThat(till.post(imports + "?columns=colour", file, CSV).text("/fields/0/code"))
+                .isEqualTo("unknown_field");
+        assertThat(till.post(imports + "?decimalMark=dash", file, CSV).status()).isEqualTo(400);
+    }
+
+    @Test
     void aPriceListChangesPricesOnly() {
         till.post(imports, "sku,name,price,onHand,licence\nmaotai,茅台,149900,6,alcohol\n", CSV);
 
@@ -217,7 +242,7 @@ class ItemFilesIT {
         ImportLines lines = new ImportLines() {
             @Override
             public ImportReport report() {
-                return new ImportReport(List.of(), List.of(), null, null);
+                return new ImportReport(List.of(), List.of(), null, null, null);
             }
 
             @Override

@@ -1,6 +1,7 @@
 package io.yike.store.stocking;
 
 import io.yike.payments.Money;
+import io.yike.tables.TableReading;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,13 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// @param ignored those of them that were not read
 /// @param priceUnit `major` or `minor`; null without prices
 /// @param changes of a trial, once it has ended
+/// @param reading of a table; null for NDJSON and for imports of earlier releases
 public record ImportReport(
         List<String> heading,
         List<String> ignored,
         @Nullable String priceUnit,
-        @Nullable Changes changes) {
+        @Nullable Changes changes,
+        @Nullable TableReading reading) {
 
-    static final ImportReport NONE = new ImportReport(List.of(), List.of(), null, null);
+    static final ImportReport NONE = new ImportReport(List.of(), List.of(), null, null, null);
 
     /// What would change.
     ///
@@ -29,6 +32,6 @@ public record ImportReport(
     public record PriceMove(String sku, String name, Money before, Money after) {}
 
     ImportReport with(Changes found) {
-        return new ImportReport(heading, ignored, priceUnit, found);
+        return new ImportReport(heading, ignored, priceUnit, found, reading);
     }
 }

@@ -6,12 +6,17 @@ import static io.yike.kit.wire.Words.word;
 
 import io.yike.contracts.store.model.ImportChangesJson;
 import io.yike.contracts.store.model.ImportErrorJson;
+import io.yike.contracts.store.model.ItemFileColumnJson;
+import io.yike.contracts.store.model.ItemFileReadingJson;
+import io.yike.contracts.store.model.ItemFileSampleRowJson;
+import io.yike.contracts.store.model.ItemFileSkippedRowJson;
 import io.yike.contracts.store.model.ItemImportJson;
 import io.yike.contracts.store.model.PriceMoveJson;
 import io.yike.store.stocking.ImportReport;
 import io.yike.store.stocking.ItemImports.ItemImport;
 import io.yike.store.stocking.ItemImports.LineError;
 import io.yike.store.wire.Wire;
+import io.yike.tables.TableReading;
 import java.util.List;
 import java.util.Locale;
 
@@ -42,7 +47,29 @@ final class ImportWire {
         if (report.priceUnit() != null) {
             json.priceUnit(ItemImportJson.PriceUnitEnum.fromValue(report.priceUnit()));
         }
+        if (report.reading() != null) {
+            json.reading(reading(report.reading()));
+        }
         return report.changes() == null ? json : json.changes(changes(report.changes()));
+    }
+
+    private static ItemFileReadingJson reading(TableReading reading) {
+        return new ItemFileReadingJson()
+                .encoding(reading.encoding())
+                .encodings(reading.encodings())
+                .decimalMark(reading.decimalMark())
+                .headingLine(reading.headingLine())
+                .fields(reading.fields())
+                .columns(reading.columns().stream()
+                        .map(column -> new ItemFileColumnJson(column.heading(), column.example()).field(column.field()))
+                        .toList())
+                .sampleRows(reading.sampleRows().stream()
+                        .map(row -> new ItemFileSampleRowJson(row.line(), row.values()))
+                        .toList())
+                .skippedCount(reading.skippedCount())
+                .skippedRows(reading.skippedRows().stream()
+                        .map(row -> new ItemFileSkippedRowJson(row.line(), row.reason(), row.text()))
+                        .toList());
     }
 
     private static ImportChangesJson changes(ImportReport.Changes changes) {

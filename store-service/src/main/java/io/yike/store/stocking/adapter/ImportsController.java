@@ -4,6 +4,7 @@ import static io.yike.kit.wire.Words.constant;
 
 import io.yike.contracts.store.api.ImportsApi;
 import io.yike.contracts.store.model.ItemImportJson;
+import io.yike.facts.CityFacts;
 import io.yike.kit.http.BodyTooLarge;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
@@ -20,6 +21,7 @@ import io.yike.store.stocking.ItemImports;
 import io.yike.store.stocking.ItemImports.ItemImport;
 import io.yike.store.stocking.ItemImports.LineError;
 import io.yike.tables.MoneyUnit;
+import io.yike.tables.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
@@ -67,6 +69,7 @@ class ImportsController {
     private final StoreAccess access;
     private final CurrentCaller currentCaller;
     private final StoreSettings settings;
+    private final CityFacts city;
     private final JsonMapper json;
     private final Clock clock;
 
@@ -76,6 +79,7 @@ class ImportsController {
             StoreAccess access,
             CurrentCaller currentCaller,
             StoreSettings settings,
+            CityFacts city,
             JsonMapper json,
             Clock clock) {
         this.importItems = importItems;
@@ -83,6 +87,7 @@ class ImportsController {
         this.access = access;
         this.currentCaller = currentCaller;
         this.settings = settings;
+        this.city = city;
         this.json = json;
         this.clock = clock;
     }
@@ -99,6 +104,11 @@ class ImportsController {
             @RequestParam(value = "countedAt", required = false)
                     @DateTimeFormat(iso = DateTimeFormat.ISO.DATE_TIME)
                     @Nullable OffsetDateTime countedAt,
+            @RequestParam(value = "columns", required = false)
+                    @Pattern(regexp = "[A-Za-z,]+") @Size(max = 4000) @Nullable String columns,
+            @RequestParam(value = "decimalMark", required = false) @Pattern(regexp = "point|comma") @Nullable String decimalMark,
+            @RequestParam(value = "encoding", required = false)
+                    @Pattern(regexp = "[A-Za-z0-9_-]+") @Size(max = 40) @Nullable String encoding,
             HttpServletRequest request)
             throws IOException, HttpMediaTypeNotSupportedException {
         Store store = access.own(storeId);
@@ -106,12 +116,16 @@ class ImportsController {
             throw new HttpMediaTypeNotSupportedException(contentType, TABLES);
         }
         FileTerms terms = new FileTerms(
-                contentType.getCharset(),
+                ReadOptions.in(city.country())
+                        .declaring(contentType.getCharset())
+                        .choosing(columns, decimalMark, encoding),
                 priceUnit == null ? null : constant(MoneyUnit.class, priceUnit),
                 settings.currency(),
                 countedAt == null ? clock.instant() : countedAt.toInstant(),
                 store.profile().zone());
-        String said = (priceUnit == null ? "" : priceUnit) + (countedAt == null ? "" : countedAt.toInstant());
+        String said = (priceUnit == null ? "" : priceUnit)
+                + (countedAt == null ? "" : countedAt.toInstant())
+                + terms.options().choices();
         boolean isTrial = request.getRequestURI().endsWith("/import-trials");
         try (Upload upload = Upload.take(request.getInputStream(), said);
                 ImportLines lines = open(storeId, upload, terms, NDJSON.equalsTypeAndSubtype(contentType))) {

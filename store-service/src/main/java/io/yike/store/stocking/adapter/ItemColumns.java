@@ -44,7 +44,12 @@ final class ItemColumns {
             "retail price",
             "selling price",
             "sale price",
-            "unit price");
+            "unit price",
+            "pvp",
+            "preço de venda",
+            "preço com iva",
+            "preço",
+            "preço unitário");
 
     static final Columns ALL = columns();
 
@@ -53,21 +58,84 @@ final class ItemColumns {
     private static Columns columns() {
         Map<String, List<String>> aliases = new HashMap<>();
         FIELDS.forEach(field -> aliases.put(field, List.of()));
-        aliases.put("sku", List.of("商品编码", "商品编号", "货号", "商品代码", "编码", "编号", "item no", "item code", "product code"));
-        aliases.put("barcode", List.of("条码", "条形码", "商品条码", "商品条形码", "国际条码", "ean", "ean13", "upc", "gtin"));
-        aliases.put("name", List.of("商品名称", "品名", "商品名", "名称", "商品", "product name", "item name", "title", "product"));
+        aliases.put(
+                "sku",
+                List.of(
+                        "商品编码",
+                        "商品编号",
+                        "货号",
+                        "商品代码",
+                        "编码",
+                        "编号",
+                        "item no",
+                        "item code",
+                        "product code",
+                        "referência",
+                        "ref",
+                        "código",
+                        "código do artigo",
+                        "código do produto",
+                        "cód"));
+        aliases.put(
+                "barcode",
+                List.of(
+                        "条码",
+                        "条形码",
+                        "商品条码",
+                        "商品条形码",
+                        "国际条码",
+                        "ean",
+                        "ean13",
+                        "upc",
+                        "gtin",
+                        "código de barras",
+                        "cód barras"));
+        aliases.put(
+                "name",
+                List.of(
+                        "商品名称",
+                        "品名",
+                        "商品名",
+                        "名称",
+                        "商品",
+                        "product name",
+                        "item name",
+                        "title",
+                        "product",
+                        "nome",
+                        "designação",
+                        "produto",
+                        "artigo",
+                        "descrição"));
         // Not a mere "quantity": that may be what was sold.
-        aliases.put("onHand", List.of("库存", "库存数量", "库存量", "现有库存", "当前库存", "实际库存", "stock", "in stock", "inventory"));
-        aliases.put("countedAt", List.of("盘点时间", "库存时间", "counted"));
-        aliases.put("licence", List.of("许可", "证照", "license"));
-        aliases.put("category", List.of("商品分类", "分类", "类别", "品类", "类目"));
-        aliases.put("picture", List.of("商品图片", "图片", "image", "photo"));
-        aliases.put("onSale", List.of("是否上架", "上架", "上架状态", "在售"));
-        aliases.put("currency", List.of("币种", "货币"));
+        aliases.put(
+                "onHand",
+                List.of(
+                        "库存",
+                        "库存数量",
+                        "库存量",
+                        "现有库存",
+                        "当前库存",
+                        "实际库存",
+                        "stock",
+                        "in stock",
+                        "inventory",
+                        "existências",
+                        "estoque",
+                        "stock atual",
+                        "em stock"));
+        aliases.put("countedAt", List.of("盘点时间", "库存时间", "counted", "data da contagem"));
+        aliases.put("licence", List.of("许可", "证照", "license", "licença"));
+        aliases.put("category", List.of("商品分类", "分类", "类别", "品类", "类目", "categoria", "família", "secção"));
+        aliases.put("picture", List.of("商品图片", "图片", "image", "photo", "imagem", "foto"));
+        aliases.put("onSale", List.of("是否上架", "上架", "上架状态", "在售", "à venda", "ativo"));
+        aliases.put("currency", List.of("币种", "货币", "moeda"));
+        aliases.put("cold", List.of("refrigerado"));
         aliases.put("price", PRICES);
-        aliases.put(PRICE_IN_MAJOR, with("元", "yuan", "rmb", "cny"));
-        aliases.put(PRICE_IN_MINOR, with("分", "fen"));
-        return new Columns(aliases);
+        aliases.put(PRICE_IN_MAJOR, with("元", "yuan", "rmb", "cny", "eur", "euro", "euros"));
+        aliases.put(PRICE_IN_MINOR, with("分", "fen", "cents", "cêntimos", "centavos"));
+        return new Columns(aliases)
+                .withNumbers("price", PRICE_IN_MAJOR, PRICE_IN_MINOR, "onHand", "weightGrams", "volumeMillilitres");
     }
 
     /// `售价(元)`, `price_yuan`.

@@ -2,14 +2,19 @@ package io.yike.store.stocking.adapter;
 
 import static io.yike.kit.wire.Words.word;
 
+import io.yike.payments.Money;
 import io.yike.store.stocking.ImportLines;
 import io.yike.store.stocking.ImportReport;
 import io.yike.store.stocking.ItemImports.LineError;
+import io.yike.store.stocking.ItemSetting;
+import io.yike.tables.CurrencySigns;
 import io.yike.tables.Figure;
 import io.yike.tables.Heading;
 import io.yike.tables.MoneyUnit;
 import io.yike.tables.RowFlaw;
 import io.yike.tables.Table;
+import io.yike.tables.TableReading;
+import io.yike.tables.TableReading.Column;
 import io.yike.tables.TableRow;
 import io.yike.tables.UnreadableTable;
 import java.io.IOException;
@@ -22,8 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Items in a table as somebody saved it. The heading names the fields; whether prices are in yuan or in fen is told
-/// from all of them, before the first line is read.
+/// Items in a table as somebody saved it. The heading names the fields; whether prices are in major or minor units
+/// is detected from all of them, before the first line is read.
 final class ItemTable implements ImportLines {
 
     private static final int FIRST_PRICES = 1_000;
@@ -49,20 +54,25 @@ final class ItemTable implements ImportLines {
         try {
             Prices prices;
             // Closed before it is read again: an open workbook holds all of its texts.
-            try (Table table = Table.open(file, ItemColumns.ALL, terms.encoding())) {
-                Heading heading = table.heading();
-                if (!heading.has(skuColumn(heading))) {
-                    throw new Malformed("sku", "column_missing", "The column is missing");
-                }
-                if (heading.places().size() == 1) {
-                    throw new Malformed("price", "column_missing", "There is nothing but SKUs");
+            try (Table table = Table.open(file, ItemColumns.ALL, terms.options())) {
+                if (!terms.options().assignsColumns()) {
+                    requireColumns(table.heading());
                 }
                 prices = prices(table, terms);
             }
-            return new ItemTable(Table.open(file, ItemColumns.ALL, terms.encoding()), prices);
+            return new ItemTable(Table.open(file, ItemColumns.ALL, terms.options()), prices);
         } catch (UnreadableTable unreadable) {
             throw new Malformed(
                     "body", unreadable.kind().name().toLowerCase(Locale.ROOT), String.valueOf(unreadable.getMessage()));
+        }
+    }
+
+    private static void requireColumns(Heading heading) throws Malformed {
+        if (!heading.has(skuColumn(heading))) {
+            throw new Malformed("sku", "column_missing", "The column is missing");
+        }
+        if (heading.places().size() == 1) {
+            throw new Malformed("price", "column_missing", "There is nothing but SKUs");
         }
     }
 
@@ -90,6 +100,14 @@ final class ItemTable implements ImportLines {
         if (price == null) {
             return new Prices(terms, Map.of());
         }
+        Optional<String> sign = CurrencySigns.inHeading(heading.text(price));
+        if (sign.isPresent() && !CurrencySigns.allows(sign.get(), terms.currency())) {
+            throw new Malformed(
+                    "price", "currency_not_supported", "The heading names another currency than " + terms.currency());
+        }
+        if (terms.currencyDigits() == 0) {
+            return new Prices(terms.in(MoneyUnit.MAJOR), Map.of());
+        }
         if (!price.equals("price")) {
             boolean isMajor = price.equals(ItemColumns.PRICE_IN_MAJOR);
             return new Prices(terms.in(isMajor ? MoneyUnit.MAJOR : MoneyUnit.MINOR), Map.of());
@@ -97,21 +115,26 @@ final class ItemTable implements ImportLines {
         if (terms.priceUnit() != null) {
             return new Prices(terms, Map.of());
         }
+        if (sign.isPresent()) {
+            return new Prices(terms.in(MoneyUnit.MAJOR), Map.of());
+        }
         MoneyUnit.Census census = new MoneyUnit.Census();
         Map<String, Figure> first = new HashMap<>();
         for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
-            Optional<Figure> figure = Figure.read(row.fields().getOrDefault(price, ""));
+            Optional<Figure> figure = Figure.read(row.fields().getOrDefault(price, ""), table.decimalMark());
             figure.ifPresent(census::add);
             String code = row.fields().getOrDefault(skuColumn(heading), "");
             if (figure.isPresent() && first.size() < FIRST_PRICES && LineFields.isSku(code)) {
                 first.put(code, figure.get());
             }
         }
-        // The contract's own column is in fen unless its amounts say otherwise; people write yuan in theirs.
-        boolean isOurs =
-                price.equalsIgnoreCase(heading.texts().get(heading.places().getOrDefault(price, 0)));
+        // The contract's own column is in minor units unless its amounts show otherwise; people write major units.
+        boolean isOurs = price.equalsIgnoreCase(heading.text(price));
         FileTerms told = terms.in(census.told(isOurs ? MoneyUnit.MINOR : null)
-                .orElseThrow(() -> new Malformed("price", "price_unit_unclear", "Are the prices in yuan or in fen?")));
+                .orElseThrow(() -> new Malformed(
+                        "price",
+                        "price_unit_unclear",
+                        "Set priceUnit: the prices could be in major or in minor units")));
         Map<String, Long> minor = new HashMap<>();
         first.forEach((code, figure) -> minor.put(
                 code, figure.value().movePointRight(told.digitsToMinor()).longValue()));
@@ -128,11 +151,39 @@ final class ItemTable implements ImportLines {
         Heading heading = table.heading();
         List<String> ignored = new ArrayList<>(heading.ignored());
         if (priceColumn != null && !priceColumn.equals("price") && heading.has("price")) {
-            ignored.add(heading.texts().get(heading.places().getOrDefault("price", 0)));
+            ignored.add(heading.text("price"));
         }
         MoneyUnit unit = terms.priceUnit();
         return new ImportReport(
-                heading.texts(), ignored, priceColumn == null || unit == null ? null : word(unit), null);
+                heading.texts(), ignored, priceColumn == null || unit == null ? null : word(unit), null, reading());
+    }
+
+    /// Users see one field `price`, whichever unit its heading names.
+    private TableReading reading() {
+        TableReading reading = table.reading();
+        return reading.with(
+                ItemColumns.FIELDS,
+                reading.columns().stream()
+                        .map(column -> new Column(column.heading(), shownField(column.field()), column.example()))
+                        .toList());
+    }
+
+    private @Nullable String shownField(@Nullable String field) {
+        if (field == null || !field.startsWith("price")) {
+            return field;
+        }
+        return field.equals(priceColumn) ? "price" : null;
+    }
+
+    private static Map<String, String> sample(ItemSetting setting) {
+        Map<String, String> values = new HashMap<>(Map.of("sku", setting.sku()));
+        Optional.ofNullable(setting.statement().name()).ifPresent(name -> values.put("name", name));
+        Optional.ofNullable(setting.statement().category()).ifPresent(category -> values.put("category", category));
+        Optional.ofNullable(setting.statement().price())
+                .map(Money::amount)
+                .ifPresent(price -> values.put("price", price.toString()));
+        Optional.ofNullable(setting.counted()).ifPresent(count -> values.put("onHand", count.toString()));
+        return values;
     }
 
     @Override
@@ -144,13 +195,18 @@ final class ItemTable implements ImportLines {
         if (row.flaw() != null) {
             return new Line.Bad(new LineError(row.line(), null, code(row.flaw()), null, row.cells()));
         }
-        return new LineFields(
+        Line line = new LineFields(
                         row.line(),
                         row.cells(),
                         fields(row),
                         table.heading().places().keySet(),
-                        terms)
+                        terms,
+                        table.decimalMark())
                 .read();
+        if (line instanceof Line.Good good) {
+            table.log().used(row, () -> sample(good.setting()));
+        }
+        return line;
     }
 
     /// By the names of the contract.

@@ -10,6 +10,9 @@ import io.yike.store.stocking.ItemImports.LineError;
 import io.yike.store.stocking.ItemSetting;
 import io.yike.store.stocking.domain.Statement;
 import io.yike.store.stocking.domain.Statement.Stated;
+import io.yike.tables.Cells;
+import io.yike.tables.CurrencySigns;
+import io.yike.tables.DecimalMark;
 import io.yike.tables.Figure;
 import io.yike.tables.LocalTimes;
 import java.math.BigDecimal;
@@ -33,8 +36,6 @@ final class LineFields {
     private static final Pattern CURRENCY = Pattern.compile("[A-Z]{3}");
     /// Saved in an encoding without Chinese, or cut in two: `???? 330ml`.
     private static final Pattern LETTERS_LOST = Pattern.compile(".*(?:\uFFFD|\\?\\?|\\p{L}\\?\\p{L}).*|\\?");
-    /// What a formula came to that failed.
-    private static final Pattern FORMULA_FAILED = Pattern.compile("#(?:N/A|REF!|VALUE!|NAME\\?|DIV/0!|NULL!|NUM!)");
 
     private static final int LONGEST_SKU = 64;
     private static final int LONGEST_NAME = 200;
@@ -44,28 +45,36 @@ final class LineFields {
     private static final long MOST_PIECES = 1_000_000;
     private static final long LARGEST_SIZE = 1_000_000;
 
-    private static final Set<String> YES = Set.of("true", "yes", "1", "是");
-    private static final Set<String> NO = Set.of("false", "no", "0", "否");
-    private static final Set<String> ON_SALE = Set.of("上架", "在售", "已上架");
-    private static final Set<String> OFF_SALE = Set.of("下架", "停售", "已下架", "未上架");
+    private static final Set<String> YES = Set.of("true", "yes", "1", "是", "sim", "verdadeiro");
+    private static final Set<String> NO = Set.of("false", "no", "0", "否", "não", "nao", "falso");
+    private static final Set<String> ON_SALE = Set.of("上架", "在售", "已上架", "ativo", "activo");
+    private static final Set<String> OFF_SALE = Set.of("下架", "停售", "已下架", "未上架", "inativo", "inactivo");
 
     private final long line;
     private final List<String> cells;
     private final Map<String, String> fields;
     private final Set<String> named;
     private final FileTerms terms;
+    private final DecimalMark mark;
 
     /// Of one line.
     ///
     /// @param cells as they were sent
     /// @param fields absent and empty ones left out
     /// @param named all that the line speaks of, empty ones too
-    LineFields(long line, List<String> cells, Map<String, String> fields, Set<String> named, FileTerms terms) {
+    LineFields(
+            long line,
+            List<String> cells,
+            Map<String, String> fields,
+            Set<String> named,
+            FileTerms terms,
+            DecimalMark mark) {
         this.line = line;
         this.cells = cells;
         this.fields = fields;
         this.named = named;
         this.terms = terms;
+        this.mark = mark;
     }
 
     Line read() {
@@ -91,7 +100,7 @@ final class LineFields {
                             sku,
                             statement,
                             flag("onSale", ON_SALE, OFF_SALE),
-                            onHand == null ? null : (int) number("onHand", onHand, 0, MOST_PIECES),
+                            onHand == null ? null : count("onHand", onHand, MOST_PIECES),
                             onHand == null ? null : countedAt()));
         } catch (Fault fault) {
             return new Line.Bad(new LineError(line, fault.field, fault.code, null, cells));
@@ -100,6 +109,9 @@ final class LineFields {
 
     private String sku() throws Fault {
         String sku = code("sku", required("sku"));
+        if (Cells.isPlaceholder(sku)) {
+            throw new Fault("sku", "required");
+        }
         if (!isSku(sku)) {
             throw new Fault("sku", "malformed");
         }
@@ -152,12 +164,15 @@ final class LineFields {
                 && LETTERS_LOST.matcher(value).matches()) {
             throw new Fault(field, "letters_lost");
         }
-        if (!isText(value)
-                || value.indexOf('\n') >= 0
-                || (value.startsWith("#") && FORMULA_FAILED.matcher(value).matches())) {
+        if (!isText(value) || value.indexOf('\n') >= 0 || isFailedFormula(value)) {
             throw new Fault(field, "malformed");
         }
-        return value;
+        return Normalizer.normalize(value, Normalizer.Form.NFC);
+    }
+
+    /// `None` may be the name of a category, but `#N/A` and `NaN` are not.
+    private static boolean isFailedFormula(String value) {
+        return (value.startsWith("#") || value.equalsIgnoreCase("nan")) && Cells.isPlaceholder(value);
     }
 
     /// Whether it can be kept as it is: PostgreSQL holds no U+0000, and of half a surrogate pair a question mark.
@@ -201,7 +216,7 @@ final class LineFields {
 
     private @Nullable Integer size(String field) throws Fault {
         String size = fields.get(field);
-        return size == null ? null : (int) number(field, size, 0, LARGEST_SIZE);
+        return size == null ? null : count(field, size, LARGEST_SIZE);
     }
 
     private String required(String field) throws Fault {
@@ -221,18 +236,22 @@ final class LineFields {
         if (!CURRENCY.matcher(currency).matches()) {
             throw new Fault("currency", "malformed");
         }
-        if (!terms.isOfCurrency(price)) {
+        Figure figure = figure("price", price);
+        if (!CurrencySigns.allows(figure.sign(), terms.currency())) {
             throw new Fault("currency", "currency_not_supported");
         }
-        return new Money(number("price", price, terms.digitsToMinor(), HIGHEST_PRICE), currency);
+        return new Money(whole("price", figure.value().movePointRight(terms.digitsToMinor()), HIGHEST_PRICE), currency);
     }
 
-    /// A whole number, once its point has moved.
-    private static long number(String field, String text, int digits, long most) throws Fault {
-        BigDecimal number = Figure.read(text)
-                .orElseThrow(() -> new Fault(field, "malformed"))
-                .value()
-                .movePointRight(digits);
+    private Figure figure(String field, String text) throws Fault {
+        return Figure.read(text, mark).orElseThrow(() -> new Fault(field, "malformed"));
+    }
+
+    private int count(String field, String text, long most) throws Fault {
+        return (int) whole(field, figure(field, text).value(), most);
+    }
+
+    private static long whole(String field, BigDecimal number, long most) throws Fault {
         if (number.stripTrailingZeros().scale() > 0) {
             throw new Fault(field, "malformed");
         }
@@ -267,7 +286,7 @@ final class LineFields {
         try {
             return Rfc3339.dateTime(text).toInstant();
         } catch (DateTimeException withoutOffset) {
-            return LocalTimes.read(text)
+            return LocalTimes.read(text, terms.options().conventions().dateOrder())
                     .map(time -> time.atZone(terms.zone()).toInstant())
                     .orElseThrow(() -> new Fault("countedAt", "malformed"));
         }

@@ -3,6 +3,7 @@ package io.yike.store.stocking.adapter;
 import io.yike.store.stocking.ImportLines;
 import io.yike.store.stocking.ImportReport;
 import io.yike.store.stocking.ItemImports.LineError;
+import io.yike.tables.DecimalMark;
 import io.yike.tables.TextFile;
 import io.yike.tables.UnreadableTable;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class NdjsonLines implements ImportLines {
     /// @throws Malformed if it is no text
     static NdjsonLines open(Path file, FileTerms terms, JsonMapper json) throws IOException {
         try {
-            return new NdjsonLines(TextFile.open(file, terms.encoding()), json, terms);
+            return new NdjsonLines(TextFile.open(file, terms.options()), json, terms);
         } catch (UnreadableTable noText) {
             throw new Malformed("body", "malformed", "The body is not UTF-8");
         }
@@ -46,7 +47,7 @@ final class NdjsonLines implements ImportLines {
 
     @Override
     public ImportReport report() {
-        return new ImportReport(ItemColumns.FIELDS, List.of(), null, null);
+        return new ImportReport(ItemColumns.FIELDS, List.of(), null, null, null);
     }
 
     @Override
@@ -104,7 +105,7 @@ final class NdjsonLines implements ImportLines {
         List<String> cells = ItemColumns.FIELDS.stream()
                 .map(field -> fields.getOrDefault(field, ""))
                 .toList();
-        return new LineFields(number, cells, fields, named, terms).read();
+        return new LineFields(number, cells, fields, named, terms, DecimalMark.POINT).read();
     }
 
     private Line unreadable(@Nullable String field, String code, String message) {

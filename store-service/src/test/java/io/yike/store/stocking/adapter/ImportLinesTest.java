@@ -11,6 +11,7 @@ import io.yike.store.stocking.ItemSetting;
 import io.yike.store.stocking.domain.Statement;
 import io.yike.store.stocking.domain.Statement.Stated;
 import io.yike.tables.MoneyUnit;
+import io.yike.tables.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,12 @@ import tools.jackson.databind.json.JsonMapper;
 class ImportLinesTest {
 
     private static final Instant COUNTED = Instant.parse("2026-12-18T04:00:00Z");
-    private static final FileTerms TERMS = new FileTerms(null, null, "CNY", COUNTED, ZoneId.of("Asia/Shanghai"));
+    private static final FileTerms TERMS =
+            new FileTerms(ReadOptions.in("CN"), null, "CNY", COUNTED, ZoneId.of("Asia/Shanghai"));
+    private static final FileTerms PORTO =
+            new FileTerms(ReadOptions.in("PT"), null, "EUR", COUNTED, ZoneId.of("Europe/Lisbon"));
+    private static final FileTerms TOKYO =
+            new FileTerms(ReadOptions.in("JP"), null, "JPY", COUNTED, ZoneId.of("Asia/Tokyo"));
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -150,6 +156,43 @@ class ImportLinesTest {
     }
 
     @Test
+    void readsAPortugueseFile() throws IOException {
+        List<Line> lines = lines("""
+                Código de barras;Designação;Família;PVP;Existências;Data da contagem
+                5601234567892;Pão de água;Padaria;0,25 €;1.250;01/02/2026 08:00
+                """, PORTO);
+
+        assertThat(((Line.Good) lines.getFirst()).setting())
+                .isEqualTo(new ItemSetting(
+                        "5601234567892",
+                        new Statement("Pão de água", new Money(25, "EUR"), null, null, "Padaria", null, null),
+                        null,
+                        1_250,
+                        Instant.parse("2026-02-01T08:00:00Z")));
+    }
+
+    @Test
+    void readsPricesWithTheDecimalsAndSignsOfTheCurrency() throws IOException {
+        assertThat(prices("sku;Preço (€)\na;350\nb;1.200\n", PORTO)).containsExactly(35_000L, 120_000L);
+        assertThat(prices("sku;preço\na;1.499,90 EUR\nb;2\n", PORTO)).containsExactly(149_990L, 200L);
+        assertThat(prices("sku;unit price\na;128\nb;¥1,200\nc;98円\n", TOKYO)).containsExactly(128L, 1_200L, 98L);
+        assertThat(lines("sku;price\na;3.5\nb;3元\n", TOKYO))
+                .extracting(ImportLinesTest::shown)
+                .containsExactly("2 price malformed", "3 currency currency_not_supported");
+        assertThatExceptionOfType(ImportLines.Malformed.class)
+                .isThrownBy(() -> lines("sku;售价(元)\na;3\n", PORTO))
+                .satisfies(malformed -> assertThat(malformed.code()).isEqualTo("currency_not_supported"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NaN", "nan", "#N/A", "#N/D", "#REF!", "NULL", "None"})
+    void aPlaceholderIsNoSku(String placeholder) throws IOException {
+        assertThat(lines("sku,name,price\n" + placeholder + ",A,1\nNAN-1,NAN,1\n", TERMS))
+                .extracting(ImportLinesTest::shown)
+                .containsExactly("2 sku required", "3 ok");
+    }
+
+    @Test
     void refusesAFileThatNamesNoItems() {
         assertUnreadable("", "body", "no_heading");
         assertUnreadable("name,price\nA,1", "sku", "column_missing");
@@ -228,7 +271,12 @@ class ImportLinesTest {
     }
 
     private List<Long> prices(String text) throws IOException {
-        return settings(text).stream()
+        return prices(text, TERMS);
+    }
+
+    private List<Long> prices(String text, FileTerms terms) throws IOException {
+        return lines(text, terms).stream()
+                .map(line -> ((Line.Good) line).setting())
                 .map(setting -> setting.statement().price())
                 .map(price -> price == null ? -1 : price.amount())
                 .toList();
