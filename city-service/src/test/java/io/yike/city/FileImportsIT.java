@@ -19,8 +19,7 @@ class FileImportsIT extends InACity {
         long before = count("population_import");
 
         Answer trial = post(
-                "/v1/population-imports?trial=true",
-                "lat;lng;people\n31.151;121.611;1.250\n31.148;121.607;840\n;;7\n");
+                "/v1/population-imports?trial=true", "lat;lng;people\n31.151;121.611;1.250\n31.148;121.607;840\n;;7\n");
 
         assertThat(trial.text("/people")).as(trial.body()).isEqualTo("2090");
         assertThat(trial.text("/reading/skippedRows/0/line")).isEqualTo("4");
@@ -36,7 +35,9 @@ class FileImportsIT extends InACity {
         Answer columns = post("/v1/space-imports?trial=true&columns=auto", file);
         Answer trial = post(assigned + "&trial=true", file);
 
-        assertThat(columns.text("/reading/columns/2/heading")).as(columns.body()).isEqualTo("Länge");
+        assertThat(columns.text("/reading/columns/2/heading"))
+                .as(columns.body())
+                .isEqualTo("Länge");
         assertThat(trial.text("/reading/sampleRows/0/values/latitude")).isEqualTo("30.151");
         assertThat(count("idle_space")).isEqualTo(before);
         assertThat(post(assigned, file).text("/added")).isEqualTo("1");

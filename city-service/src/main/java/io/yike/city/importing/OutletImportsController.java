@@ -4,8 +4,6 @@ import static io.yike.kit.wire.Words.constant;
 import static io.yike.kit.wire.Words.time;
 import static io.yike.kit.wire.Words.word;
 
-import io.yike.city.wire.Readings;
-import io.yike.city.wire.Intakes;
 import io.yike.city.importing.ImportOutlets.Decided;
 import io.yike.city.importing.ImportOutlets.Decision;
 import io.yike.city.importing.OutletImports.ImportLine;
@@ -16,7 +14,9 @@ import io.yike.city.register.Entry;
 import io.yike.city.register.Intake;
 import io.yike.city.register.Register;
 import io.yike.city.rules.Rulebooks;
+import io.yike.city.wire.Intakes;
 import io.yike.city.wire.Places;
+import io.yike.city.wire.Readings;
 import io.yike.city.wire.Refusals;
 import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.OutletImportsApi;
@@ -81,11 +81,20 @@ class OutletImportsController implements OutletImportsApi {
             String datum,
             Boolean trial,
             Boolean allSheets,
-            @Nullable String name, @Nullable String columns, @Nullable String decimalMark, @Nullable String encoding) {
+            @Nullable String name,
+            @Nullable String columns,
+            @Nullable String decimalMark,
+            @Nullable String encoding) {
         currentCaller.get().require(Role.OPERATOR);
-        Intake intake = intakes.intake(datum, intakes.options(columns, decimalMark, encoding).withAllSheets(allSheets));
+        Intake intake = intakes.intake(
+                datum, intakes.options(columns, decimalMark, encoding).withAllSheets(allSheets));
         String said = String.join(
-                " ", datum, trial.toString(), allSheets.toString(), String.valueOf(name), Uploads.hash(body) + intake.options().choices());
+                " ",
+                datum,
+                trial.toString(),
+                allSheets.toString(),
+                String.valueOf(name),
+                Uploads.hash(body) + intake.options().choices());
         return idempotency.once("importOutlets", idempotencyKey, said, OutletImportJson.class, () -> {
             Register register = Uploads.read(body, file -> Register.read(file, intake));
             if (register.lines().isEmpty()) {
@@ -170,7 +179,8 @@ class OutletImportsController implements OutletImportsApi {
                 .added(done.added())
                 .merged(done.merged())
                 .unchanged(done.unchanged())
-                .ignoredColumns(done.ignoredColumns().stream().limit(NAMED_COLUMNS).toList())
+                .ignoredColumns(
+                        done.ignoredColumns().stream().limit(NAMED_COLUMNS).toList())
                 .importedAt(time(done.importedAt()));
     }
 

@@ -19,6 +19,9 @@ record Degrees(double north, double east) {
     /// As nearly all are written.
     private static final Pattern DECIMAL = Pattern.compile("[-+]?[0-9]{1,3}\\.[0-9]{1,30}(?:[eE][-+]?[0-9]{1,2})?");
 
+    /// A negative number in a spreadsheet's accounting formats: `(8.611)` or `8.611-`.
+    private static final Pattern ACCOUNTING = Pattern.compile("\\([0-9.]+\\)|[0-9.]+-");
+
     /// Both in one cell and with decimal commas, as in `41,151; -8,611`.
     private static final Pattern COMMA_PAIR = Pattern.compile("(-?[0-9]+),([0-9]+)[,;/\\s]+(-?[0-9]+),([0-9]+)");
 
@@ -54,6 +57,9 @@ record Degrees(double north, double east) {
         String text = written.replace(',', '.');
         if (DECIMAL.matcher(text).matches()) {
             return Optional.of(Double.valueOf(text));
+        }
+        if (ACCOUNTING.matcher(text).matches()) {
+            return angle(text.replaceAll("[()-]", "")).map(degrees -> -degrees);
         }
         Matcher angle = ANGLE.matcher(plain(text).replaceAll("\\s", ""));
         if (!angle.matches()) {

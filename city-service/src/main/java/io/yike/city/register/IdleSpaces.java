@@ -1,20 +1,20 @@
 package io.yike.city.register;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import io.yike.tables.TableReading;
 import io.yike.tables.Cells;
 import io.yike.tables.Columns;
 import io.yike.tables.Columns.Like;
 import io.yike.tables.Table;
+import io.yike.tables.TableReading;
 import io.yike.tables.TableRow;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -25,23 +25,36 @@ import org.jspecify.annotations.Nullable;
 public record IdleSpaces(List<Idle> spaces, List<Long> unplaced, List<String> unknownKinds, TableReading reading) {
 
     private static final Columns COLUMNS = new Columns(
-            Map.of(
-                    "name", List.of("名称", "铺位", "商铺名称", "空间名称", "nome", "designação", "espaço"),
-                    "address", List.of("地址", "详细地址", "morada", "endereço"),
-                    "longitude", List.of("经度", "lng", "lon", "long"),
-                    "latitude", List.of("纬度", "lat"),
-                    "place", List.of("经纬度", "坐标", "coordinates", "coordenadas"),
-                    "area", List.of("面积", "squareMetres", "floor area", "área útil", "m2"),
-                    "kinds", List.of("可开业态", "适合业态", "categories", "category", "kind", "type", "categorias", "categoria", "usos", "uso", "tipo")),
-            List.of(
-                    new Like("place", List.of("经纬度")),
-                    new Like("longitude", List.of("经度")),
-                    new Like("latitude", List.of("纬度")),
-                    new Like("place", List.of("坐标")),
-                    new Like("area", List.of("面积", "平方")),
-                    new Like("kinds", List.of("业态", "用途", "类型")),
-                    new Like("address", List.of("地址", "位置", "门牌")),
-                    new Like("name", List.of("名称", "铺位", "商铺", "编号")))).withNumbers("area");
+                    Map.of(
+                            "name", List.of("名称", "铺位", "商铺名称", "空间名称", "nome", "designação", "espaço"),
+                            "address", List.of("地址", "详细地址", "morada", "endereço"),
+                            "longitude", List.of("经度", "lng", "lon", "long"),
+                            "latitude", List.of("纬度", "lat"),
+                            "place", List.of("经纬度", "坐标", "coordinates", "coordenadas"),
+                            "area", List.of("面积", "squareMetres", "floor area", "área útil", "m2"),
+                            "kinds",
+                                    List.of(
+                                            "可开业态",
+                                            "适合业态",
+                                            "categories",
+                                            "category",
+                                            "kind",
+                                            "type",
+                                            "categorias",
+                                            "categoria",
+                                            "usos",
+                                            "uso",
+                                            "tipo")),
+                    List.of(
+                            new Like("place", List.of("经纬度")),
+                            new Like("longitude", List.of("经度")),
+                            new Like("latitude", List.of("纬度")),
+                            new Like("place", List.of("坐标")),
+                            new Like("area", List.of("面积", "平方")),
+                            new Like("kinds", List.of("业态", "用途", "类型")),
+                            new Like("address", List.of("地址", "位置", "门牌")),
+                            new Like("name", List.of("名称", "铺位", "商铺", "编号"))))
+            .withNumbers("area");
     private static final Pattern BETWEEN = Pattern.compile("\\s*[、，,;；/|]\\s*");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final int LONGEST_NAME = 120;
@@ -96,7 +109,13 @@ public record IdleSpaces(List<Idle> spaces, List<Long> unplaced, List<String> un
 
     private static Map<String, String> sample(Idle idle) {
         return Rows.sample(
-                idle.place(), "name", idle.name(), "area", idle.squareMetres(), "kinds", String.join(",", idle.kinds()));
+                idle.place(),
+                "name",
+                idle.name(),
+                "area",
+                idle.squareMetres(),
+                "kinds",
+                String.join(",", idle.kinds()));
     }
 
     /// A blank may separate two kinds (`药店 理发`) or belong to one (`car wash`).

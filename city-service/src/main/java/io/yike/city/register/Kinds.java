@@ -66,7 +66,8 @@ public final class Kinds {
         return Optional.ofNullable(byWord.get(folded(text)))
                 .or(() -> Arrays.stream(OSM_KEY.matcher(text).replaceFirst("").split(";", -1))
                         .map(Kinds::folded)
-                        .flatMap(value -> Optional.ofNullable(byWord.getOrDefault(value, byWholeText.get(value))).stream())
+                        .flatMap(value ->
+                                Optional.ofNullable(byWord.getOrDefault(value, byWholeText.get(value))).stream())
                         .findFirst());
     }
 

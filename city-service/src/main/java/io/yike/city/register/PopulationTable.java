@@ -27,9 +27,23 @@ public final class PopulationTable {
                     "place", List.of("经纬度", "坐标", "coordinates", "coordenadas"),
                     "people",
                             List.of(
-                                    "population", "residents", "人口", "人数", "人口数", "常住人口", "实有人口", "总人口", "pop", "z",
-                                    "população", "população residente", "habitantes", "residentes", "pessoas",
-                                    "moradores", "n_individuos"),
+                                    "population",
+                                    "residents",
+                                    "人口",
+                                    "人数",
+                                    "人口数",
+                                    "常住人口",
+                                    "实有人口",
+                                    "总人口",
+                                    "pop",
+                                    "z",
+                                    "população",
+                                    "população residente",
+                                    "habitantes",
+                                    "residentes",
+                                    "pessoas",
+                                    "moradores",
+                                    "n_individuos"),
                     "community", List.of("小区", "社区", "comunidade", "urbanização", "condomínio"),
                     "communityPeople", List.of("小区人口", "社区人口", "população da comunidade"),
                     "floorArea", List.of("area", "建筑面积", "面积", "área construída"),
@@ -104,7 +118,8 @@ public final class PopulationTable {
         if (degrees == null) {
             return Optional.of("place_missing");
         }
-        Coordinate place = degrees.within(city == null ? Area.EARTH : city, datum).orElse(null);
+        Coordinate place =
+                degrees.within(city == null ? Area.EARTH : city, datum).orElse(null);
         if (place == null) {
             return Optional.of("place_outside_city");
         }

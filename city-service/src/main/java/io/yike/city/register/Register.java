@@ -1,29 +1,26 @@
 package io.yike.city.register;
 
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import io.yike.tables.TableReading;
-import io.yike.tables.Figure;
-import io.yike.tables.DecimalMark;
-import io.yike.tables.Cells;
 import io.yike.city.objects.ObjectWords;
+import io.yike.tables.Cells;
 import io.yike.tables.Columns;
 import io.yike.tables.Columns.Like;
+import io.yike.tables.DecimalMark;
+import io.yike.tables.Figure;
 import io.yike.tables.Table;
+import io.yike.tables.TableReading;
 import io.yike.tables.TableRow;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A register of outlets as offices hand it over, as separated text or as a workbook. No line vanishes: each is
@@ -33,63 +30,144 @@ import org.jspecify.annotations.Nullable;
 public record Register(List<Line> lines, List<String> ignored, TableReading reading) {
 
     private static final Columns COLUMNS = new Columns(
-            Map.ofEntries(
-                    Map.entry(
-                            "name",
-                            List.of(
-                                    "网点名称", "店铺名称", "门店名称", "商户名称", "商铺名称", "招牌名称", "店名", "企业名称", "单位名称", "名称",
-                                    "字号名称", "nome", "nome do estabelecimento", "designação", "denominação", "estabelecimento", "nome fantasia")),
-                    Map.entry(
-                            "kind", List.of("业态", "业态类型", "经营业态", "类别", "行业", "分类", "类型", "经营类别", "category", "type", "categoria", "tipo", "atividade", "actividade", "ramo", "fclass")),
-                    Map.entry("district", List.of("所属街道", "街道", "街镇", "镇街", "所属街镇", "乡镇", "district", "freguesia", "bairro")),
-                    Map.entry("address", List.of("详细地址", "经营地址", "地址", "经营场所", "门牌地址", "住所", "morada", "endereço", "addr:full", "addr:street", "rua")),
-                    Map.entry("houseNumber", List.of("addr:housenumber", "número de porta", "nº de porta", "porta")),
-                    Map.entry("shop", List.of()),
-                    Map.entry("amenity", List.of()),
-                    Map.entry("craft", List.of()),
-                    Map.entry("leisure", List.of()),
-                    Map.entry("longitude", List.of("经度", "lng", "lon", "东经", "long")),
-                    Map.entry("latitude", List.of("纬度", "lat", "北纬")),
-                    Map.entry("place", List.of("经纬度", "坐标", "位置坐标", "coordinates", "coordenadas")),
-                    Map.entry("code", List.of("统一社会信用代码", "社会信用代码", "信用代码", "营业执照号", "credit code")),
-                    Map.entry("hours", List.of("营业时间", "经营时间", "开放时间", "营业时段", "opening hours", "horário", "horário de funcionamento")),
-                    Map.entry("phone", List.of("联系电话", "电话", "联系方式", "手机", "手机号", "电话号码", "telefone", "telemóvel", "contacto")),
-                    Map.entry("chain", List.of("是否连锁", "连锁", "chain", "cadeia", "rede")),
-                    Map.entry("status", List.of("经营状态", "营业状态", "登记状态", "企业状态", "存续状态", "状态", "status", "situação")),
-                    Map.entry("area", List.of("经营面积", "营业面积", "使用面积", "建筑面积", "面积", "floor area", "área de venda", "área útil"))),
-            List.of(
-                    new Like("place", List.of("经纬度")),
-                    new Like("longitude", List.of("经度", "longitude")),
-                    new Like("latitude", List.of("纬度", "latitude")),
-                    new Like("place", List.of("坐标")),
-                    new Like("area", List.of("面积")),
-                    new Like("phone", List.of("电话", "手机", "phone", "telefone")),
-                    new Like("hours", List.of("营业时", "经营时", "服务时", "hours", "horario")),
-                    new Like("code", List.of("信用代码", "执照号")),
-                    new Like("chain", List.of("连锁")),
-                    new Like("status", List.of("状态")),
-                    new Like("kind", List.of("业态", "类别", "类型", "行业")),
-                    new Like("address", List.of("地址", "地点", "门牌", "address", "morada", "endereco")),
-                    new Like("district", List.of("街道", "街镇", "乡镇")),
-                    new Like("name", List.of("名称", "店名", "招牌", "商户", "name", "nome")))).withNumbers("area");
+                    Map.ofEntries(
+                            Map.entry(
+                                    "name",
+                                    List.of(
+                                            "网点名称",
+                                            "店铺名称",
+                                            "门店名称",
+                                            "商户名称",
+                                            "商铺名称",
+                                            "招牌名称",
+                                            "店名",
+                                            "企业名称",
+                                            "单位名称",
+                                            "名称",
+                                            "字号名称",
+                                            "nome",
+                                            "nome do estabelecimento",
+                                            "designação",
+                                            "denominação",
+                                            "estabelecimento",
+                                            "nome fantasia")),
+                            Map.entry(
+                                    "kind",
+                                    List.of(
+                                            "业态",
+                                            "业态类型",
+                                            "经营业态",
+                                            "类别",
+                                            "行业",
+                                            "分类",
+                                            "类型",
+                                            "经营类别",
+                                            "category",
+                                            "type",
+                                            "categoria",
+                                            "tipo",
+                                            "atividade",
+                                            "actividade",
+                                            "ramo",
+                                            "fclass")),
+                            Map.entry(
+                                    "district",
+                                    List.of("所属街道", "街道", "街镇", "镇街", "所属街镇", "乡镇", "district", "freguesia", "bairro")),
+                            Map.entry(
+                                    "address",
+                                    List.of(
+                                            "详细地址",
+                                            "经营地址",
+                                            "地址",
+                                            "经营场所",
+                                            "门牌地址",
+                                            "住所",
+                                            "morada",
+                                            "endereço",
+                                            "addr:full",
+                                            "addr:street",
+                                            "rua")),
+                            Map.entry(
+                                    "houseNumber",
+                                    List.of("addr:housenumber", "número de porta", "nº de porta", "porta")),
+                            Map.entry("shop", List.of()),
+                            Map.entry("amenity", List.of()),
+                            Map.entry("craft", List.of()),
+                            Map.entry("leisure", List.of()),
+                            Map.entry("longitude", List.of("经度", "lng", "lon", "东经", "long")),
+                            Map.entry("latitude", List.of("纬度", "lat", "北纬")),
+                            Map.entry("place", List.of("经纬度", "坐标", "位置坐标", "coordinates", "coordenadas")),
+                            Map.entry("code", List.of("统一社会信用代码", "社会信用代码", "信用代码", "营业执照号", "credit code")),
+                            Map.entry(
+                                    "hours",
+                                    List.of(
+                                            "营业时间",
+                                            "经营时间",
+                                            "开放时间",
+                                            "营业时段",
+                                            "opening hours",
+                                            "horário",
+                                            "horário de funcionamento")),
+                            Map.entry(
+                                    "phone",
+                                    List.of(
+                                            "联系电话",
+                                            "电话",
+                                            "联系方式",
+                                            "手机",
+                                            "手机号",
+                                            "电话号码",
+                                            "telefone",
+                                            "telemóvel",
+                                            "contacto")),
+                            Map.entry("chain", List.of("是否连锁", "连锁", "chain", "cadeia", "rede")),
+                            Map.entry(
+                                    "status",
+                                    List.of("经营状态", "营业状态", "登记状态", "企业状态", "存续状态", "状态", "status", "situação")),
+                            Map.entry(
+                                    "area",
+                                    List.of(
+                                            "经营面积",
+                                            "营业面积",
+                                            "使用面积",
+                                            "建筑面积",
+                                            "面积",
+                                            "floor area",
+                                            "área de venda",
+                                            "área útil"))),
+                    List.of(
+                            new Like("place", List.of("经纬度")),
+                            new Like("longitude", List.of("经度", "longitude")),
+                            new Like("latitude", List.of("纬度", "latitude")),
+                            new Like("place", List.of("坐标")),
+                            new Like("area", List.of("面积")),
+                            new Like("phone", List.of("电话", "手机", "phone", "telefone")),
+                            new Like("hours", List.of("营业时", "经营时", "服务时", "hours", "horario")),
+                            new Like("code", List.of("信用代码", "执照号")),
+                            new Like("chain", List.of("连锁")),
+                            new Like("status", List.of("状态")),
+                            new Like("kind", List.of("业态", "类别", "类型", "行业")),
+                            new Like("address", List.of("地址", "地点", "门牌", "address", "morada", "endereco")),
+                            new Like("district", List.of("街道", "街镇", "乡镇")),
+                            new Like("name", List.of("名称", "店名", "招牌", "商户", "name", "nome"))))
+            .withNumbers("area");
 
     /// OpenStreetMap keys that hold a kind; an export has a column for each.
     private static final List<String> OSM_KEYS = List.of("shop", "amenity", "craft", "leisure");
 
     private static final int LONGEST_NAME = 200;
 
-
     /// Says nothing of what an outlet offers; its name may.
-    private static final Pattern GENERAL =
-            Pattern.compile("|(?:其他|其它|个体|综合|批发|零售|和|商业|商贸|商户|(?:生活|居民|社区)?服务|网点|店铺|门店|业|类|/|-){1,30}|yes|(?i:outros?|comércio|serviços)");
+    private static final Pattern GENERAL = Pattern.compile(
+            "|(?:其他|其它|个体|综合|批发|零售|和|商业|商贸|商户|(?:生活|居民|社区)?服务|网点|店铺|门店|业|类|/|-){1,30}|yes|(?i:outros?|comércio|serviços)");
 
     private static final int LARGEST = 1_000_000;
     private static final Pattern YES = Pattern.compile("是|√|✓|连锁|有|y|yes|sim|true|1", Pattern.CASE_INSENSITIVE);
     private static final Pattern NO = Pattern.compile("否|×|x|非连锁|不是|无|n|no|não|nao|false|0", Pattern.CASE_INSENSITIVE);
 
     /// Not for a while, as 停业 and 歇业 may be.
-    private static final Pattern CLOSED =
-            Pattern.compile("(?<!未|非)(?:注销|吊销|撤销|关闭|关停|闭店|关店|已关|倒闭|迁出|搬离|closed|encerrad[oa](?! temp))", Pattern.CASE_INSENSITIVE);
+    private static final Pattern CLOSED = Pattern.compile(
+            "(?<!未|非)(?:注销|吊销|撤销|关闭|关停|闭店|关店|已关|倒闭|迁出|搬离|closed|encerrad[oa](?! temp))", Pattern.CASE_INSENSITIVE);
 
     private static final ObjectWords WORDS = ObjectWords.usual();
 
@@ -116,7 +194,15 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
 
     private static Map<String, String> sample(Entry entry) {
         return Rows.sample(
-                entry.place(), "name", entry.name(), "kind", entry.kind(), "address", entry.address(), "area", entry.squareMetres());
+                entry.place(),
+                "name",
+                entry.name(),
+                "kind",
+                entry.kind(),
+                "address",
+                entry.address(),
+                "area",
+                entry.squareMetres());
     }
 
     private static Line line(TableRow row, Intake intake, Area city, DecimalMark mark) {
@@ -129,7 +215,9 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
         } else if (name.isEmpty()) {
             flaws.add(Flaw.NAME_MISSING);
         }
-        List<String> tags = OSM_KEYS.stream().flatMap(key -> Stream.ofNullable(fields.get(key))).toList();
+        List<String> tags = OSM_KEYS.stream()
+                .flatMap(key -> Stream.ofNullable(fields.get(key)))
+                .toList();
         String written = fields.getOrDefault("kind", tags.isEmpty() ? "" : tags.getFirst());
         Optional<String> kind = kind(fields, tags, name, intake.kinds());
         if (kind.isEmpty()) {
@@ -171,8 +259,11 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
         Predicate<String> isGeneral = GENERAL.asMatchPredicate();
         String written = fields.getOrDefault("kind", "");
         Optional<String> named = isGeneral.test(written) ? Optional.empty() : kinds.find(written);
-        return named.or(() -> tags.stream().flatMap(tag -> kinds.whole(tag).stream()).findFirst())
-                .or(() -> isGeneral.test(written) && tags.stream().allMatch(isGeneral) ? kinds.find(name) : Optional.empty());
+        return named.or(() ->
+                        tags.stream().flatMap(tag -> kinds.whole(tag).stream()).findFirst())
+                .or(() -> isGeneral.test(written) && tags.stream().allMatch(isGeneral)
+                        ? kinds.find(name)
+                        : Optional.empty());
     }
 
     private static String address(Map<String, String> fields) {
@@ -191,7 +282,9 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
 
     /// As in `120`, `约120㎡` or `1,200.5 平方米`.
     static @Nullable Integer squareMetres(String text, DecimalMark mark) {
-        long metres = Figure.find(text, mark).map(number -> Math.round(number.doubleValue())).orElse(0L);
+        long metres = Figure.find(text, mark)
+                .map(number -> Math.round(number.doubleValue()))
+                .orElse(0L);
         return metres > 0 && metres <= LARGEST ? Math.toIntExact(metres) : null;
     }
 

@@ -21,8 +21,10 @@ final class Rows {
     private static final int LONGEST_FIELD = 300;
 
     private static final Pattern NOTE = Pattern.compile(
-            "(?:合计|总计|小计|共计|汇总|注|备注|说明|填表人|填报人|制表|审核|(?:sub)?total|notes?|notas?|fonte)(?:[^\\p{L}].*|人.*|单位.*)?",
+            "(?:合计|总计|小计|共计|汇总|注|备注|说明|填表人|填报人|制表|审核|(?:sub)?total|notes?|notas?|fonte(?=:))(?:[^\\p{L}].*|人.*|单位.*)?",
             Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern TOTAL = Pattern.compile("合计|总计|小计|(?:sub)?total(?: geral)?", Pattern.CASE_INSENSITIVE);
 
     private Rows() {}
 
@@ -52,14 +54,16 @@ final class Rows {
         return rows;
     }
 
-    /// Totals and notes stand below the lines, and have neither an address nor a place.
+    /// Totals and notes stand below the lines, and have neither an address nor a place. A spreadsheet may sum the
+    /// coordinates too, but a row with a name stays: a petrol station can be called Total.
     private static boolean isNote(TableRow row) {
         String first =
                 row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
         return row.flaw() == null
                 && NOTE.matcher(first).matches()
                 && row.fields().getOrDefault("address", first).equals(first)
-                && Degrees.read(row.fields()).isEmpty();
+                && (Degrees.read(row.fields()).isEmpty()
+                        || (!row.fields().containsKey("name") && TOTAL.matcher(first).matches()));
     }
 
     /// The values of a sample row.

@@ -4,9 +4,6 @@ import static io.yike.kit.wire.Words.constant;
 import static io.yike.kit.wire.Words.time;
 import static io.yike.kit.wire.Words.word;
 
-import org.jspecify.annotations.Nullable;
-import io.yike.city.wire.Readings;
-import io.yike.city.wire.Intakes;
 import io.yike.city.register.Intake;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.rules.Rules.Category;
@@ -16,7 +13,9 @@ import io.yike.city.sites.StudySites.Chosen;
 import io.yike.city.sites.StudySites.Question;
 import io.yike.city.sites.StudySites.Study;
 import io.yike.city.walking.CityMap.Pace;
+import io.yike.city.wire.Intakes;
 import io.yike.city.wire.Places;
+import io.yike.city.wire.Readings;
 import io.yike.city.wire.Refusals;
 import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.SitesApi;
@@ -43,6 +42,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -123,19 +123,35 @@ class SitesController implements SitesApi {
     }
 
     @Override
-    public ResponseEntity<SpaceImportJson> importSpaces(String idempotencyKey, Resource body, String datum, Boolean trial,
-            @Nullable String columns, @Nullable String decimalMark, @Nullable String encoding) {
+    public ResponseEntity<SpaceImportJson> importSpaces(
+            String idempotencyKey,
+            Resource body,
+            String datum,
+            Boolean trial,
+            @Nullable String columns,
+            @Nullable String decimalMark,
+            @Nullable String encoding) {
         currentCaller.get().require(Role.OPERATOR);
         Intake intake = intakes.intake(datum, intakes.options(columns, decimalMark, encoding));
-        String request = datum + Uploads.hash(body) + (trial ? " trial" : "") + intake.options().choices();
+        String request = datum
+                + Uploads.hash(body)
+                + (trial ? " trial" : "")
+                + intake.options().choices();
         return idempotency.once("importSpaces", idempotencyKey, request, SpaceImportJson.class, () -> {
             Imported done = Uploads.read(body, file -> importSpaces.read(file, intake, trial));
             if (done.added() + done.known() == 0 && !trial) {
                 throw Refusals.rule("nothing_imported", "No line of the file took effect", "name");
             }
             return ResponseEntity.status(HttpStatus.CREATED)
-                    .body(new SpaceImportJson(done.added(), done.known(), done.file().unplaced().stream().limit(NAMED_LINES).toList())
-                            .unknownCategories(done.file().unknownKinds().stream().limit(NAMED_CATEGORIES).toList())
+                    .body(new SpaceImportJson(
+                                    done.added(),
+                                    done.known(),
+                                    done.file().unplaced().stream()
+                                            .limit(NAMED_LINES)
+                                            .toList())
+                            .unknownCategories(done.file().unknownKinds().stream()
+                                    .limit(NAMED_CATEGORIES)
+                                    .toList())
                             .reading(Readings.json(done.file().reading())));
         });
     }

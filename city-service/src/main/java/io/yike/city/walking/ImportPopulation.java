@@ -1,18 +1,15 @@
 package io.yike.city.walking;
 
-import io.yike.tables.ReadOptions;
-import io.yike.city.register.PopulationTable.Dwelling;
-import io.yike.city.register.PopulationTable;
-import io.yike.city.register.Area;
 import io.yike.city.demand.Cell;
 import io.yike.city.reach.People;
+import io.yike.city.register.Area;
+import io.yike.city.register.PopulationTable;
+import io.yike.city.register.PopulationTable.Dwelling;
 import io.yike.city.walking.Population.Home;
 import io.yike.city.wire.Refusals;
 import io.yike.kit.id.Ids;
 import io.yike.kit.problem.ProblemException;
-import io.yike.tables.Columns;
-import io.yike.tables.Table;
-import io.yike.tables.TableRow;
+import io.yike.tables.ReadOptions;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import java.io.IOException;
@@ -23,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -90,7 +86,8 @@ class ImportPopulation {
     /// @throws io.yike.tables.UnreadableTable if it is no table with these columns
     /// @throws ProblemException if a figure is beyond all measure
     @Transactional
-    public Imported read(Path file, Datum datum, @Nullable Area city, ReadOptions options, boolean trial) throws IOException {
+    public Imported read(Path file, Datum datum, @Nullable Area city, ReadOptions options, boolean trial)
+            throws IOException {
         Map<Cell, Sum> cells = new TreeMap<>();
         Map<String, Community> communities = new HashMap<>();
         PopulationTable.Summary summary =

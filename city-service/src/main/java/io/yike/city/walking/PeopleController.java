@@ -1,11 +1,9 @@
 package io.yike.city.walking;
 
-import org.jspecify.annotations.Nullable;
-import io.yike.tables.ReadOptions;
-import io.yike.city.wire.Readings;
-import io.yike.city.wire.Intakes;
 import io.yike.city.walking.ImportPopulation.Imported;
+import io.yike.city.wire.Intakes;
 import io.yike.city.wire.Places;
+import io.yike.city.wire.Readings;
 import io.yike.city.wire.Refusals;
 import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.PeopleApi;
@@ -14,7 +12,9 @@ import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.Words;
+import io.yike.tables.ReadOptions;
 import io.yike.travel.Datum;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -29,7 +29,8 @@ class PeopleController implements PeopleApi {
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
 
-    PeopleController(ImportPopulation importPopulation, Intakes intakes, Idempotency idempotency, CurrentCaller currentCaller) {
+    PeopleController(
+            ImportPopulation importPopulation, Intakes intakes, Idempotency idempotency, CurrentCaller currentCaller) {
         this.importPopulation = importPopulation;
         this.intakes = intakes;
         this.idempotency = idempotency;
@@ -37,14 +38,21 @@ class PeopleController implements PeopleApi {
     }
 
     @Override
-    public ResponseEntity<PopulationJson> importPopulation(String idempotencyKey, Resource body, String datum, Boolean trial,
-            @Nullable String columns, @Nullable String decimalMark, @Nullable String encoding) {
+    public ResponseEntity<PopulationJson> importPopulation(
+            String idempotencyKey,
+            Resource body,
+            String datum,
+            Boolean trial,
+            @Nullable String columns,
+            @Nullable String decimalMark,
+            @Nullable String encoding) {
         currentCaller.get().require(Role.OPERATOR);
         Datum given = Places.datum(datum);
         ReadOptions options = intakes.options(columns, decimalMark, encoding);
         String request = datum + Uploads.hash(body) + (trial ? " trial" : "") + options.choices();
         return idempotency.once("importPopulation", idempotencyKey, request, PopulationJson.class, () -> {
-            Imported done = Uploads.read(body, file -> importPopulation.read(file, given, intakes.surroundings(), options, trial));
+            Imported done = Uploads.read(
+                    body, file -> importPopulation.read(file, given, intakes.surroundings(), options, trial));
             if (done.census().places() == 0 && !trial) {
                 throw Refusals.rule("nothing_imported", "No line of the file took effect", "people");
             }

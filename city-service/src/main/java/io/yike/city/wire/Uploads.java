@@ -1,9 +1,5 @@
 package io.yike.city.wire;
 
-import io.yike.city.register.Area;
-import io.yike.city.register.Intake;
-import io.yike.city.register.Kinds;
-import io.yike.city.rules.Rules;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;

@@ -149,6 +149,21 @@ class EuropeanFilesTest {
     }
 
     @Test
+    void readsAccountingNegativesAndSkipsTheTotalOfThePopulation() throws IOException {
+        List<Dwelling> dwellings = new ArrayList<>();
+        Path file = file("""
+                freguesia;lat;lng;habitantes
+                Fonte Arcada;41,151;(8,611);10
+                Sé;41,151;8,611-;20
+                Total;82,302;-17,222;30
+                """);
+
+        PopulationTable.read(file, Datum.WGS84, null, INTAKE.options(), dwellings::add);
+
+        assertThat(dwellings).extracting(Dwelling::place).containsExactly(CENTRE, CENTRE);
+    }
+
+    @Test
     void readsTheCategoriesOfSpacesAndNamesUnknownOnes() throws IOException {
         IdleSpaces read = IdleSpaces.read(file("""
                 nome;coordenadas;área;category

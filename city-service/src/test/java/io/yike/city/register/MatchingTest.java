@@ -89,7 +89,20 @@ class MatchingTest {
 
     private static Entry entry(String name, String address, @Nullable String code) {
         return new Entry(
-                name, "repair", "月湖街道", address, new Coordinate(31, 121), code, "", "", null, null, null, null, null, null);
+                name,
+                "repair",
+                "月湖街道",
+                address,
+                new Coordinate(31, 121),
+                code,
+                "",
+                "",
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static Entry at(Entry entry, double latitude) {
@@ -106,7 +119,8 @@ class MatchingTest {
                 null,
                 null,
                 null,
-                null, null);
+                null,
+                null);
     }
 
     /// A register as offices write it: each outlet one to three times, in houses that several share.
@@ -189,7 +203,8 @@ class MatchingTest {
                     null,
                     null,
                     null,
-                    null, null);
+                    null,
+                    null);
         }
 
         private String letter() {

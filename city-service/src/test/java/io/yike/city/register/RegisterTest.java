@@ -66,8 +66,8 @@ class RegisterTest {
     /// Where nobody has said where the city is, most of its outlets do.
     @Test
     void tellsFromTheOthersWhichPlacesAreMistakes() throws IOException {
-        List<Line> lines =
-                Register.read(csv(), new Intake(Datum.GCJ02, null, KINDS, CHINA)).lines();
+        List<Line> lines = Register.read(csv(), new Intake(Datum.GCJ02, null, KINDS, CHINA))
+                .lines();
 
         assertThat(lines)
                 .extracting(Line::flaws)
