@@ -1,13 +1,13 @@
 /// The office's register as a file: looked through first, then taken in; what is unsure waits for somebody to decide.
-import { ask, newKey, Refused } from '../../shared/api.js';
+import { ask } from '../../shared/api.js';
 import { go, link, view } from '../../shared/address.js';
 import { askFor, isUnderWay, once } from '../../shared/deed.js';
-import { html, icon, live, nothing, repeat } from '../../shared/draw.js';
+import { html, live, nothing, repeat } from '../../shared/draw.js';
 import { freshBy } from '../../shared/fresh.js';
 import { kindName } from '../../shared/rules.js';
 import { clock, date, dayName } from '../../shared/words.js';
 import { placeOf, placeToAsk } from '../placed.js';
-import { datumPick, filePick, PATIENCE, typeOf, whyNot } from './file.js';
+import { importCard } from './file.js';
 import { kindField } from './outlet.js';
 import { words } from './words.js';
 
@@ -18,45 +18,19 @@ const VERDICTS = /** @type {const} */ (['review', 'refused', 'taken']);
 const SHOWN = 50;
 const FIRST = 5;
 
-/** @type {{file: File | null, datum: string, trial: OutletImport | null, wrong: string, areSheets: boolean, allSheets: boolean}} */
-const chosen = { file: null, datum: 'gcj02', trial: null, wrong: '', areSheets: false, allSheets: false };
-
-/** @param {boolean} isTrial @returns {Promise<OutletImport>} */
-const send = isTrial => ask('POST', `/v1/outlet-imports?datum=${chosen.datum}&trial=${isTrial}&allSheets=${chosen.allSheets}&name=${encodeURIComponent((chosen.file?.name ?? '').slice(0, 120))}`, {
-  body: chosen.file, type: typeOf(chosen.file), key: newKey(), patience: PATIENCE,
-});
-
-/** @param {() => Promise<void>} step */
-const whileReading = step => once('reading', async () => {
-  Object.assign(chosen, { wrong: '', areSheets: false });
-  try {
-    await step();
-  } catch (failure) {
-    chosen.wrong = whyNot(failure);
-    chosen.areSheets = failure instanceof Refused && failure.fields[0]?.code === 'several_sheets';
-  }
-});
-
-const look = () => whileReading(async () => {
-  chosen.trial = null;
-  chosen.trial = await send(true);
-});
-
 /** @param {OutletImport} done */
 const counts = done => html`<dl class="bill">
   <div><dt>${words.added}</dt><dd>${done.added}</dd></div><div><dt>${words.merged}</dt><dd>${done.merged}</dd></div><div><dt>${words.unchanged}</dt><dd>${done.unchanged}</dd></div>
-  <div><dt>${words.verdicts.review}</dt><dd>${done.review}</dd></div><div><dt>${words.verdicts.refused}</dt><dd>${done.refused}</dd></div></dl>
-  ${done.ignoredColumns.length ? html`<p class="soft">${words.notRead(done.ignoredColumns.join(words.comma))}</p>` : nothing}`;
+  <div><dt>${words.verdicts.review}</dt><dd>${done.review}</dd></div><div><dt>${words.verdicts.refused}</dt><dd>${done.refused}</dd></div></dl>`;
 
-/** @param {(done: OutletImport) => void} imported */
-const filePart = imported => html`<div class="card"><h2>${words.bring}</h2><p class="soft">${words.bringMeans}</p>
-  <div class="pair">${datumPick(chosen.datum, datum => { chosen.datum = datum; if (chosen.file) look(); })}
-    ${filePick(chosen.file ? words.otherFile : words.chooseFile, file => { Object.assign(chosen, { file, allSheets: false }); look(); })}</div>
-  ${isUnderWay('reading') ? html`<p role="status">${words.reading(chosen.file?.name ?? '')}</p>` : nothing}
-  <p class="wrong" role="alert">${chosen.wrong ? html`${icon('warn')}${chosen.wrong}` : nothing}</p>
-  ${chosen.areSheets ? html`<button @click=${() => { chosen.allSheets = true; look(); }}>${words.allSheets}</button>` : nothing}
-  ${chosen.trial ? html`<h3>${words.wouldBe(chosen.file?.name ?? '', chosen.trial.lines)}</h3>${counts(chosen.trial)}
-    <button class="go big" ?disabled=${isUnderWay('reading')} @click=${() => whileReading(async () => { const done = await send(false); Object.assign(chosen, { file: null, trial: null }); imported(done); })}>${words.takeIn}</button>` : nothing}</div>`;
+const filePart = importCard({
+  title: words.bring,
+  help: words.bringMeans,
+  readsAllSheets: true,
+  send: (query, upload) => /** @type {Promise<OutletImport>} */ (ask('POST', `/v1/outlet-imports?${query}&name=${encodeURIComponent([...upload.body.name].slice(0, 120).join(''))}`, upload)),
+  summary: (trial, name) => html`<h3>${words.wouldBe(name, trial.lines)}</h3>${counts(trial)}`,
+  button: trial => (trial.taken + trial.review ? words.takeIn : ''),
+});
 
 /** @type {(key: string) => import('../../shared/fresh.js').Fresh<{items: ImportLine[], nextCursor?: string}>} */
 const lines = freshBy(key => {

@@ -1,21 +1,19 @@
 /// Where people live, as a file: without it there is no map of what is missing.
-import { ask, newKey } from '../../shared/api.js';
-import { isUnderWay, once } from '../../shared/deed.js';
+import { ask } from '../../shared/api.js';
 import { html, tell } from '../../shared/draw.js';
-import { datumPick, filePick, PATIENCE, typeOf, whyNot } from './file.js';
+import { importCard } from './file.js';
 import { words } from './words.js';
 
-let datum = 'wgs84';
+/** @typedef {import('../../../target/types/city-service').components['schemas']['Population']} Population */
 
-/** @param {File} file */
-const send = file => once('people', async () => {
-  try {
-    const { people, places, skipped = 0 } = await ask('POST', `/v1/population-imports?datum=${datum}`, { body: file, type: typeOf(file), key: newKey(), patience: PATIENCE });
-    tell(words.peopleKnown(people, places, skipped));
-  } catch (failure) {
-    tell(whyNot(failure));
-  }
+const card = importCard({
+  title: words.people,
+  help: words.peopleMeans,
+  // Population grids are published in WGS 84, also for China.
+  datum: 'wgs84',
+  send: (query, upload) => /** @type {Promise<Population>} */ (ask('POST', `/v1/population-imports?${query}`, upload)),
+  summary: ({ people, places }, name) => html`<h3>${name}</h3><p>${words.peopleKnown(people, places, 0)}</p>`,
+  button: ({ places }) => (places ? words.usePeople : ''),
 });
 
-export const peoplePart = () => html`<div class="card"><h2>${words.people}</h2><p class="soft">${words.peopleMeans}</p>
-  <div class="pair">${datumPick(datum, chosen => { datum = chosen; })}${filePick(isUnderWay('people') ? words.readingPeople : words.chooseFile, send)}</div></div>`;
+export const peoplePart = () => card(({ people, places, skipped = 0 }) => tell(words.peopleKnown(people, places, skipped)));

@@ -1,38 +1,37 @@
 /// Idle spaces: an office's list of them, and what opens in which.
-import { ask, newKey, send } from '../../shared/api.js';
+import { ask, send } from '../../shared/api.js';
 import { link } from '../../shared/address.js';
-import { askFor, isUnderWay, once } from '../../shared/deed.js';
+import { askFor } from '../../shared/deed.js';
 import { html, icon, nothing, repeat, tell } from '../../shared/draw.js';
 import { fresh } from '../../shared/fresh.js';
 import { kindName } from '../../shared/rules.js';
 import { whereIs } from '../near.js';
 import { asOf } from '../parts.js';
-import { datumPick, filePick, PATIENCE, typeOf, whyNot } from './file.js';
+import { importCard } from './file.js';
 import { words } from './words.js';
 
 /** @typedef {import('../../types.js').Space} Space */
+/** @typedef {import('../../../target/types/city-service').components['schemas']['SpaceImport']} SpaceImport */
 
 const SHOWN = 200;
-const LINES = 10;
 
 /** @type {() => import('../../shared/fresh.js').Fresh<Space[]>} */
 const spaces = fresh(async () => (await ask('GET', '/v1/spaces')).items, 60);
 
-let datum = 'gcj02';
-/** Of the last file, lines that were left out. @type {number[]} */
-let unplaced = [];
-
-/** @param {File} file */
-const bring = file => once('spaces', async () => {
-  try {
-    const done = await ask('POST', `/v1/space-imports?datum=${datum}`, { body: file, type: typeOf(file), key: newKey(), patience: PATIENCE });
-    unplaced = done.unplaced;
-    tell(words.spacesAdded(done.added, done.known));
-    await spaces().look();
-  } catch (failure) {
-    tell(whyNot(failure));
-  }
+const card = importCard({
+  title: words.bringSpaces,
+  help: words.bringSpacesMeans,
+  send: (query, upload) => /** @type {Promise<SpaceImport>} */ (ask('POST', `/v1/space-imports?${query}`, upload)),
+  summary: ({ added, known, unknownCategories }, name) => html`<h3>${name}</h3><p>${words.spacesFound(added, known)}</p>
+    ${unknownCategories?.length ? html`<p class="note hot">${icon('warn')}<span>${words.unknownKinds(unknownCategories.join(words.comma))}</span></p>` : nothing}`,
+  button: ({ added }) => (added ? words.addSpaces(added) : ''),
 });
+
+/** @param {SpaceImport} done */
+async function imported({ added, known }) {
+  tell(words.spacesAdded(added, known));
+  await spaces().look();
+}
 
 /** @param {Space} space */
 const remove = space => askFor({
@@ -51,9 +50,7 @@ const row = space => html`<li><div class="grow"><a href=${link({ view: 'missing'
 export function spacesPart() {
   const source = spaces();
   const known = source.value ?? [];
-  return html`<div class="card"><h2>${words.bringSpaces}</h2><p class="soft">${words.bringSpacesMeans}</p>
-      <div class="pair">${datumPick(datum, chosen => { datum = chosen; })}${filePick(isUnderWay('spaces') ? words.readingSpaces : words.chooseFile, bring)}</div>
-      ${unplaced.length ? html`<p class="note hot" role="status">${icon('warn')}<span>${words.unplaced(unplaced.length, unplaced.slice(0, LINES).join(words.comma))}</span></p>` : nothing}</div>
+  return html`${card(imported)}
     <h2 id="spaces">${words.spaces} <span class="soft">${source.value ? known.length : '…'}</span></h2>
     ${source.value && !known.length ? html`<p class="soft">${words.noSpaces}</p>` : html`<ul class="card list plans" aria-labelledby="spaces">${repeat(known.slice(0, SHOWN), space => space.spaceId, row)}</ul>`}
     ${known.length > SHOWN ? html`<p class="soft">${words.moreSpaces(known.length - SHOWN)}</p>` : nothing}

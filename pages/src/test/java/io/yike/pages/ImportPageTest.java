@@ -1,0 +1,150 @@
+package io.yike.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/// The preview that all imports share.
+class ImportPageTest extends PageTest {
+
+    private static final String NO_HEADING = """
+            {"code": "malformed_request", "fields": [{"field": "body", "code": "no_heading"}]}""";
+
+    private final List<String> uploads = new CopyOnWriteArrayList<>();
+
+    @Test
+    void aShopAssignsUnknownColumnsAndSeesPricesInEuros() {
+        platform.city.set(PretendCity.PORTO);
+        Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
+        respond(page, "/import", query -> {
+            if (!query.contains("columns=")) {
+                return NO_HEADING;
+            }
+            boolean isAssigned = query.contains("columns=sku");
+            return """
+                    {"id": "1", "accepted": %d, "rejected": 0, "errors": [], "priceUnit": "major", "reading": %s}""".formatted(
+                            isAssigned ? 1 : 0,
+                            reading(
+                                    "\"sku\", \"name\", \"price\"",
+                                    """
+                                    {"heading": "Nr", "example": "b1" %s}, {"heading": "IVA", "example": "6"}""".formatted(isAssigned ? ", \"field\": \"sku\"" : ""),
+                                    isAssigned ? "{\"name\": \"Pão de água\", \"sku\": \"b1\", \"price\": \"25\"}" : ""));
+        });
+        Locator sheet = page.getByRole(AriaRole.DIALOG);
+
+        choose(page.locator("main"));
+        assertThat(sheet).containsText("No row can be imported yet");
+        sheet.getByLabel("Nr").selectOption("sku");
+
+        assertThat(sheet).containsText("Pão de água");
+        assertThat(sheet).containsText("Price €0.25");
+        assertThat(sheet).containsText("Columns that were not used: IVA");
+        assertThat(sheet).containsText("Line 1: Above the headings");
+        assertThat(sheet).not().containsText("yuan");
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        press(page, "Import 1 item");
+        assertThat(sheet).hasCount(0);
+        assertThat(uploads.getLast()).contains("/imports?", "columns=sku%2Cauto");
+    }
+
+    @Test
+    void anOperatorCorrectsThePopulationBeforeItReplacesTheOldOne() {
+        Page page = outlets("register");
+        respond(page, "/population-imports", query -> {
+            boolean hasComma = query.contains("decimalMark=comma");
+            return "{\"people\": %d, \"places\": 1, \"reading\": %s}"
+                    .formatted(
+                            hasComma ? 1250 : 1,
+                            reading(
+                                    "\"people\"",
+                                    "{\"heading\": \"habitantes\", \"example\": \"1.250\", \"field\": \"people\"}",
+                                    "{\"people\": \"%s\", \"latitude\": \"41.151\"}".formatted(hasComma ? "1250" : "1.25")));
+        });
+        Locator card = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Where people live"));
+
+        choose(card);
+        assertThat(card).containsText("People 1.25");
+        card.getByText("Columns and format").click();
+        card.getByLabel("Number format").selectOption("comma");
+
+        assertThat(card).containsText("1 place with 1250 people");
+        assertThat(uploads).allMatch(upload -> upload.contains("trial=true"));
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        press(page, "Use this population");
+        assertThat(card).not().containsText("Columns and format");
+        assertThat(uploads.getLast()).contains("trial=false", "decimalMark=comma");
+    }
+
+    @Test
+    void spacesUseTheCitysDatumAndNameUnknownKinds() {
+        Page page = outlets("spaces");
+        respond(page, "/space-imports", _ -> """
+                {"added": 1, "known": 0, "unknownCategories": ["banco"], "reading": %s}""".formatted(reading("", "", "{\"name\": \"Quiosque\"}")));
+
+        choose(page.locator("main"));
+        assertThat(page.locator("main")).containsText("are ignored: banco");
+        press(page, "Add 1 space");
+
+        assertThat(page.getByText("1 space added")).isVisible();
+        assertThat(uploads.getLast()).contains("datum=wgs84", "trial=false");
+    }
+
+    @Test
+    void aRegisterShowsItsNamesBeforeTheImport() {
+        Page page = outlets("register");
+        respond(page, "/outlet-imports?datum", _ -> """
+                {"importId": "1", "lines": 1, "taken": 1, "review": 0, "refused": 0, "added": 1, "merged": 0,
+                 "unchanged": 0, "reading": %s}""".formatted(reading("", "", "{\"name\": \"Farmácia São João\"}")));
+        Locator card = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Import a register"));
+
+        choose(card);
+        assertThat(card).containsText("Farmácia São João");
+        press(page, "Import");
+
+        assertThat(card).not().containsText("Farmácia São João");
+        assertThat(uploads.getLast()).contains("trial=false", "name=file.csv");
+    }
+
+    private Page outlets(String tab) {
+        platform.city.set(PretendCity.PORTO);
+        platform.party = "operator:1";
+        platform.others.put("GET /v1/outlet-imports", _ -> Map.of("items", List.of()));
+        platform.others.put("GET /v1/spaces", _ -> Map.of("items", List.of()));
+        return browsers.open(platform.uri() + "/city/?view=book&kind=outlets&tab=" + tab, 1280, "en");
+    }
+
+    /// @param body returns the response to a URL
+    private void respond(Page page, String path, UnaryOperator<String> body) {
+        page.route(url -> url.contains("/v1/") && url.contains(path), route -> {
+            uploads.add(route.request().url());
+            String json = body.apply(route.request().url());
+            route.fulfill(new Route.FulfillOptions()
+                    .setStatus(json.equals(NO_HEADING) ? 400 : 201)
+                    .setContentType("application/json")
+                    .setBody(json));
+        });
+    }
+
+    private static void choose(Locator within) {
+        within.locator("input[type=file]")
+                .setInputFiles(new FilePayload("file.csv", "text/csv", "a;b".getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static String reading(String fields, String columns, String sample) {
+        return """
+                {"encoding": "windows-1252", "encodings": ["UTF-8", "windows-1252"], "decimalMark": "point",
+                 "headingLine": 2, "fields": [%s], "columns": [%s], "sampleRows": [%s], "skippedCount": 1,
+                 "skippedRows": [{"line": 1, "reason": "above_heading", "text": "Dezembro"}]}""".formatted(fields, columns, sample.isEmpty() ? "" : "{\"line\": 3, \"values\": " + sample + "}");
+    }
+}
