@@ -63,7 +63,8 @@ final class Rows {
                 && NOTE.matcher(first).matches()
                 && row.fields().getOrDefault("address", first).equals(first)
                 && (Degrees.read(row.fields()).isEmpty()
-                        || (!row.fields().containsKey("name") && TOTAL.matcher(first).matches()));
+                        || (!row.fields().containsKey("name")
+                                && TOTAL.matcher(first).matches()));
     }
 
     /// The values of a sample row.
