@@ -89,6 +89,8 @@ booking-service:
   editUnit:
     own: {keeper: keeps the facility}
     any: {operator: helps a keeper who is away}
+  getBookingServices:
+    everybody: shows only which kinds of things are shared
   searchResources:
     everybody: what is shared is shown to whoever may share it
   createCalendar:

@@ -933,6 +933,22 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/booking-services:
+    get:
+      tags: [Availability]
+      operationId: getBookingServices
+      summary: Get the kinds of shared things that the city offers
+      description: Lets a client hide what the city has not set up. Retired facilities and retired things do not count.
+      responses:
+        '200':
+          description: The kinds on offer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BookingServices'}
+              example: {rooms: true, tools: true, medicine: false, lockers: false}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/resources:
     get:
       tags: [Availability]
@@ -1369,6 +1385,8 @@ paths:
       summary: Confirm a held booking
       description: >-
         What costs something needs a payment: its fee and deposit are held, which takes a moment; until then the booking stays `held`, with `payments` under way. If the payment is refused, another one may be tried as long as the hold lasts. Confirmed or requested already, the answer is the same again. A keeper who confirms approves, and only they take cash; once another time for the booking has been refused, there is nothing to approve until it is asked for anew (`booking_not_requested`).
+
+        In a city without a payment provider, `payAtCounter` confirms the booking unpaid, and `dueAtCounter` of the booking is its fee plus its deposit. The keeper records the cash by confirming again with the method `cash`. Until then the booking has no access code, cannot be handed out, and is cancelled free of charge.
       requestBody:
         required: false
         content:
@@ -2678,11 +2696,13 @@ components:
               value: {type: 'urn:yike:problem:unit_needed', title: "Another booking needs it", status: 409, code: unit_needed, fields: [{field: 'units', code: unit_needed}]}
     UnitUnknown:
       description: >-
-        `unit_unknown`: no unit that this booking could have, or one that it does not have. `happened_at_invalid`: it cannot have been done then.
+        `unit_unknown`: no unit that this booking could have, or one that it does not have. `happened_at_invalid`: it cannot have been done then. `payment_required`: the booking is still to be paid at the counter (hand-out only).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
+            payment_required:
+              value: {type: 'urn:yike:problem:payment_required', title: "It costs something", status: 422, code: payment_required, fields: [{field: payment, code: payment_required}]}
             unit_unknown:
               value: {type: 'urn:yike:problem:unit_unknown', title: "It is not of this booking", status: 422, code: unit_unknown, fields: [{field: 'units[0]', code: unit_unknown}]}
             happened_at_invalid:
@@ -2970,11 +2990,20 @@ components:
       properties:
         method: {$ref: '#/components/schemas/PaymentMethod'}
         token: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]*$', description: What the wallet or card gave to pay with.}
+    BookingServices:
+      type: object
+      required: [rooms, tools, medicine, lockers]
+      properties:
+        rooms: {type: boolean, description: At least one room can be booked.}
+        tools: {type: boolean, description: At least one item can be borrowed.}
+        medicine: {type: boolean, description: At least one medicine is listed.}
+        lockers: {type: boolean, description: At least one locker cell is in service.}
     Confirmation:
       type: object
       additionalProperties: false
       properties:
         payment: {$ref: '#/components/schemas/Payment'}
+        payAtCounter: {type: boolean, description: 'Confirms without a payment; the resident pays the keeper on arrival. Only where the booking has `canPayAtCounter`. Ignored if `payment` is given.'}
     Cancellation:
       type: object
       additionalProperties: false
@@ -3279,6 +3308,8 @@ components:
         seriesId: {type: string, format: uuid, description: The series that it is of.}
         charges: {$ref: '#/components/schemas/Charges'}
         payments: {type: array, items: {$ref: '#/components/schemas/BookingPayment'}}
+        canPayAtCounter: {type: boolean, description: 'True on a held booking with a price, in a city without a payment provider. Otherwise absent.'}
+        dueAtCounter: {$ref: '#/components/schemas/Price'}
         kept: {$ref: '#/components/schemas/Price'}
         version: {type: integer, format: int64, minimum: 1, description: Counts its changes.}
         createdAt: {type: string, format: date-time}

@@ -61,6 +61,7 @@ class BookingAccessIT extends OutsideProviders {
         everybody(walk, "listFacilities", _ -> "/v1/facilities");
         everybody(walk, "getFacility", house -> "/v1/facilities/" + house.id);
         everybody(walk, "listResources", house -> "/v1/facilities/" + house.id + "/resources");
+        everybody(walk, "getBookingServices", _ -> "/v1/booking-services");
         everybody(walk, "searchResources", _ -> "/v1/resources?kind=room&limit=1");
         everybody(walk, "getResource", house -> "/v1/resources/" + house.room("Kitchen"));
         everybody(

@@ -112,6 +112,16 @@ class ProviderIT extends OutsideProviders {
                 .containsExactlyInAnyOrder("authorise 2000", "authorise 5000", "void 0", "void 0");
     }
 
+    @Test
+    void doesNotConfirmUnpaidWhereThereIsAProvider() {
+        String path = "/v1/bookings/" + held(House.open(api));
+        ApiClient lin = api.as(resident(ann));
+
+        assertThat(lin.get(path).json().has("canPayAtCounter")).isFalse();
+        assertThat(lin.post(path + "/confirm", Map.of("payAtCounter", true)).code())
+                .isEqualTo("payment_method_not_offered");
+    }
+
     /// The end moves when what it costs is held.
     @Test
     void staysLongerForWhatThatCosts() {

@@ -41,6 +41,7 @@ public class BookingConsequences {
     private final LockCodes lockCodes;
     private final Resources resources;
     private final SettlePayments settlePayments;
+    private final CounterPayments counterPayments;
     private final BookingSettings settings;
     private final Clock clock;
 
@@ -51,6 +52,7 @@ public class BookingConsequences {
             LockCodes lockCodes,
             Resources resources,
             SettlePayments settlePayments,
+            CounterPayments counterPayments,
             BookingSettings settings,
             Clock clock) {
         this.deadlines = deadlines;
@@ -59,6 +61,7 @@ public class BookingConsequences {
         this.lockCodes = lockCodes;
         this.resources = resources;
         this.settlePayments = settlePayments;
+        this.counterPayments = counterPayments;
         this.settings = settings;
         this.clock = clock;
     }
@@ -129,8 +132,11 @@ public class BookingConsequences {
         }
     }
 
-    /// Gives the booking a code for its time; a former one is dead.
+    /// Gives the booking a code for its time; a former one is dead. An unpaid booking gets none.
     void issueCode(Booking booking) {
+        if (counterPayments.isUnpaid(booking)) {
+            return;
+        }
         Span valid = booking.span().widened(settings.codeBefore(), Duration.ZERO);
         lockCodes.revokeAll(booking.id(), clock.instant());
         codes.issue(booking.id(), booking.facilityId(), valid);

@@ -26,14 +26,21 @@ public class CancelBooking {
     private final Bookings bookings;
     private final Claims claims;
     private final ChangeBooking changeBooking;
+    private final CounterPayments counterPayments;
     private final BookingSettings settings;
     private final Clock clock;
 
     CancelBooking(
-            Bookings bookings, Claims claims, ChangeBooking changeBooking, BookingSettings settings, Clock clock) {
+            Bookings bookings,
+            Claims claims,
+            ChangeBooking changeBooking,
+            CounterPayments counterPayments,
+            BookingSettings settings,
+            Clock clock) {
         this.bookings = bookings;
         this.claims = claims;
         this.changeBooking = changeBooking;
+        this.counterPayments = counterPayments;
         this.settings = settings;
         this.clock = clock;
     }
@@ -64,11 +71,11 @@ public class CancelBooking {
                 .sorted()
                 .flatMap(id -> bookings.findLocked(id).stream())
                 .toList();
-        CancelTerms terms = terms(locked.stream().map(booking -> booking.cancel(now, byKeeper)), now, byKeeper);
+        CancelTerms terms = terms(locked.stream().map(booking -> cancelled(booking, now, byKeeper)), now, byKeeper);
         if (!terms.keepAtMost(keptAtMost)) {
             return Optional.of(new TermsChanged(terms.kept()));
         }
-        locked.forEach(booking -> changeBooking.carryOut(booking, booking.cancel(now, byKeeper)));
+        locked.forEach(booking -> changeBooking.carryOut(booking, cancelled(booking, now, byKeeper)));
         return Optional.empty();
     }
 
@@ -94,13 +101,18 @@ public class CancelBooking {
     /// What would become of the money of whoever cancelled what is left of a series now.
     public CancelTerms seriesTerms(List<Booking> series, boolean byKeeper) {
         Instant now = clock.instant();
-        return terms(series.stream().map(booking -> booking.cancel(now, byKeeper)), now, byKeeper);
+        return terms(series.stream().map(booking -> cancelled(booking, now, byKeeper)), now, byKeeper);
     }
 
     private Decision giveBack(Booking booking, Instant now, boolean byKeeper) {
         return booking.state() instanceof BookingState.InUse
                 ? booking.leave(claims.isOut(booking.id()))
-                : booking.cancel(now, byKeeper);
+                : cancelled(booking, now, byKeeper);
+    }
+
+    /// Nothing is kept or refunded of a booking that was never paid.
+    private Decision cancelled(Booking booking, Instant now, boolean byKeeper) {
+        return (counterPayments.isUnpaid(booking) ? booking.at(null) : booking).cancel(now, byKeeper);
     }
 
     private CancelTerms terms(Stream<Decision> decisions, Instant now, boolean byKeeper) {

@@ -29,6 +29,7 @@ public class ConfirmBooking {
     private final Approvals approvals;
     private final Payments<Payment> payments;
     private final OfferedProvider provider;
+    private final CounterPayments counterPayments;
     private final Ids ids;
     private final Clock clock;
 
@@ -37,12 +38,14 @@ public class ConfirmBooking {
             Approvals approvals,
             Payments<Payment> payments,
             OfferedProvider provider,
+            CounterPayments counterPayments,
             Ids ids,
             Clock clock) {
         this.changeBooking = changeBooking;
         this.approvals = approvals;
         this.payments = payments;
         this.provider = provider;
+        this.counterPayments = counterPayments;
         this.ids = ids;
         this.clock = clock;
     }
@@ -69,10 +72,37 @@ public class ConfirmBooking {
             if (booking.state() instanceof BookingState.Held && charges != null) {
                 return pay(booking, charges, means, byKeeper);
             }
+            if (charges != null && means != null && counterPayments.isUnpaid(booking)) {
+                return collect(booking, charges, means, byKeeper);
+            }
             return byKeeper && !(booking.state() instanceof BookingState.Held)
                     ? booking.approve()
                     : booking.confirm(byKeeper ? null : decideBy(booking));
         });
+    }
+
+    /// Confirms a booking that the resident pays on arrival. Empty if there is no such booking.
+    @Transactional
+    public Optional<Decision> confirmUnpaid(UUID bookingId, boolean byKeeper) {
+        return changeBooking.change(bookingId, booking -> {
+            if (booking.state() instanceof BookingState.Held && booking.charges() != null) {
+                if (!counterPayments.isOffered()) {
+                    return new Decision.Denied(PaymentRefusal.PAYMENT_METHOD_NOT_OFFERED);
+                }
+                if (payments.lockAll(booking.id()).stream().anyMatch(Payment::isAlive)) {
+                    return new Decision.Ignored(booking);
+                }
+            }
+            return booking.confirm(byKeeper ? null : decideBy(booking));
+        });
+    }
+
+    private Decision collect(Booking booking, Charges charges, Means means, boolean byKeeper) {
+        if (!byKeeper || means.method() != Method.CASH) {
+            return new Decision.Denied(PaymentRefusal.PAYMENT_METHOD_NOT_OFFERED);
+        }
+        counterPayments.receive(booking, charges);
+        return booking.paidAtCounter();
     }
 
     private Decision pay(Booking booking, Charges charges, @Nullable Means means, boolean byKeeper) {

@@ -5,6 +5,7 @@ import io.yike.booking.keeping.domain.Condition;
 import io.yike.booking.reserving.Claims.Return;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal.DeedRefusal;
+import io.yike.booking.reserving.domain.BookingRefusal.PaymentRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.UnitRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.UnitUnknown;
@@ -40,6 +41,7 @@ public class HandOver {
     private final FreedTimes freedTimes;
     private final SpareUnit spareUnit;
     private final UndoNoShow undoNoShow;
+    private final CounterPayments counterPayments;
     private final BookingConsequences consequences;
     private final BookingSettings settings;
     private final Ids ids;
@@ -52,6 +54,7 @@ public class HandOver {
             FreedTimes freedTimes,
             SpareUnit spareUnit,
             UndoNoShow undoNoShow,
+            CounterPayments counterPayments,
             BookingConsequences consequences,
             BookingSettings settings,
             Ids ids,
@@ -62,6 +65,7 @@ public class HandOver {
         this.freedTimes = freedTimes;
         this.spareUnit = spareUnit;
         this.undoNoShow = undoNoShow;
+        this.counterPayments = counterPayments;
         this.consequences = consequences;
         this.settings = settings;
         this.ids = ids;
@@ -91,6 +95,9 @@ public class HandOver {
         Decision begun = wasMissed ? booking.hadBegun(at, consequences.missedAt(booking)) : booking.begin(at);
         if (begun instanceof Decision.Denied) {
             return begun;
+        }
+        if (counterPayments.blocksHandOut(booking)) {
+            return new Decision.Denied(PaymentRefusal.PAYMENT_REQUIRED);
         }
         if (at.isBefore(booking.span().start().minus(settings.handOutBefore()))) {
             return new Decision.Denied(StateRefusal.TOO_EARLY);

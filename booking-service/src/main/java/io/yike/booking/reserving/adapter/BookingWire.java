@@ -2,6 +2,7 @@ package io.yike.booking.reserving.adapter;
 
 import io.yike.booking.paying.Payment;
 import io.yike.booking.reserving.Claims;
+import io.yike.booking.reserving.CounterPayments;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState.Cancelled;
 import io.yike.booking.reserving.domain.BookingState.Confirmed;
@@ -42,10 +43,12 @@ class BookingWire {
 
     private final Claims claims;
     private final Payments<Payment> payments;
+    private final CounterPayments counterPayments;
 
-    BookingWire(Claims claims, Payments<Payment> payments) {
+    BookingWire(Claims claims, Payments<Payment> payments, CounterPayments counterPayments) {
         this.claims = claims;
         this.payments = payments;
+        this.counterPayments = counterPayments;
     }
 
     BookingJson wire(Booking booking) {
@@ -67,7 +70,7 @@ class BookingWire {
                 .toList();
     }
 
-    private static BookingJson wire(Booking booking, List<Claim> claimed, List<Payment> paid) {
+    private BookingJson wire(Booking booking, List<Claim> claimed, List<Payment> paid) {
         var charges = booking.charges();
         var consent = booking.consent();
         return new BookingJson(
@@ -105,6 +108,12 @@ class BookingWire {
                         charges == null
                                 ? null
                                 : new ChargesJson(Prices.of(charges.fee()), Prices.of(charges.deposit())))
+                .canPayAtCounter(
+                        (charges != null && booking.state() instanceof Held && counterPayments.isOffered()) ? true : null)
+                .dueAtCounter(
+                        (charges != null && CounterPayments.isUnpaid(booking, paid))
+                                ? Prices.of(charges.fee().plus(charges.deposit()))
+                                : null)
                 .kept(booking.state() instanceof Cancelled(Money kept, var _) && kept != null ? Prices.of(kept) : null)
                 .payments(
                         charges == null

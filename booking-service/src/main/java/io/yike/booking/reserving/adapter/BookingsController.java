@@ -129,8 +129,13 @@ class BookingsController implements BookingsApi {
     @Override
     public ResponseEntity<BookingJson> confirmBooking(UUID bookingId, @Nullable ConfirmationJson confirmation) {
         boolean byKeeper = sight.isKeeper(sight.arranged(bookingId));
-        return ResponseEntity.ok(
-                wire.wire(BookingProblems.decided(confirmBooking.confirm(bookingId, means(confirmation), byKeeper))));
+        ConfirmBooking.Means means = means(confirmation);
+        boolean isPaidLater =
+                means == null && confirmation != null && Boolean.TRUE.equals(confirmation.getPayAtCounter());
+        return ResponseEntity.ok(wire.wire(BookingProblems.decided(
+                isPaidLater
+                        ? confirmBooking.confirmUnpaid(bookingId, byKeeper)
+                        : confirmBooking.confirm(bookingId, means, byKeeper))));
     }
 
     private static ConfirmBooking.@Nullable Means means(@Nullable ConfirmationJson confirmation) {

@@ -94,6 +94,11 @@ public record Booking(
         };
     }
 
+    /// The keeper has received the cash for a booking that was confirmed unpaid, which also approves a request.
+    public Decision paidAtCounter() {
+        return state instanceof Confirmed ? changed(state, BookingEvent.CHANGED) : approve();
+    }
+
     /// The keeper does not. What has a time already keeps that one.
     public Decision refuse(KeeperRefusal why, @Nullable String note) {
         return switch (state) {

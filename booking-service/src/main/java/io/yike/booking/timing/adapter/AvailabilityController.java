@@ -7,10 +7,12 @@ import io.yike.booking.keeping.domain.Kind;
 import io.yike.booking.keeping.domain.Resource;
 import io.yike.booking.timing.FindFreeTimes;
 import io.yike.booking.timing.Nearby;
+import io.yike.booking.timing.OfferedServices;
 import io.yike.booking.timing.SearchResources;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.AvailabilityApi;
 import io.yike.contracts.booking.model.AvailabilityJson;
+import io.yike.contracts.booking.model.BookingServicesJson;
 import io.yike.contracts.booking.model.DatumJson;
 import io.yike.contracts.booking.model.FoundJson;
 import io.yike.contracts.booking.model.FoundListJson;
@@ -42,13 +44,19 @@ class AvailabilityController implements AvailabilityApi {
     private final Resources resources;
     private final FindFreeTimes findFreeTimes;
     private final SearchResources searchResources;
+    private final OfferedServices offeredServices;
 
     AvailabilityController(
-            Facilities facilities, Resources resources, FindFreeTimes findFreeTimes, SearchResources searchResources) {
+            Facilities facilities,
+            Resources resources,
+            FindFreeTimes findFreeTimes,
+            SearchResources searchResources,
+            OfferedServices offeredServices) {
         this.facilities = facilities;
         this.resources = resources;
         this.findFreeTimes = findFreeTimes;
         this.searchResources = searchResources;
+        this.offeredServices = offeredServices;
     }
 
     @Override
@@ -80,6 +88,13 @@ class AvailabilityController implements AvailabilityApi {
         return ResponseEntity.ok(new FoundListJson(searchResources.search(search, limit).stream()
                 .map(AvailabilityController::wire)
                 .toList()));
+    }
+
+    @Override
+    public ResponseEntity<BookingServicesJson> getBookingServices() {
+        OfferedServices.Services offered = offeredServices.read();
+        return ResponseEntity.ok(
+                new BookingServicesJson(offered.rooms(), offered.tools(), offered.medicine(), offered.lockers()));
     }
 
     private static Nearby.Place place(double lat, double lng, DatumJson datum, int withinMetres) {

@@ -1,0 +1,79 @@
+package io.yike.booking.reserving;
+
+import io.yike.booking.paying.Method;
+import io.yike.booking.paying.Payment;
+import io.yike.booking.paying.Purpose;
+import io.yike.booking.reserving.domain.Booking;
+import io.yike.booking.reserving.domain.BookingState;
+import io.yike.booking.reserving.domain.Charges;
+import io.yike.kit.id.Ids;
+import io.yike.payments.Money;
+import io.yike.payments.PaidAtDoor;
+import io.yike.payments.PaymentState;
+import io.yike.payments.provider.OfferedProvider;
+import io.yike.payments.steps.Payments;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Payment on arrival, for a city without a payment provider. Such a booking is confirmed before it is paid. Until
+/// the keeper has the cash, it has no access code, is not handed out, and is cancelled free of charge.
+@Component
+public class CounterPayments {
+
+    private final Payments<Payment> payments;
+    private final OfferedProvider provider;
+    private final Ids ids;
+    private final Clock clock;
+
+    CounterPayments(Payments<Payment> payments, OfferedProvider provider, Ids ids, Clock clock) {
+        this.payments = payments;
+        this.provider = provider;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// With a provider, keepers rely on prepayment for their cancellation terms.
+    public boolean isOffered() {
+        return !provider.isThere();
+    }
+
+    /// Whether the booking has a price, was confirmed or requested, and is not paid.
+    public static boolean isUnpaid(Booking booking, List<Payment> ofBooking) {
+        return booking.charges() != null
+                && (booking.state() instanceof BookingState.Confirmed
+                        || booking.state() instanceof BookingState.Requested)
+                && ofBooking.stream().noneMatch(Payment::isAlive);
+    }
+
+    boolean isUnpaid(Booking booking) {
+        return booking.charges() != null && isUnpaid(booking, paymentsOf(booking));
+    }
+
+    /// A no-show can be handed out afterwards; if it was paid, its payments are settled by then.
+    boolean blocksHandOut(Booking booking) {
+        return booking.state() instanceof BookingState.NoShow
+                ? booking.charges() != null && paymentsOf(booking).isEmpty()
+                : isUnpaid(booking);
+    }
+
+    /// Records the fee and the deposit of a locked booking as held. This happens in the caller's transaction, so
+    /// that the keeper can hand out with the next request.
+    void receive(Booking booking, Charges charges) {
+        for (Purpose purpose : Purpose.values()) {
+            Money amount = purpose == Purpose.FEE ? charges.fee() : charges.deposit();
+            if (amount.isPositive()) {
+                UUID id = ids.next();
+                PaymentState held = new PaymentState.Pending("")
+                        .authorisationAnswered(PaidAtDoor.cash().authorise(id.toString(), amount, ""));
+                payments.add(
+                        new Payment(id, booking.id(), purpose, Method.CASH, amount, held, 0, null), clock.instant());
+            }
+        }
+    }
+
+    private List<Payment> paymentsOf(Booking booking) {
+        return payments.list(List.of(booking.id())).getOrDefault(booking.id(), List.of());
+    }
+}

@@ -1,0 +1,38 @@
+package io.yike.booking.timing;
+
+import io.yike.kit.jdbc.Row;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Reads which kinds of shared things the city has set up, so that pages do not offer the others.
+@Repository
+public class OfferedServices {
+
+    /// Each is true if a facility that is not retired has at least one.
+    public record Services(boolean rooms, boolean tools, boolean medicine, boolean lockers) {}
+
+    private final JdbcClient jdbc;
+
+    OfferedServices(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    public Services read() {
+        return jdbc.sql("""
+                        with active as not materialized (select id from facility where not retired)
+                        select
+                            exists (select from resource join active on active.id = resource.facility_id
+                                where kind = 'room' and not resource.retired) as rooms,
+                            exists (select from resource join active on active.id = resource.facility_id
+                                join unit on unit.resource_id = resource.id
+                                where kind = 'items' and not resource.retired and not unit.retired) as tools,
+                            exists (select from medicine join active on active.id = medicine.facility_id
+                                where not medicine.retired) as medicine,
+                            exists (select from cell join active on active.id = cell.facility_id
+                                where not cell.retired) as lockers
+                        """)
+                .query(Row.to(row ->
+                        new Services(row.flag("rooms"), row.flag("tools"), row.flag("medicine"), row.flag("lockers"))))
+                .single();
+    }
+}

@@ -1,0 +1,197 @@
+package io.yike.booking;
+
+import static io.yike.booking.House.resident;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.MutableClock;
+import io.yike.kit.testing.ServiceTest;
+import io.yike.kit.testing.Tokens;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.TestPropertySource;
+
+/// A city that pays in yen and has neither a payment provider nor a lock provider.
+@ServiceTest
+@DirtiesContext
+@TestPropertySource(properties = {"YIKE_CURRENCY=JPY", "YIKE_PAYMENT_PROVIDER=none", "YIKE_LOCK_PROVIDER=none"})
+class CounterPaymentIT {
+
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Map<String, Object> LATER = Map.of("payAtCounter", true);
+    private static final Map<String, Object> CASH = Map.of("payment", Map.of("method", "cash"));
+
+    @Autowired
+    private ApiClient api;
+
+    @Autowired
+    private JdbcClient jdbc;
+
+    @Autowired
+    private MutableClock clock;
+
+    private final UUID ann = UUID.randomUUID();
+    private Instant start = Instant.EPOCH;
+    private House house;
+
+    @BeforeEach
+    void openHouse() {
+        start = clock.instant().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(3));
+        house = House.open(api);
+    }
+
+    @AfterEach
+    void retireHouse() {
+        Map<String, Object> profile = House.profile();
+        profile.put("retired", true);
+        house.edit("/v1/facilities/" + house.id, 1, profile);
+    }
+
+    private static Map<String, Object> yen(long amount) {
+        return Map.of("amount", amount, "currency", "JPY");
+    }
+
+    /// Its terms refund nothing in the last week.
+    private static Map<String, Object> priced(String kind) {
+        return House.priced(
+                kind,
+                "Priced " + kind,
+                Map.of(
+                        "perHour", yen(500),
+                        "deposit", yen(2000),
+                        "refunds", List.of(Map.of("untilHoursBefore", 168, "percent", 100))));
+    }
+
+    private String bookUnpaid(UUID resource) {
+        String path = "/v1/bookings/" + house.hold(ann, start, start.plus(Duration.ofHours(1)), resource);
+        assertThat(asAnn().get(path).text("/canPayAtCounter")).isEqualTo("true");
+        assertThat(asAnn().post(path + "/confirm", LATER).text("/dueAtCounter/amount"))
+                .isEqualTo("2500");
+        return path;
+    }
+
+    private ApiClient asAnn() {
+        return api.as(resident(ann));
+    }
+
+    private void goTo(Instant instant) {
+        clock.advance(Duration.between(clock.instant(), instant));
+    }
+
+    private List<String> ledger() {
+        return jdbc.sql("select code || ' ' || amount from ledger_entry where party = :party")
+                .param("party", "facility:" + house.id)
+                .query((row, _) -> row.getString(1))
+                .list();
+    }
+
+    @Test
+    void handsOutOnlyOnceTheKeeperHasTheCashAndBooksItOnce() {
+        UUID drills = house.create(priced("items"));
+        UUID drill = house.unit(drills, "D-1");
+        String path = bookUnpaid(drills);
+        ApiClient keeper = api.as(house.keeper);
+        assertThat(asAnn().post(path + "/confirm", LATER).text("/state")).isEqualTo("confirmed");
+        goTo(start);
+
+        assertThat(asAnn().get(path + "/access-code").code()).isEqualTo("no_access_code");
+        assertThat(keeper.post(path + "/hand-out", Map.of()).code()).isEqualTo("payment_required");
+        assertThat(asAnn().post(path + "/confirm", CASH).code()).isEqualTo("payment_method_not_offered");
+
+        keeper.post(path + "/confirm", CASH);
+        Answer paid = keeper.post(path + "/confirm", CASH);
+
+        assertThat(paid.json().has("dueAtCounter")).isFalse();
+        assertThat(paid.json().path("payments")).hasSize(2);
+        assertThat(asAnn().get(path + "/access-code").status()).isEqualTo(200);
+        assertThat(keeper.post(path + "/hand-out", Map.of()).text("/state")).isEqualTo("in_use");
+        keeper.post(path + "/take-back", Map.of("units", List.of(Map.of("unitId", drill, "condition", "good"))));
+        assertThat(keeper.post(path + "/deposit", Map.of("keep", yen(0))).status())
+                .isEqualTo(200);
+        Awaitility.await()
+                .atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(ledger()).containsExactlyInAnyOrder("booking_fee 500", "collected_cash -500"));
+    }
+
+    @Test
+    void keepsNothingOfAnUnpaidBookingThatIsCancelled() {
+        String path = bookUnpaid(house.create(priced("room")));
+
+        Answer terms = asAnn().get(path + "/cancellation-terms");
+        Answer cancelled = asAnn().post(path + "/cancel", Map.of("keptAtMost", yen(0)));
+
+        assertThat(List.of(terms.text("/kept/amount"), terms.text("/refund/amount"), terms.text("/deposit/amount")))
+                .containsOnly("0");
+        assertThat(cancelled.text("/state")).isEqualTo("cancelled");
+        assertThat(cancelled.json().has("kept")).isFalse();
+        assertThat(api.as(house.keeper).post(path + "/confirm", CASH).code()).isEqualTo("booking_ended");
+    }
+
+    @Test
+    void chargesNothingForANoShowAndDoesNotHandItOutAfterwards() {
+        String path = bookUnpaid(house.create(priced("room")));
+
+        goTo(start.plus(Duration.ofMinutes(45)));
+        Awaitility.await()
+                .atMost(SOON)
+                .until(() -> asAnn().get(path).text("/state").equals("no_show"));
+
+        assertThat(asAnn().get(path).json().path("payments")).isEmpty();
+        assertThat(api.as(house.keeper)
+                        .post(path + "/hand-out", Map.of("happenedAt", start.toString()))
+                        .code())
+                .isEqualTo("payment_required");
+    }
+
+    @Test
+    void stillAsksAKeeperWhoApprovesEachBooking() {
+        Map<String, Object> room = priced("room");
+        House.change(room, "approvalHours", 24);
+        String path = bookUnpaid(house.create(room));
+        assertThat(asAnn().get(path).text("/state")).isEqualTo("requested");
+
+        Answer approved = api.as(house.keeper).post(path + "/approve");
+
+        assertThat(approved.text("/state")).isEqualTo("confirmed");
+        assertThat(approved.text("/dueAtCounter/amount")).isEqualTo("2500");
+        assertThat(asAnn().get(path + "/access-code").code()).isEqualTo("no_access_code");
+    }
+
+    @Test
+    void offersOnlyWhatIsSetUp() {
+        assertThat(offered()).isEmpty();
+        UUID drills = house.create(House.resource("items", "Drill"));
+        assertThat(offered()).isEmpty();
+        house.unit(drills, "D-1");
+        assertThat(offered()).containsExactly("tools");
+
+        UUID kitchen = house.room("Kitchen");
+        house.box();
+        api.as(house.keeper).post("/v1/facilities/" + house.id + "/cells", Map.of("label", "A-1", "size", "small"));
+        assertThat(offered()).containsExactlyInAnyOrder("rooms", "tools", "medicine", "lockers");
+
+        house.retire(kitchen, new HashMap<>(House.resource("room", "Kitchen")));
+        assertThat(offered()).containsExactlyInAnyOrder("tools", "medicine", "lockers");
+    }
+
+    private List<String> offered() {
+        return api.as(Tokens.operator()).get("/v1/booking-services").json().properties().stream()
+                .filter(kind -> kind.getValue().asBoolean())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
