@@ -7,6 +7,7 @@ export default {
   whoAreYou: 'Who are you?',
   hello: name => (name ? `Hello, ${name}` : 'Hello'),
   noPageYet: 'Your login works with the API. It has no page yet.',
+  join: 'Join as a shop or courier',
   circles: 'What is near, what is missing',
   health: 'Health',
   around: { all: 'What is 5, 10 and 15 minutes on foot from home', shop: 'Shop', recycling: 'Recycling', kitchen: 'Kitchen', tools: 'Tools', pharmacy: 'Pharmacy', market: 'Market', room: 'Meeting room' },

@@ -5,6 +5,7 @@ export default {
   whoAreYou: '您是谁？',
   hello: (/** @type {string} */ name) => (name ? `${name}，您好` : '您好'),
   noPageYet: '您的账号能用接口，还没有自己的页面。',
+  join: '申请成为门店或骑手',
   circles: '生活圈公示',
   health: '运行情况',
   around: { all: '从家里走 5、10 和 15 分钟能到的地方', shop: '便利店', recycling: '回收点', kitchen: '共享厨房', tools: '工具', pharmacy: '药店', market: '菜市场', room: '活动室' },

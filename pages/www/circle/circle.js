@@ -2,11 +2,12 @@
 import { who } from '../shared/api.js';
 import { followAddress, link, view } from '../shared/address.js';
 import { once, questionPart } from '../shared/deed.js';
-import { draw, html, icon, lostNote, nothing, show } from '../shared/draw.js';
+import { draw, html, icon, lostNote, nothing, setTitle, show } from '../shared/draw.js';
 import { keepFresh } from '../shared/fresh.js';
+import { languageSwitch } from '../shared/languages.js';
 import { line, onLine, watchLine } from '../shared/line.js';
 import { named, rulebook } from '../shared/rules.js';
-import { chooseSize, clock, date, isChinese, longDay, reason, say, size, switchLanguage } from '../shared/words.js';
+import { chooseSize, clock, date, longDay, reason, say, size } from '../shared/words.js';
 import { circle, circles, me } from './known.js';
 import { gradeName, late, missingPart, outletsPart, presentPart, projectsPart, satisfactionPart, surveysPart, wishesPart } from './parts.js';
 import { words } from './words.js';
@@ -68,11 +69,11 @@ function page() {
   const { id = '' } = view();
   const known = /^[a-z][a-z0-9-]{1,39}$/.test(id) ? id : '';
   const name = known ? named(circle(`${known} `).value?.name) : '';
-  document.title = `${name || words.circles} · ${say.yike}`;
+  setTitle(name || words.circles);
   return html`<header class="bar">${known ? html`<a class="button plain square noprint" href=${link(view().kind ? { kind: '' } : { id: '', version: '', all: '' })} aria-label=${say.back}>${icon('back')}</a>` : icon('mark', 'mark')}
       <h1>${name || words.circles}<small class="wideonly">${words.aQuarter}</small></h1>
       <button class="plain" @click=${() => { chooseSize(size() ? '' : 'elder'); draw(); }}>${size() ? say.usualSize : say.largeType}</button>
-      <button class="plain" lang=${isChinese ? 'en' : 'zh-CN'} @click=${switchLanguage}>${say.otherLanguage}</button></header>
+      ${languageSwitch()}</header>
     ${lostNote(line, say.lineLost)}
     ${known ? circlePart(known) : listPart()}
     ${questionPart()}`;

@@ -1,5 +1,6 @@
 /// Decisions that need to know more: whose fault, how much, why.
 import { ask, insist, send } from '../shared/api.js';
+import { city } from '../shared/city.js';
 import { askFor } from '../shared/deed.js';
 import { html, nothing } from '../shared/draw.js';
 import { one } from '../shared/fresh.js';
@@ -52,8 +53,8 @@ export function answerClaim(claim, isGranted, then) {
   if (isGranted) {
     askFor({
       title: words.grantRefund, text, button: words.grant, done: words.granted,
-      fields: [{ name: 'amount', label: words.howMuch, kind: 'number', value: paid ? (paid.amount / 100).toFixed(2) : '', min: 0.01, step: 0.01, isOptional: true, hint: words.allIfEmpty }, faultField(FAULTS, 'store')],
-      run: ({ amount, fault }) => decide({ decision: 'granted', fault: /** @type {any} */ (fault), ...(amount && { amount: { amount: Math.round(Number(amount) * 100), currency: paid?.currency ?? 'CNY' } }) }),
+      fields: [{ name: 'amount', label: words.howMuch, kind: 'money', value: paid?.amount, currency: paid?.currency, min: 1, isOptional: true, hint: words.allIfEmpty }, faultField(FAULTS, 'store')],
+      run: ({ amount, fault }) => decide({ decision: 'granted', fault: /** @type {any} */ (fault), ...(amount && { amount: { amount: Number(amount), currency: paid?.currency ?? city.currency } }) }),
     });
   } else {
     askFor({ title: words.refuseRefund, text, button: words.refuse, done: words.refused, fields: [{ name: 'answer', label: words.whatBuyerHears, kind: 'long', max: 500 }], run: ({ answer }) => decide({ decision: 'declined', answer }) });

@@ -1,6 +1,6 @@
 /// The courier's page: one task, one next step, with or without a connection.
 import { ask, insist, logIn, logOut, now } from '../shared/api.js';
-import { ICONS, TOLD_FOR, dial, draw, ghost, html, icon, nothing, sheet, show, tell } from '../shared/draw.js';
+import { ICONS, TOLD_FOR, dial, draw, ghost, html, icon, nothing, setTitle, sheet, show, tell } from '../shared/draw.js';
 import { chooseMap, mapSheet, wayTo } from '../shared/maps.js';
 import { whoIsThis } from '../shared/offline.js';
 import { drop, heldOf, openOutbox, outbox, put, undo } from '../shared/outbox.js';
@@ -288,6 +288,7 @@ addEventListener('hashchange', draw);
 addEventListener('click', allowSound, { once: true });
 onWake(() => { if (!document.hidden) { stayAwake(); look().catch(() => {}); } });
 stayAwake();
+setTitle(road.title);
 const waits = setTimeout(() => show(ghost), 300);
 begin()
   .catch(failure => show(() => html`<main><p class="note hot" role="alert">${icon('warn')}<span>${reason(failure)}</span><button @click=${() => location.reload()}>${say.again}</button></p></main>`))

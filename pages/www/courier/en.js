@@ -3,6 +3,7 @@ import { many } from '../shared/words/en.js';
 
 /** @type {typeof import('./zh.js').default} */
 export default {
+  title: 'Courier',
   allSent: 'All sent', waits: count => `${many(count, 'step waits', 'steps wait')}`, refused: 'A step failed', me: 'Me', today: sum => `${sum} today`,
   wayOnMap: 'Map with the way there', phone: 'Call',
   newTask: 'New task', longer: minutes => `${minutes} min more`, readyAt: time => `Ready at ${time}`, customer: 'Customer',

@@ -1,5 +1,6 @@
 /// 中文。en.js 里的键和这里一样。
 export default {
+  title: '骑手',
   allSent: '都已发出', waits: (/** @type {number} */ count) => `${count} 步等着发出`, refused: '有一步没成功', me: '我的', today: (/** @type {string} */ sum) => `今天 ${sum}`,
   wayOnMap: '地图，去那里的路', phone: '电话',
   newTask: '新任务', longer: (/** @type {number} */ minutes) => `多走 ${minutes} 分钟`, readyAt: (/** @type {string} */ time) => `${time} 备好`, customer: '顾客',

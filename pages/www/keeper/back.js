@@ -1,4 +1,5 @@
 /// Taking back: in which condition, what is missing, a photo, and the deposit.
+import { toMajor, toMinor } from '../shared/amounts.js';
 import { draw, html, icon, nothing, tell } from '../shared/draw.js';
 import { camera, keepPhoto } from '../shared/photo.js';
 import { money, reason, say } from '../shared/words.js';
@@ -31,8 +32,8 @@ const fresh = () => ({
 });
 let said = fresh();
 
-/** Of the deposit, in minor units. */
-const kept = () => Math.round(Number(said.keeps.replace(',', '.')) * 100);
+/** Of the deposit, in minor units; undefined if the text is not an amount. @param {string} [currency] */
+const kept = currency => toMinor(said.keeps.trim() || '0', currency);
 
 /** @param {Booking} booking */
 const outOf = booking => booking.lines.flatMap(line => line.units.filter(unit => unit.out));
@@ -47,7 +48,7 @@ async function finish(booking) {
     await takeBack(booking, units.map(({ unitId }) => ({ unitId, condition: /** @type {Condition} */ (said.conditions.get(unitId) ?? 'good'), ...(missingParts.length && { missingParts }), ...(said.note && { note: said.note }) })));
     said.isBack = true;
   }
-  const keep = kept();
+  const keep = kept(deposit?.currency) ?? 0;
   const text = [missingParts.length ? words.missing(missingParts.join(', ')) : '', said.note].filter(Boolean).join('. ');
   if (said.photo && !said.photoId) said.photoId = await keepPhoto(said.photo);
   if (!said.damageId && (text || said.photoId || keep)) {
@@ -82,7 +83,8 @@ export function backPage(id) {
   const isBusy = isUnderWay(id);
   const isTool = isOfTools(booking);
   const isEarly = booking.state === 'in_use';
-  const tooMuch = deposit && kept() > deposit.amount;
+  const keep = kept(deposit?.currency);
+  const error = !deposit ? '' : keep === undefined ? say.inField(words.deposit, say.notAnAmount(toMajor(deposit.amount, deposit.currency))) : keep > deposit.amount ? say.problems.keep_too_large : '';
   return html`<main class="narrow">
     <section class="card"><h2>${whatOf(booking)}<small>${whoOf(booking)}${say.comma}${words.dueBack(time(booking.end))}</small></h2>
       ${units.map(unit => unitCard(unit, units.length === 1))}
@@ -91,9 +93,9 @@ export function backPage(id) {
       ${isTool ? field(words.whatIsMissing, 'missing', words.missingExample) : nothing}
       ${field(words.note, 'note')}
       <div class="row wrap">${camera(said.photo ? words.anotherPhoto : words.takePhoto, picture => { said.photo = picture; said.photoId = ''; draw(); })}${said.photo ? html`<span class="chip">${icon('check')}${words.hasPhoto}</span>` : nothing}</div>
-      ${deposit ? html`${field(words.keepOfDeposit(money(deposit)), 'keeps', '0')}<p class="soft">${kept() ? words.restGoesBack : words.allGoesBack}</p>` : nothing}
+      ${deposit ? html`${field(words.keepOfDeposit(money(deposit)), 'keeps', '0')}<p class="soft">${keep ? words.restGoesBack : words.allGoesBack}</p>` : nothing}
     </section>
-    <p class="wrong" role="alert">${tooMuch ? say.problems.keep_too_large : said.wrong}</p>
-    <button class="go big end" ?disabled=${isBusy || tooMuch} @click=${() => once(id, () => finish(booking), failure => { said.wrong = reason(failure); draw(); })}>${isBusy ? say.sending : isTool ? words.takeBack : words.finish}</button>
+    <p class="wrong" role="alert">${error || said.wrong}</p>
+    <button class="go big end" ?disabled=${isBusy || !!error} @click=${() => once(id, () => finish(booking), failure => { said.wrong = reason(failure); draw(); })}>${isBusy ? say.sending : isTool ? words.takeBack : words.finish}</button>
   </main>`;
 }

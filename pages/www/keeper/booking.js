@@ -1,5 +1,6 @@
 /// One booking: all that is known of it, and what a keeper rarely does.
 import { ask } from '../shared/api.js';
+import { city } from '../shared/city.js';
 import { draw, html, icon, nothing, sheet, tell } from '../shared/draw.js';
 import { photosOf } from '../shared/photo.js';
 import { clock, date, money, reason, say } from '../shared/words.js';
@@ -102,7 +103,7 @@ export function bookingSheet(id) {
     <p class="wrong" role="alert">${wrong}</p>
     ${next && next.path !== 'booking' ? html`<a class="button go" href="#/${next.path}/${id}">${next.text}</a>` : nothing}
     ${booking.state === 'confirmed' && next?.path === 'booking' ? html`<a class="button" href="#/out/${id}">${words.handOutNow}</a>` : nothing}
-    ${booking.state === 'held' && price ? html`<button class="go" ?disabled=${isBusy} @click=${() => once(id, async () => { await confirmForCash(booking); close(); }, fail)}>${icon('till')}${words.gotCash(money({ amount: price, currency: booking.charges?.fee.currency ?? 'CNY' }))}</button>` : nothing}
+    ${(booking.state === 'held' && price) || booking.dueAtCounter ? html`<button class="go" ?disabled=${isBusy} @click=${() => once(id, async () => { await confirmForCash(booking); close(); }, fail)}>${icon('till')}${words.gotCash(money({ amount: price, currency: booking.charges?.fee.currency ?? city.currency }))}</button>` : nothing}
     ${deposit ? html`<button class="go" ?disabled=${isBusy} @click=${() => once(id, async () => { await settle(booking, { amount: 0, currency: deposit.currency }); tell(words.allGoesBack); close(); }, fail)}>${words.giveBack(money(deposit))}</button><a class="button" href="#/back/${id}">${words.keepSome}</a>` : nothing}
     ${['held', 'confirmed'].includes(booking.state) ? html`<button class=${isSure ? 'hot' : ''} ?disabled=${isBusy} @click=${() => callOff(booking)}>${isSure ? words.surelyCancel : words.cancel}</button>` : nothing}`, close);
 }

@@ -2,7 +2,7 @@
 import { now } from '../shared/api.js';
 import { draw, html, icon, live, nothing, repeat } from '../shared/draw.js';
 import { scan } from '../shared/scan.js';
-import { clock, date, dayName, later, midnight, say } from '../shared/words.js';
+import { clock, date, dayName, later, midnight, money, say } from '../shared/words.js';
 import { depositOf, isUnderWay } from './deeds.js';
 import { holders, house, isOfTools, today, turnTo, whatOf } from './house.js';
 import { near, time } from './times.js';
@@ -47,7 +47,7 @@ function row(booking) {
     : booking.state === 'requested' ? html`<small>${booking.residentName ?? words.resident}${say.comma}${time(booking.start)}${booking.decideBy ? html`<br>${words.answerBy(time(booking.decideBy))}` : nothing}</small>`
     : html`<small>${whoOf(booking)}${isOfTools(booking) ? '' : `${say.comma}${words.until(time(booking.end, house.day))}`}</small>`;
   const isWaiting = booking.state === 'overdue' || booking.state === 'requested';
-  return html`<li>${isWaiting ? nothing : html`<time>${timeOf(nextAt(booking))}</time>`}<span class="grow"><b>${whatOf(booking)}</b>${detail}</span>
+  return html`<li>${isWaiting ? nothing : html`<time>${timeOf(nextAt(booking))}</time>`}<span class="grow"><b>${whatOf(booking)}</b>${detail}${booking.dueAtCounter ? html`<small class="hot">${words.toPay(money(booking.dueAtCounter))}</small>` : nothing}</span>
     ${next ? html`<a class="button ${next.isDue ? 'go' : ''}" href="#/${next.path}/${booking.bookingId}" aria-disabled=${isUnderWay(booking.bookingId) || nothing}>${isUnderWay(booking.bookingId) ? say.sending : next.text}</a>` : html`<a href="#/booking/${booking.bookingId}">${words.states[booking.state]}</a>`}</li>`;
 }
 

@@ -3,7 +3,7 @@ import { Away, ask } from '../shared/api.js';
 import { draw, html, icon, nothing, sheet, tell } from '../shared/draw.js';
 import { clock, date, inThrees, money, reason, say } from '../shared/words.js';
 import { whoOf } from './day.js';
-import { depositOf, handOut, isUnderWay, once, openDoor } from './deeds.js';
+import { confirmForCash, depositOf, handOut, isUnderWay, once, openDoor } from './deeds.js';
 import { bookingOf, codeOf, holders, house, isOfTools, toDay, whatOf } from './house.js';
 import { time } from './times.js';
 import { words } from './words.js';
@@ -68,6 +68,9 @@ function give(booking) {
   }, failure => { wrong = reason(failure); draw(); });
 }
 
+/** @param {Booking} booking */
+const takeCash = booking => once(booking.bookingId, () => confirmForCash(booking), failure => { wrong = reason(failure); draw(); });
+
 /** A lock that does not answer opens by the resident's code. @param {Booking} booking */
 const openFromHere = booking => once(booking.bookingId, async () => {
   try {
@@ -95,6 +98,8 @@ export function handSheet(id) {
     ${booking.lines.map(line => counter(booking, line))}
     ${doorCode ? html`<section class="card"><h3>${words.typeAtDoor}</h3><p class="digits mid">${inThrees(doorCode)}</p></section>` : nothing}
     <p class="wrong" role="alert">${wrong}</p>
-    ${hasLock && !isTool ? html`<button class="go big" ?disabled=${isBusy} @click=${() => openFromHere(booking)}>${words.openDoor}</button><button ?disabled=${isBusy} @click=${() => give(booking)}>${words.letInByKey}</button>`
+    ${booking.dueAtCounter ? html`<p class="note">${icon('till')}<span>${words.cashFirst(money(booking.dueAtCounter))}</span></p>
+      <button class="go big" ?disabled=${isBusy} @click=${() => takeCash(booking)}>${words.gotCash(money(booking.dueAtCounter))}</button>`
+      : hasLock && !isTool ? html`<button class="go big" ?disabled=${isBusy} @click=${() => openFromHere(booking)}>${words.openDoor}</button><button ?disabled=${isBusy} @click=${() => give(booking)}>${words.letInByKey}</button>`
       : html`<button class="go big" ?disabled=${isBusy || isShort} @click=${() => give(booking)}>${isBusy ? say.sending : isTool ? words.handOut : words.letInByKey}</button>`}`, close);
 }

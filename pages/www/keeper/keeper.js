@@ -1,6 +1,6 @@
 /// The keeper's page: who gets what today, medicine, lockers, and what there is to lend.
 import { ask, logIn, logOut, who } from '../shared/api.js';
-import { draw, ghost, html, icon, lostNote, nothing, show } from '../shared/draw.js';
+import { draw, ghost, html, icon, lostNote, nothing, setTitle, show } from '../shared/draw.js';
 import { later } from '../shared/later.js';
 import { line, onLine, watchLine } from '../shared/line.js';
 import { onWake } from '../shared/wake.js';
@@ -82,7 +82,7 @@ async function begin() {
     return;
   }
   await enter(asked);
-  document.title = `${house.profile?.name} · ${say.yike}`;
+  setTitle(house.profile?.name);
   show(page);
   // How late somebody is changes by itself.
   setInterval(draw, 30_000);

@@ -1,5 +1,7 @@
 /// Rooms and tools: what there is, its rules, and the single ones.
 import { insist, now, send } from '../shared/api.js';
+import { city } from '../shared/city.js';
+import { fieldPart, readAnswers } from '../shared/deed.js';
 import { draw, html, icon, live, nothing, sheet, tell } from '../shared/draw.js';
 import { camera, keepPhoto, photosOf } from '../shared/photo.js';
 import { date, dayName, later, midnight, reason, say } from '../shared/words.js';
@@ -9,9 +11,9 @@ import { words } from './words.js';
 
 /** @typedef {import('../types.js').Resource} Resource */
 /** @typedef {import('../types.js').Unit} Unit */
-/** @typedef {{amount: number, currency: string}} Money */
 
 const CONDITIONS = /** @type {const} */ (['good', 'worn', 'damaged']);
+const PRICES = /** @type {const} */ (['perHour', 'perBooking', 'deposit']);
 /** A capacity that nobody has set. */
 const NO_LIMIT = 10_000;
 const APPROVE_WITHIN = 48;
@@ -63,17 +65,23 @@ function save(event, thing) {
   const text = entered(event);
   const minutes = (/** @type {string} */ name) => Math.round(Number(text(name)) * 60);
   const currency = currencyOf();
-  const price = (/** @type {string} */ name) => (Number(text(name)) ? { amount: Math.round(Number(text(name)) * 100), currency } : undefined);
-  const { perHour, perBooking, deposit } = { perHour: price('perHour'), perBooking: price('perBooking'), deposit: price('deposit') };
+  const typed = { perHour: text('perHour'), perBooking: text('perBooking'), deposit: text('deposit') };
   const rules = {
     ...thing.rules, minMinutes: Number(text('min')), maxMinutes: minutes('max'), leadMinutes: minutes('lead'), horizonDays: Number(text('ahead')),
     capacity: Number(text('people')) || NO_LIMIT, approvalHours: text('asks') ? thing.rules.approvalHours ?? APPROVE_WITHIN : undefined, overnight: !!text('overnight'),
   };
-  once(thing.resourceId, () => edit(thing, { name: text('name'), rules, pricing: perHour || perBooking || deposit ? { ...thing.pricing, perHour, perBooking, deposit } : undefined }), fail);
+  once(thing.resourceId, async () => {
+    const amounts = await readAnswers(priceFields(thing), typed);
+    const [perHour, perBooking, deposit] = PRICES.map(name => (Number(amounts[name]) ? { amount: Number(amounts[name]), currency } : undefined));
+    await edit(thing, { name: text('name'), rules, pricing: perHour || perBooking || deposit ? { ...thing.pricing, perHour, perBooking, deposit } : undefined });
+  }, fail);
 }
 
-/** The city's, as far as anything here costs something. */
-const currencyOf = () => [...house.things.values()].flatMap(({ pricing }) => [pricing?.perHour, pricing?.perBooking, pricing?.deposit]).find(Boolean)?.currency ?? 'CNY';
+/** @param {Resource} thing @returns {import('../shared/deed.js').Field[]} */
+const priceFields = ({ pricing }) => PRICES.map(name => ({ name, label: words.prices[name], kind: 'money', value: pricing?.[name]?.amount || '', currency: currencyOf(), isOptional: true }));
+
+/** That of existing prices, else the city's. */
+const currencyOf = () => [...house.things.values()].flatMap(({ pricing }) => [pricing?.perHour, pricing?.perBooking, pricing?.deposit]).find(Boolean)?.currency ?? city.currency;
 
 /** @param {SubmitEvent} event @param {'room' | 'items'} kind */
 function create(event, kind) {
@@ -120,9 +128,6 @@ const field = (label, name, value, { type = 'number', step = 'any', min = 0, isN
 
 const tick = (/** @type {string} */ text, /** @type {string} */ name, /** @type {boolean} */ isOn) => html`<label class="tick"><input type="checkbox" name=${name} value="1" .checked=${isOn}><span>${text}</span></label>`;
 
-/** @param {Money | undefined} price */
-const yuan = price => (price?.amount ? (price.amount / 100).toFixed(2) : '');
-
 /** @param {Unit} unit */
 function unitRow(unit) {
   const holder = holders().get(unit.unitId);
@@ -139,7 +144,7 @@ const form = (title, submit, fields, button) => sheet(title, html`<form class="s
 /** @param {Resource} thing */
 function thingPage(thing) {
   if (tagOf !== thing.resourceId) readTag(thing.resourceId).catch(() => { tagOf = ''; });
-  const { rules, pricing } = thing;
+  const { rules } = thing;
   const isRoom = thing.kind === 'room';
   const ahead = thing.blackouts.filter(each => Date.parse(each.end) > now());
   return html`<main class="split">
@@ -149,7 +154,7 @@ function thingPage(thing) {
       ${isRoom ? field(words.holds, 'people', rules.capacity === NO_LIMIT ? '' : rules.capacity, { step: '1' }) : nothing}
       <div class="pair">${field(words.shortest, 'min', rules.minMinutes, { step: '5', min: 5, isNeeded: true })}${field(words.longest, 'max', rules.maxMinutes / 60, { isNeeded: true })}</div>
       <div class="pair">${field(words.atLeastBefore, 'lead', (rules.leadMinutes ?? 0) / 60)}${field(words.atMostAhead, 'ahead', rules.horizonDays ?? 60, { step: '1', min: 1, isNeeded: true })}</div>
-      <div class="pair">${field(words.perHour, 'perHour', yuan(pricing?.perHour), { step: '0.01' })}${field(words.perBooking, 'perBooking', yuan(pricing?.perBooking), { step: '0.01' })}${field(words.depositEach, 'deposit', yuan(pricing?.deposit), { step: '0.01' })}</div>
+      <div class="pair">${priceFields(thing).map(fieldPart)}</div>
       ${tick(words.asksMe, 'asks', !!rules.approvalHours)}${tick(words.overnight, 'overnight', !!rules.overnight)}
       <p class="wrong" role="alert">${adding ? '' : wrong}</p>
       <button class="go" ?disabled=${isUnderWay(thing.resourceId)}>${isUnderWay(thing.resourceId) ? say.sending : say.save}</button>

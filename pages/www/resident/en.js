@@ -8,6 +8,7 @@ export default {
   codes: 'Codes',
   help: 'Help',
   away: 'Recycle',
+  moreToCome: 'Shared rooms, tools and recycling will appear here once your city offers them.',
   sameAgain: 'The same again',
   orderAgain: 'Order',
   notNow: 'Not to be had now',

@@ -1,11 +1,14 @@
 /// A resident's home: what is on its way, the four things to do, and the same again.
 import { insist } from '../shared/api.js';
+import { city } from '../shared/city.js';
 import { draw, html, icon, nothing } from '../shared/draw.js';
-import { chooseSize, money, say, size, switchLanguage } from '../shared/words.js';
+import { languageSwitch } from '../shared/languages.js';
+import { chooseSize, money, say, size } from '../shared/words.js';
 import { keep, recall } from './offline.js';
 import { countdown, goods, isOver, stage, whenDue } from './orders.js';
 import { me, open } from './shared/frame.js';
 import { followNews, known, lookAgain } from './shared/known.js';
+import { canBorrow, canRecycle } from './shared/offered.js';
 import { place } from './shared/place.js';
 import { words } from './words.js';
 
@@ -55,11 +58,13 @@ function view() {
   }
   const [first, ...others] = orders.filter(order => !isOver(order)).reverse();
   const isAgain = again && !again.isRefused;
-  const four = html`<nav class="four" aria-label=${words.whatToDo}>${(me.isAgent ? FOR_AGENTS : FOUR).map(([name, path, picture]) => html`<a href=${path}>${icon(picture)}<span>${words[name]}</span></a>`)}</nav>
-    <p class="tongue"><button class="plain" lang=${say.otherLanguageCode} @click=${switchLanguage}>${say.otherLanguage}</button></p>`;
+  const isOffered = { borrow: canBorrow(), away: canRecycle(), buy: true, help: true, codes: true };
+  const four = html`<nav class="four" aria-label=${words.whatToDo}>${(me.isAgent ? FOR_AGENTS : FOUR).filter(([name]) => isOffered[name]).map(([name, path, picture]) => html`<a href=${path}>${icon(picture)}<span>${words[name]}</span></a>`)}</nav>
+    ${isOffered.borrow === false && isOffered.away === false ? html`<p class="soft soon">${words.moreToCome}</p>` : nothing}
+    <p class="tongue">${languageSwitch()}</p>`;
   return {
-    title: say.yike, small: place.address, tab: /** @type {const} */ ('home'),
-    side: html`<button class="plain wideonly" lang=${say.otherLanguageCode} @click=${switchLanguage}>${say.otherLanguage}</button><button class="plain" @click=${() => { chooseSize(size() ? '' : 'elder'); draw(); }}>${size() ? say.usualSize : say.largeType}</button>`,
+    title: city.name || say.yike, small: place.address, tab: /** @type {const} */ ('home'),
+    side: html`${languageSwitch('plain wideonly')}<button class="plain" @click=${() => { chooseSize(size() ? '' : 'elder'); draw(); }}>${size() ? say.usualSize : say.largeType}</button>`,
     ...(first || isAgain ? { content: html`${first ? coming(first) : nothing}${others.length ? html`<ul class="card list">${others.map(alsoComing)}</ul>` : nothing}${sameAgain()}`, aside: four } : { content: four }),
   };
 }

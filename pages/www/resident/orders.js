@@ -1,5 +1,6 @@
 /// What an order is to its buyer: what is in it, how far it is, and when it comes.
 import { now } from '../shared/api.js';
+import { city } from '../shared/city.js';
 import { dial } from '../shared/draw.js';
 import { clock, say } from '../shared/words.js';
 import { words } from './words.js';
@@ -66,5 +67,5 @@ export function countdown(order) {
 /** Why it ended as it did. @param {string | undefined} code */
 export const why = code => /** @type {Record<string, string>} */ (words.reasons)[code ?? ''] ?? words.reasons.other;
 
-/** `138 0013 8000`, as people in the country read it. @param {string} number */
-export const phone = number => number.replace(/^\+86(\d{3})(\d{4})(\d{4})$/, '$1 $2 $3');
+/** `138 0013 8000`, as people in China read it; elsewhere with its country code. @param {string} number */
+export const phone = number => (city.country === 'CN' ? number.replace(/^\+86(1\d{2})(\d{4})(\d{4})$/, '$1 $2 $3') : number);

@@ -6,6 +6,7 @@ export default {
   codes: '取件码',
   help: '找人帮忙',
   away: '送走旧物',
+  moreToCome: '共享空间、工具借用和回收服务开通后，会显示在这里。',
   sameAgain: '和上次一样',
   orderAgain: '再来一份',
   notNow: '现在买不到',

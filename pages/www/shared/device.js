@@ -1,7 +1,8 @@
 /// How this device shows the pages, and who has it.
 import { logOut } from './api.js';
 import { draw, html, nothing, tell } from './draw.js';
-import { chooseLight, chooseSize, light, reason, say, size, switchLanguage } from './words.js';
+import { languageSwitch } from './languages.js';
+import { chooseLight, chooseSize, light, reason, say, size } from './words.js';
 
 /** @param {string} title @param {string} name @param {[string, string][]} choices @param {string} chosen @param {(next: string) => void} choose */
 const picks = (title, name, choices, chosen, choose) => html`<fieldset class="row wrap"><legend>${title}</legend>${choices.map(([value, text]) => html`<label class="pick"><input type="radio" name=${name} .checked=${chosen === value} @change=${() => { choose(value); draw(); }}><span>${text}</span></label>`)}</fieldset>`;
@@ -12,6 +13,6 @@ export const deviceCard = (more = nothing) => html`<section class="card" aria-la
   ${picks(say.textSize, 'size', [['', say.usualSize], ['elder', say.largeSize], ['eldest', say.largestSize]], size(), chooseSize)}
   ${picks(say.colours, 'light', [...(document.documentElement.dataset.pageLight ? [] : [/** @type {[string, string]} */ (['', say.asDevice])]), ['day', say.bright], ['night', say.dark]], light(), chooseLight)}
   <div class="row wrap">${more}
-    <button lang=${say.otherLanguageCode} @click=${switchLanguage}>${say.otherLanguage}</button>
+    ${languageSwitch('')}
     <button @click=${() => logOut().catch(failure => tell(reason(failure)))}>${say.logOut}</button></div>
 </section>`;

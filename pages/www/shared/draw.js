@@ -1,5 +1,6 @@
 /// Draws a page as a function of what is known, and the parts that all pages share.
 import { html, nothing, render, svg } from '../lib/lit/lit-html.js';
+import { city } from './city.js';
 import { say } from './words.js';
 
 export { html, nothing, svg };
@@ -35,6 +36,9 @@ export function draw() {
     settle();
   });
 }
+
+/** Sets the window's title, followed by the city's name. @param {string} [text] */
+export function setTitle(text) { document.title = [...new Set([text, city.name, say.yike])].filter(Boolean).join(' · '); }
 
 /** @param {() => Part} next what the page shows from now on */
 export function show(next) {

@@ -1,7 +1,8 @@
 /// For whom an agent acts: one of the residents who have agreed, or another who agrees now.
 import { insist, logOut } from '../../shared/api.js';
+import { city } from '../../shared/city.js';
 import { draw, html, icon } from '../../shared/draw.js';
-import { inFull } from '../../shared/phone.js';
+import { readPhone } from '../../shared/phone.js';
 import { date, isChinese, say } from '../../shared/words.js';
 import { keep, recall } from '../offline.js';
 import { actFor } from '../shared/acting.js';
@@ -26,7 +27,7 @@ const wish = { name: '', phone: '', code: '' };
 /** @type {Mandate | null} */
 let asked = null;
 
-const askThem = async () => { asked = await insist('POST', '/v1/mandates', { contact: { phone: inFull(wish.phone) }, language: isChinese ? 'zh' : 'en' }); };
+const askThem = async () => { asked = await insist('POST', '/v1/mandates', { contact: { phone: await readPhone(wish.phone, words.theirPhone) }, language: isChinese ? 'zh' : 'en' }); };
 
 async function agree() {
   if (!asked) return;
@@ -41,7 +42,7 @@ const field = (name, label, more) => textField(label, wish[name], next => { wish
 
 const askForm = () => html`<form class="card" @submit=${submits(askThem)}>
   <h2>${words.askSomebody}</h2>
-  ${field('name', words.theirName)}${field('phone', words.theirPhone, { type: 'tel', most: 20, example: words.phoneExample })}${whyRefused()}
+  ${field('name', words.theirName)}${field('phone', words.theirPhone, { type: 'tel', most: 20, example: city.phoneExample })}${whyRefused()}
   <button class="go" ?disabled=${deed.isBusy}>${words.sendCode}</button></form>`;
 
 const codeForm = () => html`<form class="card" @submit=${submits(agree)}>

@@ -1,7 +1,7 @@
 /// Whole sentences for an agent to read to the resident, on the phone or at the desk.
 import { now } from '../../shared/api.js';
 import { html, icon } from '../../shared/draw.js';
-import { clock, date, later, say } from '../../shared/words.js';
+import { clock, date, digitsOf, later, say } from '../../shared/words.js';
 import { words } from './words.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
@@ -32,7 +32,12 @@ const span = (start, end) => words.span(day(start), time(start), date(start) ===
 const digits = code => (code.length === 6 ? [code.slice(0, 3), code.slice(3)] : [code]).map(part => [...part].join(' ')).join(words.breath);
 
 /** @param {Money | undefined} price */
-const sum = price => (price?.amount ? words.sum(price.amount / 100) : '');
+function sum(price) {
+  if (!price?.amount) return '';
+  const { currency } = price;
+  const major = price.amount / 10 ** digitsOf(currency);
+  return currency === 'CNY' ? words.yuan(major) : major.toLocaleString(say.language, { style: 'currency', currency, currencyDisplay: 'name' });
+}
 
 /**
  * @param {Booking} booking @param {string} what @param {string} where

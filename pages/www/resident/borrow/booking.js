@@ -1,5 +1,6 @@
 /// One booking: held for ten minutes, decided, used with its code, changed, cancelled.
 import { Refused, ask, insist, now } from '../../shared/api.js';
+import { city } from '../../shared/city.js';
 import { dial, draw, html, icon, nothing, sheet, tell } from '../../shared/draw.js';
 import { mapSheet, wayTo } from '../../shared/maps.js';
 import { date, inThrees, money, say } from '../../shared/words.js';
@@ -40,7 +41,7 @@ const due = booking => (booking.charges ? booking.charges.fee.amount + booking.c
 const payment = () => ({ method: 'provider', token: payWith() || undefined });
 
 /** @param {Booking} booking */
-const confirm = booking => attempt(async () => take(await insist('POST', `/v1/bookings/${booking.bookingId}/confirm`, due(booking) ? { payment: payment() } : {})));
+const confirm = booking => attempt(async () => take(await insist('POST', `/v1/bookings/${booking.bookingId}/confirm`, booking.canPayAtCounter ? { payAtCounter: true } : due(booking) ? { payment: payment() } : {})));
 
 /** @param {Booking} booking */
 const askTerms = booking => attempt(async () => { terms = await ask('GET', `/v1/bookings/${booking.bookingId}/cancellation-terms`); });
@@ -86,7 +87,7 @@ function heldCard(booking) {
     ${booking.charges && due(booking) ? html`<dl class="bill"><div><dt>${words.fee}</dt><dd>${money(booking.charges.fee)}</dd></div>
       ${booking.charges.deposit.amount ? html`<div><dt>${words.deposit}</dt><dd>${money(booking.charges.deposit)}</dd></div>` : nothing}</dl>` : nothing}
     ${isRefused ? html`<p class="wrong" role="alert">${icon('warn')}${words.notPaid}</p>` : nothing}${whyRefused()}
-    <button class="go big" ?disabled=${deed.isBusy || isPaying} @click=${() => confirm(booking)}>${isPaying ? words.paying : due(booking) ? words.pay(money({ amount: due(booking), currency: booking.charges?.fee.currency ?? 'CNY' })) : words.book}</button>
+    <button class="go big" ?disabled=${deed.isBusy || isPaying} @click=${() => confirm(booking)}>${isPaying ? words.paying : booking.canPayAtCounter ? words.bookAndPayThere : due(booking) ? words.pay(money({ amount: due(booking), currency: booking.charges?.fee.currency ?? city.currency })) : words.book}</button>
     <button class="plain" ?disabled=${deed.isBusy || isPaying} @click=${() => cancel(booking)}>${words.giveUp}</button>
   </section>`;
 }
@@ -106,6 +107,10 @@ const openDoor = booking => attempt(async () => {
 
 /** The code of the door or the tool's box, large as soon as it opens. @param {Booking} booking */
 function codeCard(booking) {
+  if (booking.dueAtCounter) {
+    return html`<section class="card" aria-labelledby="due"><h2 id="due">${words.payAtCounter(money(booking.dueAtCounter))}<small>${booking.charges?.deposit.amount ? words.withDeposit(money(booking.charges.deposit)) : words.payOnArrival}</small></h2>
+      <p><small>${words.atDesk}</small><b class="digits mid">${booking.deskCode}</b></p></section>`;
+  }
   /** @type {AccessCode | undefined} */
   const access = known(path(booking, '/access-code'));
   const isNow = access && Date.parse(access.validFrom) <= now();
@@ -143,7 +148,7 @@ const extend = (booking, minutes) => attempt(async () => {
   } catch (failure) {
     const costs = failure instanceof Refused ? /** @type {{code: string, message?: string}[]} */ (failure.fields).find(each => each.code === 'costs_now') : undefined;
     if (!costs) throw failure;
-    surcharge = { amount: Number(costs.message), currency: booking.charges?.fee.currency ?? 'CNY' };
+    surcharge = { amount: Number(costs.message), currency: booking.charges?.fee.currency ?? city.currency };
   }
 });
 
@@ -155,8 +160,10 @@ function deeds(booking) {
   const step = known(`/v1/resources/${thing}`)?.rules.stepMinutes ?? 30;
   const longer = Math.ceil(30 / step) * step;
   const { isPaying, isRefused } = paymentsOf(booking, each => !!each.until && Date.parse(each.until) > Date.parse(booking.end));
-  return html`${terms ? nothing : whyRefused()}${isRefused && booking.state === 'in_use' ? html`<p class="wrong" role="alert">${icon('warn')}${words.notPaid}</p>` : nothing}<div class="pair">
-    ${booking.state === 'in_use' ? html`<button ?disabled=${deed.isBusy || isPaying} class=${surcharge ? 'go' : ''} @click=${() => extend(booking, longer)}>${isPaying ? words.paying : surcharge ? words.payLonger(money(surcharge), lasting(longer)) : words.keepLonger(lasting(longer))}</button>` : nothing}
+  return html`${terms ? nothing : whyRefused()}${isRefused && booking.state === 'in_use' ? html`<p class="wrong" role="alert">${icon('warn')}${words.notPaid}</p>` : nothing}
+  ${surcharge && !payWith() ? html`<p role="status">${words.longerCosts(money(surcharge))}</p>` : nothing}<div class="pair">
+    ${surcharge && !payWith() ? html`<a class="button go" href="#/thing/${thing}">${words.bookMoreTime}</a>`
+      : booking.state === 'in_use' ? html`<button ?disabled=${deed.isBusy || isPaying} class=${surcharge ? 'go' : ''} @click=${() => extend(booking, longer)}>${isPaying ? words.paying : surcharge ? words.payLonger(money(surcharge), lasting(longer)) : words.keepLonger(lasting(longer))}</button>` : nothing}
     ${['requested', 'confirmed'].includes(booking.state) ? html`<a class="button" href="#/booking/${booking.bookingId}/time">${words.changeTime}</a>` : nothing}
     ${['requested', 'confirmed'].includes(booking.state) ? html`<button ?disabled=${deed.isBusy} @click=${() => askTerms(booking)}>${words.cancel}</button>` : nothing}
     ${house ? wayTo(house.location, house.name) : nothing}
@@ -206,7 +213,7 @@ export function bookingView(id, what) {
     small: what === 'time' && booking ? whatOf(booking) : undefined,
     back: what === 'time' ? `#/booking/${id}` : '#/mine',
     content: shown(`/v1/bookings/${id}`, (/** @type {Booking} */ it) => (what === 'time' ? timePart(it, thingOf(it)) : html`
-      ${aloud(voice => voice.ofBooking(it, whatOf(it), facility?.name ?? '', ['confirmed', 'in_use'].includes(it.state) ? known(path(it, '/access-code')) : undefined))}${stateCard(it)}${isOpen(it) && it.state !== 'held' ? html`${facts(it)}${deeds(it)}` : nothing}
+      ${aloud(voice => voice.ofBooking(it, whatOf(it), facility?.name ?? '', ['confirmed', 'in_use'].includes(it.state) && !it.dueAtCounter ? known(path(it, '/access-code')) : undefined))}${stateCard(it)}${isOpen(it) && it.state !== 'held' ? html`${facts(it)}${deeds(it)}` : nothing}
       ${!me.isAgent && ['in_use', 'overdue', 'completed'].includes(it.state) ? damagePart(it) : nothing}
       ${terms ? cancelSheet(it, terms) : nothing}`)),
   };

@@ -4,7 +4,8 @@ import { draw } from '../../shared/draw.js';
 import { recall } from '../offline.js';
 import { here, later, me, open } from '../shared/frame.js';
 import { followNews, known, lookAgain, renew } from '../shared/known.js';
-import { findView } from './find.js';
+import { canBorrow } from '../shared/offered.js';
+import { findView, kindShown, nothingSharedView } from './find.js';
 import { mineView } from './mine.js';
 
 const thing = later(() => import('./thing.js'));
@@ -13,7 +14,8 @@ const medicine = later(() => import('./medicine.js'));
 const parcels = later(() => import('./parcels.js'));
 
 function view() {
-  const [name = '', id = '', more = ''] = here();
+  const [, id = '', more = ''] = here();
+  const name = kindShown();
   if (name === 'thing') return thing(it => it.thingView(id));
   if (name === 'booking') return booking(it => it.bookingView(id, more));
   if (name === 'mine') return mineView();
@@ -21,7 +23,7 @@ function view() {
   if (name === 'lockers') return parcels(it => it.parcelsView());
   if (name === 'collector') return parcels(it => it.collectorView(id, more));
   if (name === 'send') return parcels(it => it.sendView(id, more));
-  return findView(name === 'tools' ? 'tools' : 'rooms');
+  return canBorrow() === false ? nothingSharedView() : findView(name === 'tools' ? 'tools' : 'rooms');
 }
 
 /** @returns {import('../../types.js').Booking | undefined} that is looked at */

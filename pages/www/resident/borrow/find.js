@@ -4,6 +4,7 @@ import { draw, html, icon, nothing } from '../../shared/draw.js';
 import { here } from '../shared/frame.js';
 import { tick } from '../shared/form.js';
 import { shown } from '../shared/known.js';
+import { canBorrow } from '../shared/offered.js';
 import { locate, place, walkMinutes } from '../shared/place.js';
 import { words as ours } from '../shared/words.js';
 import { underWay } from './mine.js';
@@ -18,9 +19,14 @@ let search = '';
 /** Since when only what is free is shown; 0: everything. */
 let freeFrom = 0;
 
+const offered = () => KINDS.filter(([kind]) => canBorrow([kind]));
+
+/** What the address names, else the first kind that the city offers. */
+export const kindShown = () => here()[0] || offered()[0]?.[0] || 'rooms';
+
 /** Which of the four it is. */
-export const kinds = () => html`<nav class="sorts" aria-label=${words.what}>${KINDS.map(([kind, picture]) => html`
-  <a class="button ${(here()[0] || 'rooms') === kind ? 'state' : ''}" aria-current=${(here()[0] || 'rooms') === kind ? 'page' : nothing} href="#/${kind}">${icon(picture)}${words.kinds[kind]}</a>`)}</nav>`;
+export const kinds = () => html`<nav class="sorts" aria-label=${words.what}>${offered().map(([kind, picture]) => html`
+  <a class="button ${kindShown() === kind ? 'state' : ''}" aria-current=${kindShown() === kind ? 'page' : nothing} href="#/${kind}">${icon(picture)}${words.kinds[kind]}</a>`)}</nav>`;
 
 export const placeNote = () => (place.point ? nothing : html`<p class="row wrap soft"><span class="grow">${place.isHidden ? ours.noPlace : ours.whereAreYou}</span><button @click=${locate}>${icon('pin')}${ours.nearMe}</button></p>`);
 
@@ -36,6 +42,14 @@ const row = found => html`<li><a class="grow" href="#/thing/${found.resourceId}"
 
 /** @param {string} text */
 const plain = text => text.normalize('NFKC').toLowerCase();
+
+/** @returns {import('../shared/frame.js').View} */
+export const nothingSharedView = () => ({
+  title: words.borrow,
+  back: '/resident/',
+  side: html`<a class="button plain" href="#/mine">${words.mine}</a>`,
+  content: html`${underWay()}<div class="card empty">${icon('pot')}<p><b>${words.nothingShared}</b></p><p class="soft">${words.nothingSharedWhy}</p></div>`,
+});
 
 /** @param {'rooms' | 'tools'} kind @returns {import('../shared/frame.js').View} */
 export const findView = kind => ({

@@ -1,5 +1,6 @@
 /// One room or tool: when it is free, what it costs and on which terms; then it is held, or one waits for it.
 import { Refused, insist, now } from '../../shared/api.js';
+import { city } from '../../shared/city.js';
 import { draw, html, icon, nothing, tell } from '../../shared/draw.js';
 import { date, money, say } from '../../shared/words.js';
 import { attempt, deed, whyRefused } from '../shared/deed.js';
@@ -26,7 +27,7 @@ const chosen = choosing(() => location.hash);
 
 /** @param {Resource} resource @param {number} minutes */
 export function costs({ pricing }, minutes) {
-  const currency = (pricing?.perBooking ?? pricing?.perHour ?? pricing?.deposit)?.currency ?? 'CNY';
+  const currency = (pricing?.perBooking ?? pricing?.perHour ?? pricing?.deposit)?.currency ?? city.currency;
   const fee = (pricing?.perBooking?.amount ?? 0) + Math.round(((pricing?.perHour?.amount ?? 0) * minutes) / 60);
   return { fee: { amount: fee, currency }, deposit: { amount: pricing?.deposit?.amount ?? 0, currency } };
 }

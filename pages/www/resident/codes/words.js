@@ -1,5 +1,5 @@
 /// What this page says, beside what all pages say.
-import { isChinese } from '../../shared/words.js';
+import { wordsOf } from '../../shared/words.js';
 
 /** @type {typeof import('./zh.js').default} */
-export const words = (isChinese ? await import('./zh.js') : await import('./en.js')).default;
+export const words = await wordsOf(new URL('en.js', import.meta.url));

@@ -1,16 +1,26 @@
 /// Somebody who helps: on the phone, or by doing it for the resident; and where to say that something went wrong.
-import { html, icon, nothing } from '../../shared/draw.js';
+import { city, refreshCity } from '../../shared/city.js';
+import { draw, html, icon, nothing } from '../../shared/draw.js';
 import { recall } from '../offline.js';
 import { phone } from '../orders.js';
+import { canBorrow, canRecycle } from '../shared/offered.js';
 import { words } from './words.js';
+
+/** In ms. An operator may change the help phone while this page is open. */
+const REFRESH_EVERY = 5000;
+let refreshAt = 0;
 
 /** @param {string} path @param {string} picture @param {string} name @param {string} why */
 const door = (path, picture, name, why) => html`<a class="card row" href=${path}>${icon(picture)}<b class="grow">${name}<small>${why}</small></b>${icon('go', 'faint')}</a>`;
 
 /** @returns {import('../shared/frame.js').View} */
 export function helpView() {
-  /** Of the city's people who help. @type {string | undefined} */
-  const number = recall('person')?.helpPhone;
+  if (performance.now() > refreshAt) {
+    refreshAt = performance.now() + REFRESH_EVERY;
+    refreshCity().then(draw, () => {});
+  }
+  /** @type {string | undefined} */
+  const number = city.helpPhone ?? recall('person')?.helpPhone;
   return {
     title: words.help,
     back: '/resident/',
@@ -18,6 +28,6 @@ export function helpView() {
       ${number ? html`<section class="card"><p>${words.callUsWhy}<small class="line">${phone(number)}</small></p><a class="button go big" href="tel:${number}">${icon('call')}${words.callUs}</a></section>` : nothing}
       <section class="card" aria-labelledby="them"><h2 id="them">${words.letThem}</h2><p>${words.letThemHow}</p><p class="soft">${words.letThemEnd}</p></section>`,
     aside: html`<h2>${words.whatIsWrong}</h2>
-      ${door('/resident/order/', 'bag', words.wrongOrder, words.wrongOrderWhy)}${door('/resident/borrow/#/mine', 'pot', words.wrongThing, words.wrongThingWhy)}${door('/resident/away/', 'chair', words.wrongPickup, words.wrongPickupWhy)}`,
+      ${door('/resident/order/', 'bag', words.wrongOrder, words.wrongOrderWhy)}${canBorrow() ? door('/resident/borrow/#/mine', 'pot', words.wrongThing, words.wrongThingWhy) : nothing}${canRecycle() ? door('/resident/away/', 'chair', words.wrongPickup, words.wrongPickupWhy) : nothing}`,
   };
 }

@@ -7,6 +7,7 @@ import { attempt, deed, submits, whyRefused } from '../shared/deed.js';
 import { textField } from '../shared/form.js';
 import { here, me, open } from '../shared/frame.js';
 import { known, lookAgain } from '../shared/known.js';
+import { canBorrow } from '../shared/offered.js';
 import { dataView, goneView } from './data.js';
 import { helpView } from './help.js';
 import { peoplePart } from './people.js';
@@ -60,7 +61,7 @@ const mine = () => ({
     <section class="card"><h2>${words.everywhere}<small>${words.everywhereWhy}</small></h2><button @click=${() => { isLeavingAll = true; draw(); }}>${words.yes}</button></section>`,
   content: html`${whoPart()}
     ${me.isAgent ? nothing : html`${peoplePart()}
-      <section class="card" aria-labelledby="collect"><h2 id="collect">${words.collect}<small>${words.collectWhy}</small></h2><button @click=${shareLink}>${icon('people')}${words.shareLink}</button></section>
+      ${canBorrow(['lockers']) ? html`<section class="card" aria-labelledby="collect"><h2 id="collect">${words.collect}<small>${words.collectWhy}</small></h2><button @click=${shareLink}>${icon('people')}${words.shareLink}</button></section>` : nothing}
       <a class="card row" href="#/help">${icon('help')}<b class="grow">${words.help}<small>${words.helpWhy}</small></b>${icon('go', 'faint')}</a>
       <a class="card row" href="#/data">${icon('box')}<b class="grow">${words.data}<small>${words.dataWhy}</small></b>${icon('go', 'faint')}</a>`}
     ${isLeavingAll ? sheet(words.everywhereSure, html`${whyRefused()}<button class="hot" ?disabled=${deed.isBusy} @click=${leaveAll}>${words.yes}</button>`, () => { isLeavingAll = false; draw(); }) : nothing}`,

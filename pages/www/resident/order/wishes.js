@@ -6,7 +6,7 @@ import { deed, submits, whyRefused } from '../shared/deed.js';
 import { textField } from '../shared/form.js';
 import { go } from '../shared/frame.js';
 import { failed, renew } from '../shared/known.js';
-import { inFull } from '../../shared/phone.js';
+import { readPhone } from '../../shared/phone.js';
 import { words } from './words.js';
 
 /** @typedef {import('../../types.js').HandOverWishes} Wishes */
@@ -42,7 +42,7 @@ const save = id => submits(async () => {
   if (!wishes) return;
   const { note, ...person } = wishes.recipient;
   try {
-    await send('PUT', `/v1/orders/${id}/hand-over`, { match: edit.tag, body: { address: wishes.address.trim(), recipient: { ...person, phone: inFull(person.phone), ...(note?.trim() ? { note: note.trim() } : {}) } } });
+    await send('PUT', `/v1/orders/${id}/hand-over`, { match: edit.tag, body: { address: wishes.address.trim(), recipient: { ...person, phone: await readPhone(person.phone, words.fields.phone), ...(note?.trim() ? { note: note.trim() } : {}) } } });
   } catch (failure) {
     // Somebody else has corrected it: theirs is shown, and the reason.
     if (failure instanceof Refused && failure.status === 412) await look(id);

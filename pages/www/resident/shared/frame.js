@@ -1,7 +1,7 @@
 /// What stands around a resident's own pages: who it is, the way back, the places below, and for whom an agent acts.
 import { logIn } from '../../shared/api.js';
-import { draw, ghost, html, icon, lostNote, nothing, show } from '../../shared/draw.js';
-import { later as fetched } from '../../shared/later.js';
+import { draw, ghost, html, icon, lostNote, nothing, setTitle, show } from '../../shared/draw.js';
+import { inTurn, later as fetched } from '../../shared/later.js';
 import { line, onLine, watchLine } from '../../shared/line.js';
 import { say, size } from '../../shared/words.js';
 import { whoIsHere } from '../offline.js';
@@ -81,7 +81,7 @@ async function enter() {
   const isAgent = person.roles.includes('agent');
   const other = acting();
   if (!isAgent || !other) {
-    import('../agent/agent.js').then(({ agentPage, strangerPage }) => show(isAgent ? agentPage(person.subject) : strangerPage));
+    inTurn(() => import('../agent/agent.js')).then(({ agentPage, strangerPage }) => show(isAgent ? agentPage(person.subject) : strangerPage));
     return false;
   }
   Object.assign(me, { id: other.id, name: other.name, isAgent: true, query: `&residentId=${other.id}`, named: { residentId: other.id } });
@@ -109,7 +109,7 @@ export function open(view, begin = () => {}) {
     begin();
     show(() => {
       const next = view();
-      document.title = `${next.title} · ${say.yike}`;
+      setTitle(next.title);
       return frame(next);
     });
     import('../../shared/shelf.js').then(({ keepPages }) => keepPages('resident', [location.pathname, ...ALWAYS])).catch(() => {});

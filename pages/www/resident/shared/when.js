@@ -14,7 +14,7 @@ export const weekday = day => new Intl.DateTimeFormat(say.language, { weekday: '
 export const dayNumber = day => (day.slice(0, 7) === date(now()).slice(0, 7) ? String(Number(day.slice(8))) : shortDate(day));
 
 /** @param {string} day */
-export const shortDate = day => (isChinese ? `${Number(day.slice(5, 7))}/${Number(day.slice(8))}` : new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' }).format(Date.parse(`${day}T12:00Z`)));
+export const shortDate = day => (isChinese ? `${Number(day.slice(5, 7))}/${Number(day.slice(8))}` : new Intl.DateTimeFormat(say.language === 'en' ? 'en-GB' : say.language, { day: 'numeric', month: 'short', timeZone: 'UTC' }).format(Date.parse(`${day}T12:00Z`)));
 
 /** `今天`, `周四 31`. @param {string} day */
 export function dayWord(day) {

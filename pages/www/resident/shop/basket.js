@@ -3,6 +3,7 @@ import { now } from '../../shared/api.js';
 import { draw } from '../../shared/draw.js';
 import { keep, recall, shelfKey } from '../offline.js';
 import { me } from '../shared/frame.js';
+import { payWith } from '../shared/wallet.js';
 
 /** @typedef {import('../../types.js').Order} Order */
 /** @typedef {import('../../types.js').Money} Money */
@@ -31,6 +32,8 @@ const shelf = () => `basket ${me.id}`;
 
 export function openBasket() {
   Object.assign(basket, recall(shelf()));
+  // The city may have stopped taking cards since.
+  if (basket.method === 'provider' && !payWith()) Object.assign(basket, { method: 'cash', locker: null, isLeft: false });
   // Chosen on another day.
   if (basket.window && Date.parse(basket.window.end) < now()) basket.window = null;
 }

@@ -1,10 +1,13 @@
 /// A new door: the address and who opens, and then where that is, since couriers ride to a place on the map.
+import { city } from '../../shared/city.js';
 import { draw, html, icon, nothing } from '../../shared/draw.js';
 import { cornersOf, map, streets } from '../../shared/map.js';
 import { go, me } from '../shared/frame.js';
 import { pieces } from './basket.js';
 import { door, doors, home, useDoor } from './doors.js';
-import { inFull } from '../../shared/phone.js';
+import { readPhone } from '../../shared/phone.js';
+import { reason } from '../../shared/words.js';
+import { known } from '../shared/known.js';
 import { isOneByOne, next } from './steps.js';
 import { words } from './words.js';
 
@@ -20,13 +23,42 @@ const FIELDS = [
   { name: 'note', type: 'text', complete: 'off', most: 200, isWanted: false },
 ];
 
-/** Survives a reload, not the tab. @type {Record<Name, string>} */
-const draft = { address: '', name: '', phone: '', note: '', ...JSON.parse(sessionStorage.getItem('door') ?? '{}') };
+/** Survives a reload, not the tab. `e164` is the phone number once it is checked. @type {Record<Name | 'e164', string>} */
+const draft = { address: '', name: '', phone: '', note: '', e164: '', ...JSON.parse(sessionStorage.getItem('door') ?? '{}') };
 let isChecked = false;
+let isPhoneEdited = false;
+let phoneError = '';
+
+const keepDraft = () => sessionStorage.setItem('door', JSON.stringify(draft));
+
+/** Of the last order, else the number that the resident signed up with. @returns {string} */
+const usualPhone = () => door()?.phone ?? (me.isAgent ? undefined : known(`/v1/users/${me.subject}`)?.phone) ?? '';
+
+async function checkPhone() {
+  const typed = draft.phone;
+  try {
+    const e164 = await readPhone(typed);
+    if (typed === draft.phone) draft.e164 = e164;
+    phoneError = '';
+  } catch (failure) {
+    phoneError = reason(failure);
+  }
+}
+
+/** @param {Name} name @param {string} text */
+function edit(name, text) {
+  draft[name] = text;
+  if (name === 'phone') {
+    isPhoneEdited = true;
+    draft.e164 = phoneError = '';
+  }
+  keepDraft();
+  if (isChecked) draw();
+}
 
 /** @param {Name} name */
 function wrong(name) {
-  if (name === 'phone') return /^\+[1-9]\d{6,14}$/.test(inFull(draft.phone)) ? '' : words.wrong.phone;
+  if (name === 'phone') return phoneError;
   return name === 'note' || draft[name].trim() ? '' : words.wrong[name];
 }
 
@@ -34,8 +66,8 @@ function wrong(name) {
 const part = ({ name, type, complete, most, isWanted }) => {
   const fault = isChecked ? wrong(name) : '';
   return html`<label class="field">${words.fields[name]}${isWanted ? nothing : html`<small>${words.ifYouLike}</small>`}
-    <input type=${type} name=${name} autocomplete=${complete} maxlength=${most} .value=${draft[name]} placeholder=${words.examples[name]} aria-invalid=${fault ? 'true' : nothing} aria-describedby=${fault ? `wrong-${name}` : nothing}
-      @input=${(/** @type {Input} */ event) => { draft[name] = event.target.value; sessionStorage.setItem('door', JSON.stringify(draft)); if (isChecked) draw(); }}>
+    <input type=${type} name=${name} autocomplete=${complete} maxlength=${most} .value=${draft[name]} placeholder=${name === 'phone' ? city.phoneExample : words.examples[name]} aria-invalid=${fault ? 'true' : nothing} aria-describedby=${fault ? `wrong-${name}` : nothing}
+      @input=${(/** @type {Input} */ event) => edit(name, event.target.value)}>
     ${fault ? html`<span class="wrong" id="wrong-${name}" role="alert">${icon('warn')}${fault}</span>` : nothing}</label>`;
 };
 
@@ -45,10 +77,13 @@ export function newDoorView(step) {
   const screens = isOneByOne() ? FIELDS.map(field => [field]) : [FIELDS];
   const fields = screens[at] ?? FIELDS;
   draft.name ||= me.name;
+  if (!isPhoneEdited && !draft.phone) draft.phone = draft.e164 = usualPhone();
   // Who is at home somewhere need not write it again.
   if (!door()) draft.address ||= home()?.address ?? '';
-  const submit = (/** @type {Event} */ event) => {
+  const submit = async (/** @type {Event} */ event) => {
     event.preventDefault();
+    if (!draft.e164 && fields.some(({ name }) => name === 'phone')) await checkPhone();
+    keepDraft();
     isChecked = fields.some(({ name }) => wrong(name));
     if (isChecked) {
       draw();
@@ -104,14 +139,15 @@ function locate() {
 
 function here() {
   if (!where.middle) return;
-  useDoor({ point: where.middle, address: draft.address.trim(), name: draft.name.trim(), phone: inFull(draft.phone), note: draft.note.trim() });
-  Object.assign(draft, { address: '', phone: '', note: '' });
+  useDoor({ point: where.middle, address: draft.address.trim(), name: draft.name.trim(), phone: draft.e164, note: draft.note.trim() });
+  Object.assign(draft, { address: '', phone: '', note: '', e164: '' });
+  isPhoneEdited = false;
   sessionStorage.removeItem('door');
   if (pieces()) next('door'); else go('');
 }
 
 export function placeView() {
-  if (!draft.address) go('new-door', true);
+  if (!draft.address || !draft.e164) go('new-door', true);
   else if (where.of !== draft.address) findStreet();
   return {
     title: words.whereIsIt, small: draft.address, back: '#/new-door',

@@ -18,7 +18,8 @@ const credit = () => (me.isAgent ? undefined : known(`/v1/residents/${me.id}/cre
 export function methods() {
   const balance = credit();
   const isEnough = balance && offer.quote?.total && balance.amount >= offer.quote.total.amount;
-  return ['cash', ...(basket.fulfilment === 'delivery' ? [/** @type {const} */ ('card_at_door')] : []), ...(isEnough ? [/** @type {const} */ ('credit')] : []), ...(payWith() ? [/** @type {const} */ ('provider')] : [])];
+  const hasCard = payWith() && known('/v1/payment-methods')?.online !== false;
+  return ['cash', ...(basket.fulfilment === 'delivery' ? [/** @type {const} */ ('card_at_door')] : []), ...(isEnough ? [/** @type {const} */ ('credit')] : []), ...(hasCard ? [/** @type {const} */ ('provider')] : [])];
 }
 
 /** @param {Method} method */

@@ -1,6 +1,7 @@
 /// Buying: what can be had at the door, the basket, and the order.
 import { ask } from '../../shared/api.js';
 import { draw } from '../../shared/draw.js';
+import { inTurn } from '../../shared/later.js';
 import { recall } from '../offline.js';
 import { here, later, open } from '../shared/frame.js';
 import { fill, openBasket, shareBasket, underWay } from './basket.js';
@@ -29,7 +30,7 @@ function view() {
 /** Where an earlier order is wanted again. */
 async function takeAgain() {
   // But whoever left while they ordered sees that order first.
-  const placed = recall(underWay()) ? import('./quote.js').then(({ isOrdered }) => isOrdered()).catch(() => false) : false;
+  const placed = recall(underWay()) ? inTurn(() => import('./quote.js')).then(({ isOrdered }) => isOrdered()).catch(() => false) : false;
   if (await placed) return;
   const id = new URLSearchParams(location.search).get('again');
   if (!id) return;
@@ -42,7 +43,7 @@ open(view, () => {
   openBasket();
   shareBasket();
   // It will be wanted in a moment.
-  setTimeout(() => import('./till.js').catch(() => {}), TILL.has(here()[0] ?? '') ? 0 : 1500);
+  setTimeout(() => inTurn(() => import('./till.js')).catch(() => {}), TILL.has(here()[0] ?? '') ? 0 : 1500);
   Promise.allSettled([findDoors(), takeAgain()]).then(() => { isReady = true; draw(); });
   // A quote does not hold for ever.
   setInterval(draw, 20_000);

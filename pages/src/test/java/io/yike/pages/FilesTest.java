@@ -109,7 +109,7 @@ class FilesTest {
         }
     }
 
-    /// With every module, the style and the icons, in one language.
+    /// With every module, the style and the icons, in the language with the largest files.
     @ParameterizedTest
     @MethodSource("pages")
     void loadQuickly(String page) {
@@ -164,7 +164,28 @@ class FilesTest {
     }
 
     private static int bytes(Set<String> files) {
-        return LIT + files.stream().mapToInt(file -> gzipped(read(file))).sum();
+        return LIT
+                + files.stream()
+                        .mapToInt(file -> file.endsWith("zh.js") ? largestLanguage(file) : served(file))
+                        .sum();
+    }
+
+    /// A translation that does not claim to be complete is loaded together with English.
+    private static int largestLanguage(String chinese) {
+        String folder = chinese.substring(0, chinese.length() - "zh.js".length());
+        return Stream.of(Locale.getISOLanguages())
+                .map(language -> folder + language + ".js")
+                .filter(file -> Files.exists(PAGES.resolve(file)))
+                .mapToInt(
+                        file -> file.matches(".*\\b(zh|en)\\.js") || read(file).contains("export const isComplete")
+                                ? served(file)
+                                : served(file) + served(folder + "en.js"))
+                .max()
+                .orElseThrow();
+    }
+
+    private static int served(String file) {
+        return gzipped(ServedScript.of(file, read(file)));
     }
 
     private static List<String> pages() {

@@ -40,7 +40,7 @@ final class PretendCity {
             return facts.phoneNumbers()
                     .toE164(String.valueOf(request.get("text")))
                     .map(number -> new Reply(200, Map.of("e164", number)))
-                    .orElseGet(() -> new Reply(422, Map.of("code", "validation_failed")));
+                    .orElseGet(() -> new Reply(422, Map.of("code", "phone_invalid")));
         }
         if (settings.isEmpty()) {
             return new Reply(404, Map.of());

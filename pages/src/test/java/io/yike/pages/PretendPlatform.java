@@ -208,7 +208,9 @@ final class PretendPlatform implements AutoCloseable {
 
     private static byte[] page(String name) throws IOException {
         Path file = PAGES.resolve(name.substring(1));
-        return Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+        return Files.isRegularFile(file)
+                ? ServedScript.of(name, Files.readString(file)).getBytes(StandardCharsets.UTF_8)
+                : new byte[0];
     }
 
     private static byte[] lit(String name) throws IOException {

@@ -1,0 +1,120 @@
+package io.yike.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// How the city's name, languages and currency reach a page.
+class CityFactsPageTest extends PageTest {
+
+    private static final String SLOGAN = "All you need, a quarter of an hour away";
+
+    private Page start(Map<String, String> city, String language) {
+        platform.city.set(city);
+        platform.login = PretendPlatform.Login.OUT;
+        return browsers.open(platform.uri() + "/", 390, language);
+    }
+
+    @Test
+    void showsTheNameAndFallsBackToEnglishWithoutATranslation() {
+        Page page = start(Map.of("name", "Reykjavík", "languages", "is,zh,en"), "fr-FR");
+
+        assertThat(page.getByText(SLOGAN)).isVisible();
+        assertThat(page.locator("h1")).containsText("Reykjavík");
+        assertThat(page).hasTitle("Reykjavík · Yike");
+        assertThat(page.locator("header button[lang]")).hasText(new String[] {"中文", "English"});
+        assertThat(Browsers.obstacles(page)).isEmpty();
+
+        press(page, "中文");
+        assertThat(page).hasTitle("Reykjavík · 一刻");
+    }
+
+    @Test
+    void offersNoSwitchInACityWithOneLanguage() {
+        Page page = start(Map.of("languages", "en"), "zh-CN");
+
+        assertThat(page.getByText(SLOGAN)).isVisible();
+        assertThat(page.locator("header button[lang]")).hasCount(0);
+    }
+
+    @Test
+    void fillsTheGapsOfATranslationWithEnglish() {
+        Page page = start(Map.of("languages", "en,is"), "is-IS");
+        page.route(
+                "**/0/is.js",
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setContentType("text/javascript")
+                        .setBody("export default { doors: { resident: { who: 'Heima' } } };")));
+
+        page.reload();
+
+        assertThat(page.locator(".doors a").first()).containsText("HeimaBuy, borrow");
+        assertThat(page.getByText(SLOGAN)).isVisible();
+    }
+
+    @Test
+    void waitsForTheFactsOnlyOnceAndFollowsAChange() {
+        Page page = start(PretendCity.PORTO, "en");
+        assertThat(page.locator("h1")).containsText("Porto");
+
+        // Never answered.
+        page.route("**/city.json", _ -> {});
+        page.reload();
+        assertThat(page.locator("h1")).containsText("Porto");
+
+        page.unrouteAll();
+        platform.city.set(PretendCity.KYOTO);
+        page.navigate(platform.uri() + "/");
+        assertThat(page.locator("h1")).containsText("Kyoto");
+    }
+
+    @Test
+    void writesAndReadsEuros() {
+        Page page = start(PretendCity.PORTO, "en");
+
+        assertThat(money(page, 123_450, "EUR")).isEqualTo("€1,234.50");
+        assertThat(toMinor(page, "1,50", "1.5", " 12 ", ",5", "0.29", "1.234,50", "1,234.50", "1 234", "１２．５"))
+                .isEqualTo("150 150 1200 50 29 123450 123450 123400 1250");
+        assertThat(toMinor(page, "", ".", "1.500", "-1", "1e3", "1,2,3", "1.234.50", "abc", "9".repeat(20)))
+                .isEqualTo("? ? ? ? ? ? ? ? ?");
+    }
+
+    @Test
+    void writesAndReadsCurrenciesWithOtherMinorUnits() {
+        Page yen = start(PretendCity.KYOTO, "en");
+        assertThat(money(yen, 1200, "JPY")).isEqualTo("¥1,200");
+        assertThat(toMinor(yen, "500", "1,500", "500.00", "1.5")).isEqualTo("500 1500 500 ?");
+
+        // Browsers write forints without decimals; ISO 4217, and so the API, counts hundredths.
+        Page forint = start(Map.of("currency", "HUF", "languages", "en"), "en");
+        assertThat(money(forint, 50_000, "HUF")).endsWith("500.00");
+
+        assertThat(toMinor(start(Map.of("currency", "KWD"), "en"), "1.250")).isEqualTo("1250");
+    }
+
+    @Test
+    void keepsYuanAsBeforeWithoutTheFacts() {
+        for (String language : List.of("zh-CN", "en")) {
+            assertThat(money(start(Map.of(), language), 1200, "CNY")).isEqualTo("¥12.00");
+        }
+    }
+
+    private static String money(Page page, int amount, String currency) {
+        return (String) page.evaluate(
+                "async price => (await import('/0/shared/words.js')).money(price)",
+                Map.of("amount", amount, "currency", currency));
+    }
+
+    private static String toMinor(Page page, String... texts) {
+        return (String) page.evaluate(
+                "async texts => { const { toMinor } = await import('/0/shared/amounts.js');"
+                        + " return texts.map(text => toMinor(text) ?? '?').join(' '); }",
+                Arrays.asList(texts));
+    }
+}

@@ -1,0 +1,101 @@
+package io.yike.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Rules for how the pages' modules load each other and their texts.
+class ModulesTest {
+
+    private static final Path PAGES = Path.of("www");
+    private static final Pattern STATIC_IMPORT = Pattern.compile("(?m)^(?:import|export) [^;]*? from '(\\.[^']+)';");
+    private static final Pattern LATE_IMPORT =
+            Pattern.compile("((?:later|fetched|inTurn)\\(\\(\\) => )?\\bimport\\(['`](\\.[^'`]+)['`]\\)");
+    private static final Pattern TYPE = Pattern.compile("/\\*\\*.*?\\*/");
+    private static final Pattern TOP_LEVEL_AWAIT = Pattern.compile("(?m)^(?:export )?const \\w+ = [^=\n]*\\bawait ");
+    private static final Pattern KEY = Pattern.compile("(?m)^ +([A-Za-z_]\\w*): ");
+
+    /// Safari before 27 fails when two imports meet at a module whose top-level `await` is pending.
+    @Test
+    void queuesLateImportsThatLoadMoreTexts() throws IOException {
+        List<String> unqueued = new ArrayList<>();
+        for (Path module : modules()) {
+            for (MatchResult late : LATE_IMPORT.matcher(code(module)).results().toList()) {
+                if (late.group(1) != null || late.group(2).matches(".*/(zh|en)\\.js")) {
+                    continue;
+                }
+                Set<Path> added = withImports(module.resolveSibling(late.group(2)), new HashSet<>());
+                added.removeAll(withImports(module, new HashSet<>()));
+                for (Path each : added) {
+                    if (TOP_LEVEL_AWAIT.matcher(code(each)).find()) {
+                        unqueued.add(module + " imports " + each + " without later() or inTurn()");
+                    }
+                }
+            }
+        }
+
+        assertThat(unqueued).isEmpty();
+    }
+
+    @Test
+    void translatesOnlyKnownKeysAndAllOfThemIfItClaimsTo() throws IOException {
+        List<Path> languages = modules().stream()
+                .filter(file -> Stream.of(Locale.getISOLanguages()).anyMatch(code -> file.endsWith(code + ".js")))
+                .toList();
+
+        assertThat(languages).hasSizeGreaterThan(2).allSatisfy(file -> {
+            Set<String> english = keys(file.resolveSibling("en.js"));
+            assertThat(keys(file)).as(file.toString()).isSubsetOf(english);
+            if (code(file).contains("export const isComplete")) {
+                assertThat(keys(file)).as(file.toString()).isEqualTo(english);
+            }
+        });
+    }
+
+    @Test
+    void removesTheSameCommentsAsTheGateway() throws IOException {
+        Path gateway = Path.of("../gateway/src/main/java/io/yike/gateway/pages/ScriptComments.java");
+
+        assertThat(Files.readString(gateway))
+                .contains('"' + ServedScript.COMMENT.pattern().replace("\\", "\\\\") + '"');
+        assertThat(ServedScript.of("a.js", "/// a\n/**\n * b\n */\n/** c */ d(); /** e */\nf('///');"))
+                .isEqualTo("\n\n\n\n/** c */ d(); /** e */\nf('///');");
+    }
+
+    private static Set<String> keys(Path file) throws IOException {
+        return KEY.matcher(code(file)).results().map(key -> key.group(1)).collect(Collectors.toSet());
+    }
+
+    private static Set<Path> withImports(Path module, Set<Path> found) throws IOException {
+        if (Files.exists(module) && found.add(module.normalize())) {
+            for (MatchResult name :
+                    STATIC_IMPORT.matcher(code(module)).results().toList()) {
+                withImports(module.resolveSibling(name.group(1)).normalize(), found);
+            }
+        }
+        return found;
+    }
+
+    private static String code(Path module) throws IOException {
+        return TYPE.matcher(ServedScript.of(module.toString(), Files.readString(module)))
+                .replaceAll("");
+    }
+
+    private static List<Path> modules() throws IOException {
+        try (Stream<Path> files = Files.walk(PAGES)) {
+            return files.filter(file -> file.toString().endsWith(".js")).toList();
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.yike.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Residents and keepers in Porto, which has no payment provider and has not set up everything.
+class RealCityPageTest extends PageTest {
+
+    private static final Map<String, Object> NONE = Map.of("items", List.of());
+
+    private final Map<String, Object> booking = new ConcurrentHashMap<>();
+    private final List<Map<String, Object>> sent = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void openPorto() {
+        platform.city.set(PretendCity.PORTO);
+        platform.party = "resident:1";
+        get("/v1/orders", NONE);
+        get("/v1/waiting-list", NONE);
+        platform.others.put("GET /v1/events", _ -> {
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            return Map.of("items", List.of(), "nextCursor", "next");
+        });
+        Map<String, Object> kitchen = Map.of(
+                "resourceId",
+                "k",
+                "kind",
+                "room",
+                "name",
+                "Kitchen",
+                "units",
+                List.of(),
+                "blackouts",
+                List.of(),
+                "rules",
+                Map.of("stepMinutes", 30, "minMinutes", 60, "maxMinutes", 240));
+        get("/v1/resources/k", kitchen);
+        get("/v1/facilities/f/resources", Map.of("items", List.of(kitchen)));
+        get(
+                "/v1/facilities/f",
+                Map.of(
+                        "facilityId", "f",
+                        "name", "Casa da Ribeira",
+                        "zone", "Europe/Lisbon",
+                        "location", Map.of("lat", 41.14, "lng", -8.61),
+                        "hours", Map.of("weekly", List.of(), "exceptions", List.of())));
+        Instant start = Instant.now().plus(Duration.ofMinutes(20));
+        booking.putAll(Map.of(
+                "bookingId", "b",
+                "facilityId", "f",
+                "deskCode", "7QK2",
+                "start", start.toString(),
+                "end", start.plus(Duration.ofHours(1)).toString(),
+                "lines", List.of(Map.of("resourceId", "k", "quantity", 1, "units", List.of())),
+                "charges", Map.of("fee", euros(450), "deposit", euros(2000))));
+        get("/v1/bookings/b", booking);
+        get("/v1/bookings", NONE);
+    }
+
+    private static Map<String, Object> euros(int cents) {
+        return Map.of("amount", cents, "currency", "EUR");
+    }
+
+    private void get(String path, Object answer) {
+        platform.others.put("GET " + path, _ -> answer);
+    }
+
+    private Page open(String path) {
+        return browsers.open(platform.uri() + path, 390, "en");
+    }
+
+    private static void look(Page page, String name) {
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        for (int width : new int[] {1280, 390}) {
+            page.setViewportSize(width, 800);
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setPath(Path.of("target", "screenshots", name + "-" + width + ".png")));
+        }
+    }
+
+    @Test
+    void offersOnlyWhatTheCityHasSetUp() {
+        get("/v1/booking-services", Map.of("rooms", false));
+        get("/v1/recycling-services", Map.of("points", false));
+        Page phone = open("/resident/");
+        assertThat(phone.getByText("will appear here once your city offers them"))
+                .isVisible();
+        assertThat(phone.locator(".four a")).hasText(new String[] {"Buy", "Help"});
+        look(phone, "empty-city");
+        phone.navigate(platform.uri() + "/resident/borrow/");
+        assertThat(phone.getByText("Nothing to borrow yet")).isVisible();
+
+        get("/v1/booking-services", Map.of("tools", true, "lockers", true));
+        get("/v1/resources", NONE);
+        phone.reload();
+        assertThat(phone.locator(".sorts a")).hasText(new String[] {"Tools", "Lockers"});
+        assertThat(phone.getByLabel("Find a tool")).isVisible();
+        phone.navigate(platform.uri() + "/resident/");
+        assertThat(phone.locator(".four a")).hasText(new String[] {"Borrow", "Buy", "Help"});
+        look(phone, "no-recycling");
+    }
+
+    @Test
+    void showsAChangedHelpPhoneWithoutAReload() {
+        platform.city.helpPhone = "+351222000000";
+        Page phone = open("/resident/me/#/help");
+        assertThat(phone.getByText("+351222000000")).isVisible();
+
+        platform.city.helpPhone = "+351222111111";
+
+        assertThat(phone.locator("a.big")).hasAttribute("href", "tel:+351222111111");
+    }
+
+    @Test
+    void asksForAPhoneNumberAsPeopleWriteItThere() {
+        Page phone = open("/resident/shop/");
+        phone.getByLabel("Address").fill("Rua das Flores 12");
+        phone.getByLabel("Phone").fill("13800138000");
+        press(phone, "Continue");
+        assertThat(phone.getByRole(AriaRole.ALERT)).containsText("This is not a phone number. Example: 912 345 678");
+        look(phone, "phone");
+
+        phone.getByLabel("Phone").fill("912 000 001");
+        press(phone, "Continue");
+
+        assertThat(phone.locator("h1")).containsText("Where is the door?");
+        assertThat((String) phone.evaluate("sessionStorage.getItem('door')")).contains("+351912000001");
+    }
+
+    @Test
+    void knowsTheNumberThatAResidentSignedUpWith() {
+        get("/v1/users/resident", Map.of("phone", "+351912000002"));
+
+        assertThat(open("/resident/shop/").getByLabel("Phone")).hasValue("+351912000002");
+    }
+
+    @Test
+    void offersNoCardWithoutAToken() {
+        Page phone = browsers.open(
+                platform.uri() + "/resident/shop/#/payment",
+                390,
+                "en",
+                "kept basket 1={\"method\":\"provider\"}",
+                "kept doors 1=[{\"address\":\"Rua das Flores 12\",\"point\":{\"lat\":41.1,\"lng\":-8.6}}]");
+
+        assertThat(phone.locator("button.choice"))
+                .hasText(new String[] {"Cash at the door", "Card or phone at the door"});
+        assertThat(phone.locator("[aria-pressed=true]")).hasText("Cash at the door");
+    }
+
+    @Test
+    void booksAKitchenToBePaidAtTheCounter() {
+        booking.putAll(Map.of(
+                "state",
+                "held",
+                "canPayAtCounter",
+                true,
+                "heldUntil",
+                Instant.now().plus(Duration.ofMinutes(10)).toString()));
+        platform.others.put("POST /v1/bookings/b/confirm", body -> {
+            sent.add(body);
+            booking.putAll(Map.of("state", "confirmed", "dueAtCounter", euros(2450)));
+            return booking;
+        });
+        Page phone = open("/resident/borrow/#/booking/b");
+
+        press(phone, "Book and pay at the counter");
+
+        assertThat(phone.getByText("Booked. Pay €24.50 at the counter")).isVisible();
+        assertThat(sent).containsExactly(Map.of("payAtCounter", true));
+        look(phone, "pay-at-counter");
+    }
+
+    @Test
+    void letsTheResidentInOnceTheKeeperHasTheCash() {
+        platform.party = "facility:f";
+        booking.putAll(Map.of("state", "confirmed", "dueAtCounter", euros(2450)));
+        platform.others.put("POST /v1/bookings/b/confirm", body -> {
+            sent.add(body);
+            booking.remove("dueAtCounter");
+            return booking;
+        });
+        Page desk = open("/keeper/#/out/b");
+        assertThat(desk.getByText("Not paid yet. Collect €24.50 first.")).isVisible();
+        assertThat(desk.getByText("They are here")).isHidden();
+        look(desk, "collect-cash");
+
+        press(desk, "Got €24.50 in cash");
+
+        assertThat(desk.getByText("They are here")).isVisible();
+        assertThat(sent).containsExactly(Map.of("payment", Map.of("method", "cash")));
+    }
+
+    @Test
+    void setsTheFirstPriceInTheCitysCurrency() {
+        platform.party = "facility:f";
+        platform.others.put("PUT /v1/resources/k", body -> {
+            sent.add(new HashMap<>(body));
+            return body;
+        });
+        Page desk = open("/keeper/#/things/k");
+        desk.getByLabel("Per hour (€)").fill("4,50");
+        desk.getByLabel("Deposit (€)").fill("twenty");
+        press(desk, "Save");
+        assertThat(desk.getByText("Deposit: Enter an amount such as 12.00")).isVisible();
+        look(desk, "prices");
+
+        desk.getByLabel("Deposit (€)").fill("20");
+        press(desk, "Save");
+
+        assertThat(desk.getByText("Saved")).isVisible();
+        assertThat(Objects.requireNonNull(sent.getFirst().get("pricing")))
+                .isEqualTo(Map.of("perHour", euros(450), "deposit", euros(2000)));
+    }
+}
