@@ -1,6 +1,6 @@
 /// Cells of a map have no names: the nearest street says where they are, else the nearest store.
 import { draw } from '../shared/draw.js';
-import { streets } from '../shared/map.js';
+import { STREETS, streetsOf, tilesOf } from '../shared/streets.js';
 import { stores } from './known.js';
 import { remembered } from './parts.js';
 import { words } from './words.js';
@@ -31,15 +31,19 @@ const SQUARE = 0.006;
 /** @param {number} row @param {number} column */
 const squareOf = (row, column) => `${row} ${column}`;
 
-/** Each named street at its crossings and between them, by square. @type {Map<string, Corner[]> | undefined} */
-let corners;
-function known() {
-  if (!corners) {
-    corners = new Map();
-    streets().then(all => {
-      /** @type {Map<string, Corner[]>} */
-      const found = new Map();
-      for (const { name, points } of all) {
+/** Each named street at its crossings and between them, by square. A new map after each loaded tile. @type {Map<string, Corner[]>} */
+let corners = new Map();
+/** The tiles that were requested. */
+const requested = new Set();
+
+/** Starts loading the streets around a point, and returns all that are loaded. @param {Point} point */
+function known(point) {
+  for (const tile of tilesOf({ south: point.lat - SQUARE, north: point.lat + SQUARE, west: point.lng - SQUARE, east: point.lng + SQUARE }, STREETS)) {
+    if (requested.has(tile)) continue;
+    requested.add(tile);
+    streetsOf([tile]).then(({ streets }) => {
+      const found = new Map(corners);
+      for (const { name, points } of streets) {
         for (const [number, [lat, lng]] of name ? points.entries() : []) {
           const [nextLat, nextLng] = points[number + 1] ?? [lat, lng];
           for (const at of [{ lat, lng }, { lat: (lat + nextLat) / 2, lng: (lng + nextLng) / 2 }]) {
@@ -83,4 +87,4 @@ const namer = remembered((/** @type {Map<string, Corner[]>} */ all, /** @type {(
 });
 
 /** @param {Point} point @returns {string} */
-export const whereIs = point => namer(known(), byStore(stores().value))(point) || `${point.lat.toFixed(4)}, ${point.lng.toFixed(4)}`;
+export const whereIs = point => namer(known(point), byStore(stores().value))(point) || `${point.lat.toFixed(4)}, ${point.lng.toFixed(4)}`;

@@ -14,7 +14,7 @@ import { addCredit, streetLayer } from './map-streets.js';
 import { about } from './streets.js';
 import { say } from './words.js';
 
-export { cornersOf, streets } from './streets.js';
+export { cornersOf } from './streets.js';
 
 /**
  * @typedef {{lat: number, lng: number}} Point WGS 84

@@ -61,9 +61,3 @@ export const keptStreets = async () => (await Promise.all(kept.values())).flatMa
 /** Where the street that an address names meets others. @param {string} address @returns {Promise<{name: string, point: Point}[]>} */
 export const cornersOf = async address => (address.trim() && await about()
   ? fetch('/map/corners', { method: 'POST', body: address }).then(answer => answer.json()).then(({ corners = [] }) => corners, () => []) : []);
-
-/** The streets within about 3 km of the city's centre. */
-export async function streets() {
-  const centre = (await about())?.centre;
-  return centre ? (await streetsOf(tilesOf({ south: centre.lat - 0.03, north: centre.lat + 0.03, west: centre.lng - 0.03, east: centre.lng + 0.03 }, STREETS))).streets : [];
-}

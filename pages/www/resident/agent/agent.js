@@ -3,11 +3,12 @@ import { insist, logOut } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { draw, html, icon } from '../../shared/draw.js';
 import { readPhone } from '../../shared/phone.js';
-import { date, isChinese, say } from '../../shared/words.js';
+import { date, language, say } from '../../shared/words.js';
 import { keep, recall } from '../offline.js';
 import { actFor } from '../shared/acting.js';
 import { deed, submits, whyRefused } from '../shared/deed.js';
 import { textField } from '../shared/form.js';
+import { known } from '../shared/known.js';
 import { listed } from '../shared/listed.js';
 import { shortDate } from '../shared/when.js';
 import { words } from './words.js';
@@ -27,7 +28,7 @@ const wish = { name: '', phone: '', code: '' };
 /** @type {Mandate | null} */
 let asked = null;
 
-const askThem = async () => { asked = await insist('POST', '/v1/mandates', { contact: { phone: await readPhone(wish.phone, words.theirPhone) }, language: isChinese ? 'zh' : 'en' }); };
+const askThem = async () => { asked = await insist('POST', '/v1/mandates', { contact: { phone: await readPhone(wish.phone, words.theirPhone) }, language: ['zh', 'pt'].includes(language) ? language : 'en' }); };
 
 async function agree() {
   if (!asked) return;
@@ -72,7 +73,7 @@ export const agentPage = subject => () => html`
       return given.length ? html`<ul class="card list">${given.map(row)}</ul>${more}`
         : html`<p class="note">${icon('people')}<span>${words.nobodyYet}</span></p>`;
     })}
-    ${asked ? codeForm() : askForm()}
+    ${asked ? codeForm() : known('/v1/message-channels')?.sms === false ? html`<p class="note">${icon('warn')}<span>${words.noSms}</span></p>` : askForm()}
     <p class="soft"><a href="/">${say.yike}</a></p>
   </main>`;
 

@@ -9,6 +9,7 @@ export default {
   askSomebody: 'Ask a resident to agree',
   theirName: 'What do you call them',
   theirPhone: 'Their phone',
+  noSms: 'This city cannot send SMS yet, so residents cannot agree with a code. Ask an operator to set up SMS.',
   sendCode: 'Send them a code',
   codeSent: phone => `A code went to ${phone}. Ask them to read it to you.`,
   theirCode: 'Six digits',

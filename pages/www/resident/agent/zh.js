@@ -8,6 +8,7 @@ export default {
   askSomebody: '请一位居民同意',
   theirName: '怎么称呼',
   theirPhone: '手机号',
+  noSms: '本市还不能发送短信，居民无法用验证码授权。请联系运营员开通短信。',
   sendCode: '发验证码给居民',
   codeSent: (/** @type {string} */ phone) => `码发到了 ${phone}。请居民念给您听。`,
   theirCode: '六位码',

@@ -1,7 +1,9 @@
 /// A new door: the address and who opens, and then where that is, since couriers ride to a place on the map.
 import { city } from '../../shared/city.js';
 import { draw, html, icon, nothing } from '../../shared/draw.js';
-import { cornersOf, map, streets } from '../../shared/map.js';
+import { cornersOf, map } from '../../shared/map.js';
+import { cityCheck } from '../../shared/place/bounds.js';
+import { about } from '../../shared/streets.js';
 import { go, me } from '../shared/frame.js';
 import { pieces } from './basket.js';
 import { door, doors, home, useDoor } from './doors.js';
@@ -105,6 +107,8 @@ const where = {
   of: '',
   /** @type {import('../../shared/map.js').Corner[]} */
   corners: [],
+  isSearching: false,
+  warning: '',
   isLocating: false,
   isHidden: false,
 };
@@ -113,20 +117,20 @@ const where = {
 function lookAt(point) {
   where.fit = [{ lat: point.lat - 0.0009, lng: point.lng - 0.0009 }, { lat: point.lat + 0.0009, lng: point.lng + 0.0009 }];
   where.middle = point;
+  where.warning = '';
   draw();
 }
 
 /** A corner is a place without a map, and where the map begins. */
 async function findStreet() {
   where.of = draft.address;
-  const all = await streets();
+  where.isSearching = true;
   where.corners = await cornersOf(draft.address);
+  where.isSearching = false;
   const middle = home()?.address === draft.address ? home()?.point : where.corners[Math.floor(where.corners.length / 2)]?.point ?? door()?.point;
   if (middle) lookAt(middle);
-  else if (all.length) {
-    where.fit = all.flatMap(({ points }) => points.map(([lat, lng]) => ({ lat, lng })));
-    draw();
-  } else locate();
+  else if (await about()) draw();
+  else locate();
 }
 
 function locate() {
@@ -137,8 +141,18 @@ function locate() {
   navigator.geolocation.getCurrentPosition(({ coords }) => { end(); lookAt({ lat: coords.latitude, lng: coords.longitude }); }, () => { where.isHidden = true; end(); }, { enableHighAccuracy: true, timeout: 10_000 });
 }
 
+const checkInCity = cityCheck();
+
 function here() {
   if (!where.middle) return;
+  try {
+    checkInCity(where.middle);
+  } catch (failure) {
+    where.warning = reason(failure);
+    draw();
+    return;
+  }
+  where.warning = '';
   useDoor({ point: where.middle, address: draft.address.trim(), name: draft.name.trim(), phone: draft.e164, note: draft.note.trim() });
   Object.assign(draft, { address: '', phone: '', note: '', e164: '' });
   isPhoneEdited = false;
@@ -158,6 +172,7 @@ export function placeView() {
         ${where.corners.length ? html`<label class="field corners"><span class="sr">${words.corner}</span><select @change=${(/** @type {Event & {target: HTMLSelectElement}} */ event) => { const corner = where.corners[Number(event.target.value)]; if (corner) lookAt(corner.point); }}>
           <option value="">${words.corner}</option>${where.corners.map(({ name }, number) => html`<option value=${number}>${name}</option>`)}</select></label>` : nothing}</div>
       ${where.isHidden ? html`<p class="soft" role="status">${words.noLocation}</p>` : nothing}
-      <button class="go big end" ?disabled=${!where.middle} @click=${here}>${words.here}</button>`,
+      <p class="wrong" role="alert">${where.warning}</p>
+      <button class="go big end" ?disabled=${!where.middle || where.isSearching} @click=${here}>${words.here}</button>`,
   };
 }

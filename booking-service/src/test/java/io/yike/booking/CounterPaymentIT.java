@@ -3,6 +3,7 @@ package io.yike.booking;
 import static io.yike.booking.House.resident;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.jdbc.Row;
 import io.yike.kit.testing.Answer;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.MutableClock;
@@ -92,9 +93,9 @@ class CounterPaymentIT {
     }
 
     private List<String> ledger() {
-        return jdbc.sql("select code || ' ' || amount from ledger_entry where party = :party")
+        return jdbc.sql("select code || ' ' || amount as entry from ledger_entry where party = :party")
                 .param("party", "facility:" + house.id)
-                .query((row, _) -> row.getString(1))
+                .query(Row.to(row -> row.text("entry")))
                 .list();
     }
 

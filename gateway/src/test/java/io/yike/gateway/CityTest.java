@@ -87,6 +87,13 @@ class CityTest {
         assertThat(facts.path("phoneExample").asString()).isEqualTo("912 345 678");
     }
 
+    /// The pages' size budgets count on it.
+    @Test
+    void servesScriptsWithoutCommentsButLibrariesWithTheirLicence() {
+        assertThat(door.get("/0/shared/city.js").body()).contains("/city.json").doesNotContain("///", "@type");
+        assertThat(door.get("/0/lib/lit/lit-html.js").body()).contains("@license");
+    }
+
     @Test
     void prefersTheZoneSettingOfEarlierReleases() {
         assertThat(city.zone().getId()).isEqualTo("Atlantic/Azores");

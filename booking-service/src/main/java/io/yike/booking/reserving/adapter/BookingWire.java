@@ -109,7 +109,9 @@ class BookingWire {
                                 ? null
                                 : new ChargesJson(Prices.of(charges.fee()), Prices.of(charges.deposit())))
                 .canPayAtCounter(
-                        (charges != null && booking.state() instanceof Held && counterPayments.isOffered()) ? true : null)
+                        (charges != null && booking.state() instanceof Held && counterPayments.isOffered())
+                                ? true
+                                : null)
                 .dueAtCounter(
                         (charges != null && CounterPayments.isUnpaid(booking, paid))
                                 ? Prices.of(charges.fee().plus(charges.deposit()))
