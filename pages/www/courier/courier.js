@@ -138,7 +138,7 @@ function goPage(step) {
       ${!isStore && step.delivery?.collect ? html`<p class="note hot">${icon('till')}<span>${road.collect(money(step.delivery.collect.amount))}</span></p>` : nothing}
       <div class="pair">${way(step)}${call(isStore ? store.phone : recipient?.phone)}</div>
     </section>
-    ${rest.length ? html`<p class="soft">${road.then(rest.map(titleOf).join('，'))}</p>` : nothing}
+    ${rest.length ? html`<p class="soft">${road.nextStops(rest.map(titleOf).join('，'))}</p>` : nothing}
     <button class="go big end" @click=${() => (isStore ? arrive(step, 'arrive-at-pickup', road.atStore) : arrive(step, 'arrive-at-dropoff', road.atDoor))}>${isStore ? road.atStore : road.atDoor}</button>
   </main>`;
 }

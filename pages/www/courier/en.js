@@ -10,7 +10,7 @@ export default {
   distance: metres => (metres < 950 ? `${Math.round(metres / 10) * 10} m` : `${(metres / 1000).toFixed(1)} km`),
   declines: { too_far: 'Too far', too_heavy: 'Too heavy', too_busy: 'Too busy', vehicle_broken: 'Vehicle broken', shift_ending: 'Shift ending', other: 'Other' },
   noPlace: 'Your location is off, or old. Without it there are no new tasks.', store: 'The store', onTheMap: 'The place on the map', fetchFrom: 'Fetch from', bringTo: name => (name ? `To ${name}` : 'To'),
-  collect: sum => `At the door, first take ${sum}`, then: places => `Then ${places}`, atStore: 'I am at the store', atDoor: 'I am at the door',
+  collect: sum => `At the door, first take ${sum}`, nextStops: places => `Then ${places}`, atStore: 'I am at the store', atDoor: 'I am at the door',
   entered: count => `${many(count, 'digit', 'digits')} entered`, erase: 'Delete a digit', bagReady: 'Ready', bagCode: 'The 6 digits on the bag', pickedUp: 'Picked up', bringBack: 'Bring it back', broughtBack: 'Brought back',
   handTo: name => (name ? `Hand to ${name}` : 'Hand it over'), cannot: 'Cannot', putIntoCell: 'Put it into this cell and shut the door', openCell: 'Open the cell', inCell: 'In the cell',
   firstCash: 'First take cash', firstCard: 'First the card', gotMoney: 'Got it', moneyFirst: 'First the money, then the code', customersCode: "The customer's 6 digits", whereCode: 'The customer finds it under “Codes”', handedOver: 'Handed over', leave: 'Leave it', leftAtDoor: 'Left at the door',

@@ -64,6 +64,16 @@ class ModulesTest {
         });
     }
 
+    /// `await` takes an object with such a function for a promise, and the page would stay blank without an error.
+    @Test
+    void hasNoTextFunctionNamedThen() throws IOException {
+        for (Path module : modules()) {
+            if (module.endsWith("en.js")) {
+                assertThat(code(module)).as(module.toString()).doesNotContainPattern("\\bthen: [^'\"]");
+            }
+        }
+    }
+
     @Test
     void removesTheSameCommentsAsTheGateway() throws IOException {
         Path gateway = Path.of("../gateway/src/main/java/io/yike/gateway/pages/ScriptComments.java");
