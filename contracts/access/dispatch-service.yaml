@@ -1,7 +1,7 @@
 dispatch-service:
   registerCourier:
     own: {fleet: joins the fleet}
-    any: {operator: lets couriers without a fleet in}
+    any: {operator: lets couriers without a fleet in, service: registers an application that an operator confirmed}
   listCouriers:
     own: {courier: is the courier, fleet: of the fleet}
     any: {operator: keeps the city's couriers}

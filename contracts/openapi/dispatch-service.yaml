@@ -55,7 +55,8 @@ paths:
       operationId: registerCourier
       summary: Register a courier
       description: >-
-        Roles `fleet` (the courier joins the caller's fleet; `fleetId` must be its own when given) and `operator`. A client or
+        Roles `fleet` (the courier joins the caller's fleet; `fleetId` must be its own when given), `operator` and
+        `service` (for an application that an operator confirmed). A client or
         user with the party `courier:ID` is then made in identity-service.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}

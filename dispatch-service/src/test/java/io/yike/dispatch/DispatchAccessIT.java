@@ -107,6 +107,7 @@ class DispatchAccessIT extends Journey {
                         Role.FLEET,
                         () -> by(fleet).post("/v1/couriers", registration).naming("fleetId", others.fleetId))
                 .as(Role.OPERATOR, () -> by(OPERATOR).post("/v1/couriers", registration))
+                .as(Role.SERVICE, () -> by(SERVICE).post("/v1/couriers", registration))
                 .on("listCouriers")
                 .as(
                         Role.FLEET,

@@ -107,7 +107,7 @@ class CouriersController implements CouriersApi {
     @Override
     public ResponseEntity<CourierJson> registerCourier(String idempotencyKey, NewCourierJson request) {
         Caller caller = currentCaller.get();
-        caller.require(Role.FLEET, Role.OPERATOR);
+        caller.require(Role.FLEET, Role.OPERATOR, Role.SERVICE);
         return idempotency.once("registerCourier", idempotencyKey, request, CourierJson.class, () -> {
             var courier = registerCourier.register(
                     Stripped.text(request.getName(), "name"),
@@ -127,7 +127,7 @@ class CouriersController implements CouriersApi {
     }
 
     private static @Nullable UUID fleetFor(Caller caller, @Nullable UUID wanted) {
-        if (caller.has(Role.OPERATOR)) {
+        if (caller.has(Role.OPERATOR) || caller.has(Role.SERVICE)) {
             return wanted;
         }
         Set<UUID> own = Access.ids(caller, Role.FLEET);
