@@ -51,8 +51,8 @@ function withAnswers(terms, figures, answers) {
 
 /** The terms as they are typed in the open form; undefined while a figure is incomplete. @param {Terms} terms @param {Figure[]} figures */
 function typedTerms(terms, figures) {
-  const form = document.querySelector('dialog form');
-  if (!(form instanceof HTMLFormElement)) return terms;
+  const form = document.querySelector('dialog')?.querySelector('form');
+  if (!form) return terms;
   const typed = new FormData(form);
   const answers = Object.fromEntries(figures.map(({ key, unit }) => [key, String(unit === 'money' ? toMinor(String(typed.get(key)), terms.currency) ?? '' : typed.get(key))]));
   return figures.every(({ key, isOptional }) => isOptional || answers[key]) ? withAnswers(terms, figures, answers) : undefined;
