@@ -3,8 +3,9 @@ info:
   title: Yike events
   version: 1.0.0
   description: >-
-    What services tell each other. One durable topic exchange, `yike.events`; the routing key is the CloudEvents `type`. Delivery is
-    at least once and in any order: consumers go by `id` and `sequence`.
+    Events that the services exchange. They are published to one durable topic exchange, `yike.events`, with the
+    CloudEvents `type` as the routing key. Delivery is at least once and in any order. Consumers deduplicate by `id` and
+    order by `sequence`.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
@@ -13,7 +14,7 @@ servers:
   broker:
     host: '{host}:{port}'
     protocol: amqp
-    description: RabbitMQ, or any broker of AMQP 0-9-1.
+    description: RabbitMQ or any other AMQP 0-9-1 broker.
     variables:
       host: {default: 127.0.0.1}
       port: {default: '5672'}
@@ -511,1318 +512,1319 @@ channels:
 operations:
   orderSendsOrderPlaced:
     action: send
-    description: order-service tells that an order was placed.
+    description: order-service publishes `order.placed.v1`.
     channel: {$ref: '#/channels/OrderPlaced'}
     tags: [{name: order-service}]
   orderSendsSandboxTold:
     action: send
-    description: order-service tells what happened to a test order.
+    description: order-service publishes `sandbox.told.v1`.
     channel: {$ref: '#/channels/SandboxTold'}
     tags: [{name: order-service}]
   webhookReceivesSandboxTold:
     action: receive
-    description: webhook-service tells the platform that tests, as of a real order.
+    description: >-
+      webhook-service delivers the wrapped event to the platform that placed the test order, as for a real order.
     channel: {$ref: '#/channels/SandboxTold'}
     tags: [{name: webhook-service}]
   orderSendsOrderAuthorised:
     action: send
-    description: order-service tells that the payment was authorised.
+    description: order-service publishes `order.authorised.v1`.
     channel: {$ref: '#/channels/OrderAuthorised'}
     tags: [{name: order-service}]
   orderSendsOrderOffered:
     action: send
-    description: order-service tells that the order was offered to a store.
+    description: order-service publishes `order.offered.v1`.
     channel: {$ref: '#/channels/OrderOffered'}
     tags: [{name: order-service}]
   orderSendsOrderAccepted:
     action: send
-    description: order-service tells that a store fills the order.
+    description: order-service publishes `order.accepted.v1`.
     channel: {$ref: '#/channels/OrderAccepted'}
     tags: [{name: order-service}]
   orderSendsOrderReady:
     action: send
-    description: order-service tells that the order is packed.
+    description: order-service publishes `order.ready.v1`.
     channel: {$ref: '#/channels/OrderReady'}
     tags: [{name: order-service}]
   orderSendsOrderCompleted:
     action: send
-    description: order-service tells that the order is completed.
+    description: order-service publishes `order.completed.v1`.
     channel: {$ref: '#/channels/OrderCompleted'}
     tags: [{name: order-service}]
   orderSendsOrderCancelled:
     action: send
-    description: order-service tells that the order was cancelled.
+    description: order-service publishes `order.cancelled.v1`.
     channel: {$ref: '#/channels/OrderCancelled'}
     tags: [{name: order-service}]
   orderSendsOrderUnfulfilled:
     action: send
-    description: order-service tells that nobody could fill the order.
+    description: order-service publishes `order.unfulfilled.v1`.
     channel: {$ref: '#/channels/OrderUnfulfilled'}
     tags: [{name: order-service}]
   orderSendsOrderReturned:
     action: send
-    description: order-service tells that the order went back.
+    description: order-service publishes `order.returned.v1`.
     channel: {$ref: '#/channels/OrderReturned'}
     tags: [{name: order-service}]
   orderSendsOrderRefunded:
     action: send
-    description: order-service tells that the buyer has money back.
+    description: order-service publishes `order.refunded.v1`.
     channel: {$ref: '#/channels/OrderRefunded'}
     tags: [{name: order-service}]
   orderReceivesMandateEnded:
     action: receive
-    description: order-service is told that somebody no longer acts for a resident.
+    description: order-service consumes `mandate.ended.v1`.
     channel: {$ref: '#/channels/MandateEnded'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesStoreOfferMade:
     action: receive
-    description: order-service is told that a store was offered the order.
+    description: order-service consumes `store.offer_made.v1`.
     channel: {$ref: '#/channels/StoreOfferMade'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesStoreOfferAccepted:
     action: receive
-    description: order-service is told that the store accepted.
+    description: order-service consumes `store.offer_accepted.v1`.
     channel: {$ref: '#/channels/StoreOfferAccepted'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesStoreOfferDeclined:
     action: receive
-    description: order-service is told that the store declined.
+    description: order-service consumes `store.offer_declined.v1`.
     channel: {$ref: '#/channels/StoreOfferDeclined'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesStoreOfferExpired:
     action: receive
-    description: order-service is told that the store stayed silent.
+    description: order-service consumes `store.offer_expired.v1`.
     channel: {$ref: '#/channels/StoreOfferExpired'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesStoreRoutingFailed:
     action: receive
-    description: order-service is told that no store is left.
+    description: order-service consumes `store.routing_failed.v1`.
     channel: {$ref: '#/channels/StoreRoutingFailed'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesStoreOrderReady:
     action: receive
-    description: order-service is told that the store has packed the bag.
+    description: order-service consumes `store.order_ready.v1`.
     channel: {$ref: '#/channels/StoreOrderReady'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesStoreCounterReserved:
     action: receive
-    description: order-service is told that the store took a counter order from its stock.
+    description: order-service consumes `store.counter_reserved.v1`.
     channel: {$ref: '#/channels/StoreCounterReserved'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryCreated:
     action: receive
-    description: order-service is told that a delivery waits for a courier.
+    description: order-service consumes `delivery.created.v1`.
     channel: {$ref: '#/channels/DeliveryCreated'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryAssigned:
     action: receive
-    description: order-service is told that a courier took the delivery.
+    description: order-service consumes `delivery.assigned.v1`.
     channel: {$ref: '#/channels/DeliveryAssigned'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryUnassigned:
     action: receive
-    description: order-service is told that the courier no longer has the delivery.
+    description: order-service consumes `delivery.unassigned.v1`.
     channel: {$ref: '#/channels/DeliveryUnassigned'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryAtPickup:
     action: receive
-    description: order-service is told that the courier is at the store.
+    description: order-service consumes `delivery.at_pickup.v1`.
     channel: {$ref: '#/channels/DeliveryAtPickup'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryPickedUp:
     action: receive
-    description: order-service is told that the courier has the bag.
+    description: order-service consumes `delivery.picked_up.v1`.
     channel: {$ref: '#/channels/DeliveryPickedUp'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryAtDropoff:
     action: receive
-    description: order-service is told that the courier is at the destination.
+    description: order-service consumes `delivery.at_dropoff.v1`.
     channel: {$ref: '#/channels/DeliveryAtDropoff'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryDelivered:
     action: receive
-    description: order-service is told that the recipient has the bag.
+    description: order-service consumes `delivery.delivered.v1`.
     channel: {$ref: '#/channels/DeliveryDelivered'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryReturning:
     action: receive
-    description: order-service is told that the courier brings the bag back.
+    description: order-service consumes `delivery.returning.v1`.
     channel: {$ref: '#/channels/DeliveryReturning'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryReturned:
     action: receive
-    description: order-service is told that the bag is back at the store.
+    description: order-service consumes `delivery.returned.v1`.
     channel: {$ref: '#/channels/DeliveryReturned'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryCancelled:
     action: receive
-    description: order-service is told that the delivery was cancelled.
+    description: order-service consumes `delivery.cancelled.v1`.
     channel: {$ref: '#/channels/DeliveryCancelled'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryCourierWanted:
     action: receive
-    description: order-service is told that no courier 10 minutes after the bag was ready.
+    description: order-service consumes `delivery.courier_wanted.v1`.
     channel: {$ref: '#/channels/DeliveryCourierWanted'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryNoCourier:
     action: receive
-    description: order-service is told that no courier 20 minutes after the bag was ready.
+    description: order-service consumes `delivery.no_courier.v1`.
     channel: {$ref: '#/channels/DeliveryNoCourier'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryIncidentRaised:
     action: receive
-    description: order-service is told that a courier with the bag is silent.
+    description: order-service consumes `delivery.incident_raised.v1`.
     channel: {$ref: '#/channels/DeliveryIncidentRaised'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesDeliveryIncidentResolved:
     action: receive
-    description: order-service is told that an operator decided.
+    description: order-service consumes `delivery.incident_resolved.v1`.
     channel: {$ref: '#/channels/DeliveryIncidentResolved'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   storeSendsStoreOfferMade:
     action: send
-    description: store-service tells that a store was offered the order.
+    description: store-service publishes `store.offer_made.v1`.
     channel: {$ref: '#/channels/StoreOfferMade'}
     tags: [{name: store-service}]
   storeSendsStoreOfferAccepted:
     action: send
-    description: store-service tells that the store accepted.
+    description: store-service publishes `store.offer_accepted.v1`.
     channel: {$ref: '#/channels/StoreOfferAccepted'}
     tags: [{name: store-service}]
   storeSendsStoreOfferDeclined:
     action: send
-    description: store-service tells that the store declined.
+    description: store-service publishes `store.offer_declined.v1`.
     channel: {$ref: '#/channels/StoreOfferDeclined'}
     tags: [{name: store-service}]
   storeSendsStoreOfferExpired:
     action: send
-    description: store-service tells that the store stayed silent.
+    description: store-service publishes `store.offer_expired.v1`.
     channel: {$ref: '#/channels/StoreOfferExpired'}
     tags: [{name: store-service}]
   storeSendsStoreRoutingFailed:
     action: send
-    description: store-service tells that no store is left.
+    description: store-service publishes `store.routing_failed.v1`.
     channel: {$ref: '#/channels/StoreRoutingFailed'}
     tags: [{name: store-service}]
   storeSendsStoreOrderReady:
     action: send
-    description: store-service tells that the store has packed the bag.
+    description: store-service publishes `store.order_ready.v1`.
     channel: {$ref: '#/channels/StoreOrderReady'}
     tags: [{name: store-service}]
   storeSendsStoreCounterReserved:
     action: send
-    description: store-service tells that the store took a counter order from its stock.
+    description: store-service publishes `store.counter_reserved.v1`.
     channel: {$ref: '#/channels/StoreCounterReserved'}
     tags: [{name: store-service}]
   storeReceivesOrderPlaced:
     action: receive
-    description: store-service is told that an order was placed.
+    description: store-service consumes `order.placed.v1`.
     channel: {$ref: '#/channels/OrderPlaced'}
     tags: [{name: store-service}]
     bindings: {$ref: '#/components/operationBindings/store'}
   storeReceivesOrderAuthorised:
     action: receive
-    description: store-service is told that the payment was authorised.
+    description: store-service consumes `order.authorised.v1`.
     channel: {$ref: '#/channels/OrderAuthorised'}
     tags: [{name: store-service}]
     bindings: {$ref: '#/components/operationBindings/store'}
   storeReceivesOrderCompleted:
     action: receive
-    description: store-service is told that the order is completed.
+    description: store-service consumes `order.completed.v1`.
     channel: {$ref: '#/channels/OrderCompleted'}
     tags: [{name: store-service}]
     bindings: {$ref: '#/components/operationBindings/store'}
   storeReceivesOrderCancelled:
     action: receive
-    description: store-service is told that the order was cancelled.
+    description: store-service consumes `order.cancelled.v1`.
     channel: {$ref: '#/channels/OrderCancelled'}
     tags: [{name: store-service}]
     bindings: {$ref: '#/components/operationBindings/store'}
   storeReceivesOrderUnfulfilled:
     action: receive
-    description: store-service is told that nobody could fill the order.
+    description: store-service consumes `order.unfulfilled.v1`.
     channel: {$ref: '#/channels/OrderUnfulfilled'}
     tags: [{name: store-service}]
     bindings: {$ref: '#/components/operationBindings/store'}
   storeReceivesOrderReturned:
     action: receive
-    description: store-service is told that the order went back.
+    description: store-service consumes `order.returned.v1`.
     channel: {$ref: '#/channels/OrderReturned'}
     tags: [{name: store-service}]
     bindings: {$ref: '#/components/operationBindings/store'}
   dispatchSendsDeliveryCreated:
     action: send
-    description: dispatch-service tells that a delivery waits for a courier.
+    description: dispatch-service publishes `delivery.created.v1`.
     channel: {$ref: '#/channels/DeliveryCreated'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryAssigned:
     action: send
-    description: dispatch-service tells that a courier took the delivery.
+    description: dispatch-service publishes `delivery.assigned.v1`.
     channel: {$ref: '#/channels/DeliveryAssigned'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryUnassigned:
     action: send
-    description: dispatch-service tells that the courier no longer has the delivery.
+    description: dispatch-service publishes `delivery.unassigned.v1`.
     channel: {$ref: '#/channels/DeliveryUnassigned'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryAtPickup:
     action: send
-    description: dispatch-service tells that the courier is at the store.
+    description: dispatch-service publishes `delivery.at_pickup.v1`.
     channel: {$ref: '#/channels/DeliveryAtPickup'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryPickedUp:
     action: send
-    description: dispatch-service tells that the courier has the bag.
+    description: dispatch-service publishes `delivery.picked_up.v1`.
     channel: {$ref: '#/channels/DeliveryPickedUp'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryAtDropoff:
     action: send
-    description: dispatch-service tells that the courier is at the destination.
+    description: dispatch-service publishes `delivery.at_dropoff.v1`.
     channel: {$ref: '#/channels/DeliveryAtDropoff'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryDelivered:
     action: send
-    description: dispatch-service tells that the recipient has the bag.
+    description: dispatch-service publishes `delivery.delivered.v1`.
     channel: {$ref: '#/channels/DeliveryDelivered'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryReturning:
     action: send
-    description: dispatch-service tells that the courier brings the bag back.
+    description: dispatch-service publishes `delivery.returning.v1`.
     channel: {$ref: '#/channels/DeliveryReturning'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryReturned:
     action: send
-    description: dispatch-service tells that the bag is back at the store.
+    description: dispatch-service publishes `delivery.returned.v1`.
     channel: {$ref: '#/channels/DeliveryReturned'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryCancelled:
     action: send
-    description: dispatch-service tells that the delivery was cancelled.
+    description: dispatch-service publishes `delivery.cancelled.v1`.
     channel: {$ref: '#/channels/DeliveryCancelled'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryCourierWanted:
     action: send
-    description: dispatch-service tells that no courier 10 minutes after the bag was ready.
+    description: dispatch-service publishes `delivery.courier_wanted.v1`.
     channel: {$ref: '#/channels/DeliveryCourierWanted'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryNoCourier:
     action: send
-    description: dispatch-service tells that no courier 20 minutes after the bag was ready.
+    description: dispatch-service publishes `delivery.no_courier.v1`.
     channel: {$ref: '#/channels/DeliveryNoCourier'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryIncidentRaised:
     action: send
-    description: dispatch-service tells that a courier with the bag is silent.
+    description: dispatch-service publishes `delivery.incident_raised.v1`.
     channel: {$ref: '#/channels/DeliveryIncidentRaised'}
     tags: [{name: dispatch-service}]
   dispatchSendsDeliveryIncidentResolved:
     action: send
-    description: dispatch-service tells that an operator decided.
+    description: dispatch-service publishes `delivery.incident_resolved.v1`.
     channel: {$ref: '#/channels/DeliveryIncidentResolved'}
     tags: [{name: dispatch-service}]
   dispatchReceivesOrderAccepted:
     action: receive
-    description: dispatch-service is told that a store fills the order.
+    description: dispatch-service consumes `order.accepted.v1`.
     channel: {$ref: '#/channels/OrderAccepted'}
     tags: [{name: dispatch-service}]
     bindings: {$ref: '#/components/operationBindings/dispatch'}
   dispatchReceivesOrderReady:
     action: receive
-    description: dispatch-service is told that the order is packed.
+    description: dispatch-service consumes `order.ready.v1`.
     channel: {$ref: '#/channels/OrderReady'}
     tags: [{name: dispatch-service}]
     bindings: {$ref: '#/components/operationBindings/dispatch'}
   dispatchReceivesOrderCancelled:
     action: receive
-    description: dispatch-service is told that the order was cancelled.
+    description: dispatch-service consumes `order.cancelled.v1`.
     channel: {$ref: '#/channels/OrderCancelled'}
     tags: [{name: dispatch-service}]
     bindings: {$ref: '#/components/operationBindings/dispatch'}
   dispatchReceivesOrderReturned:
     action: receive
-    description: dispatch-service is told that the order went back.
+    description: dispatch-service consumes `order.returned.v1`.
     channel: {$ref: '#/channels/OrderReturned'}
     tags: [{name: dispatch-service}]
     bindings: {$ref: '#/components/operationBindings/dispatch'}
   webhookSendsWebhookEndpointDisabled:
     action: send
-    description: webhook-service tells that an endpoint was disabled.
+    description: webhook-service publishes `webhook.endpoint_disabled.v1`.
     channel: {$ref: '#/channels/WebhookEndpointDisabled'}
     tags: [{name: webhook-service}]
   webhookSendsWebhookEndpointTested:
     action: send
-    description: webhook-service tells that an endpoint is tested.
+    description: webhook-service publishes `webhook.endpoint_tested.v1`.
     channel: {$ref: '#/channels/WebhookEndpointTested'}
     tags: [{name: webhook-service}]
   webhookReceivesOrderPlaced:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderPlaced'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderAuthorised:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderAuthorised'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderOffered:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderOffered'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderAccepted:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderAccepted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderReady:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderReady'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderCompleted:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderCompleted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderCancelled:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderCancelled'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderUnfulfilled:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderUnfulfilled'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderReturned:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderReturned'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderRefunded:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderRefunded'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesStoreOfferMade:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/StoreOfferMade'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesStoreOfferAccepted:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/StoreOfferAccepted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesStoreOfferDeclined:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/StoreOfferDeclined'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesStoreOfferExpired:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/StoreOfferExpired'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesStoreRoutingFailed:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/StoreRoutingFailed'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesStoreOrderReady:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/StoreOrderReady'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesStoreCounterReserved:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/StoreCounterReserved'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryCreated:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryCreated'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryAssigned:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryAssigned'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryUnassigned:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryUnassigned'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryAtPickup:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryAtPickup'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryPickedUp:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryPickedUp'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryAtDropoff:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryAtDropoff'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryDelivered:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryDelivered'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryReturning:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryReturning'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryReturned:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryReturned'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryCancelled:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryCancelled'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryCourierWanted:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryCourierWanted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryNoCourier:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryNoCourier'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryIncidentRaised:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryIncidentRaised'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesDeliveryIncidentResolved:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/DeliveryIncidentResolved'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   orderSendsResidentErased:
     action: send
-    description: order-service tells that a resident is to be forgotten.
+    description: order-service publishes `resident.erased.v1`.
     channel: {$ref: '#/channels/ResidentErased'}
     tags: [{name: order-service}]
   bookingReceivesResidentErased:
     action: receive
-    description: booking-service forgets the resident.
+    description: booking-service erases the resident's data.
     channel: {$ref: '#/channels/ResidentErased'}
     tags: [{name: booking-service}]
     bindings: {$ref: '#/components/operationBindings/booking'}
   bookingReceivesMandateEnded:
     action: receive
-    description: booking-service shows them no access code any more.
+    description: booking-service stops showing access codes to the former holder.
     channel: {$ref: '#/channels/MandateEnded'}
     tags: [{name: booking-service}]
     bindings: {$ref: '#/components/operationBindings/booking'}
   recyclingReceivesResidentErased:
     action: receive
-    description: recycling-service forgets the resident.
+    description: recycling-service erases the resident's data.
     channel: {$ref: '#/channels/ResidentErased'}
     tags: [{name: recycling-service}]
     bindings: {$ref: '#/components/operationBindings/recycling'}
   bookingSendsResidentForgottenByBooking:
     action: send
-    description: booking-service tells that it has forgotten the resident.
+    description: booking-service publishes `resident.forgotten_by_booking.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByBooking'}
     tags: [{name: booking-service}]
   recyclingSendsResidentForgottenByRecycling:
     action: send
-    description: recycling-service tells that it has forgotten the resident.
+    description: recycling-service publishes `resident.forgotten_by_recycling.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByRecycling'}
     tags: [{name: recycling-service}]
   dispatchReceivesResidentErased:
     action: receive
-    description: dispatch-service forgets the resident.
+    description: dispatch-service erases the resident's data.
     channel: {$ref: '#/channels/ResidentErased'}
     tags: [{name: dispatch-service}]
     bindings: {$ref: '#/components/operationBindings/dispatch'}
   dispatchSendsResidentForgottenByDispatch:
     action: send
-    description: dispatch-service tells that it has forgotten the resident.
+    description: dispatch-service publishes `resident.forgotten_by_dispatch.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByDispatch'}
     tags: [{name: dispatch-service}]
   orderReceivesResidentForgottenByBooking:
     action: receive
-    description: order-service is told that booking-service has forgotten the resident.
+    description: order-service consumes `resident.forgotten_by_booking.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByBooking'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesResidentForgottenByDispatch:
     action: receive
-    description: order-service is told that dispatch-service has forgotten the resident.
+    description: order-service consumes `resident.forgotten_by_dispatch.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByDispatch'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesResidentForgottenByRecycling:
     action: receive
-    description: order-service is told that recycling-service has forgotten the resident.
+    description: order-service consumes `resident.forgotten_by_recycling.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByRecycling'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   identityReceivesResidentErased:
     action: receive
-    description: identity-service forgets the resident.
+    description: identity-service erases the resident's data.
     channel: {$ref: '#/channels/ResidentErased'}
     tags: [{name: identity-service}]
     bindings: {$ref: '#/components/operationBindings/identity'}
   identitySendsMandateEnded:
     action: send
-    description: identity-service tells that somebody no longer acts for a resident.
+    description: identity-service publishes `mandate.ended.v1`.
     channel: {$ref: '#/channels/MandateEnded'}
     tags: [{name: identity-service}]
   identitySendsResidentForgottenByIdentity:
     action: send
-    description: identity-service tells that it has forgotten the resident.
+    description: identity-service publishes `resident.forgotten_by_identity.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByIdentity'}
     tags: [{name: identity-service}]
   orderReceivesResidentForgottenByIdentity:
     action: receive
-    description: order-service is told that identity-service has forgotten the resident.
+    description: order-service consumes `resident.forgotten_by_identity.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByIdentity'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   webhookReceivesResidentErased:
     action: receive
-    description: webhook-service forgets the resident.
+    description: webhook-service erases the resident's data.
     channel: {$ref: '#/channels/ResidentErased'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookSendsResidentForgottenByWebhook:
     action: send
-    description: webhook-service tells that it has forgotten the resident.
+    description: webhook-service publishes `resident.forgotten_by_webhook.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByWebhook'}
     tags: [{name: webhook-service}]
   orderReceivesResidentForgottenByWebhook:
     action: receive
-    description: order-service is told that webhook-service has forgotten the resident.
+    description: order-service consumes `resident.forgotten_by_webhook.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByWebhook'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   recyclingSendsRecyclingAlarmRaised:
     action: send
-    description: recycling-service tells that a bin raised an alarm.
+    description: recycling-service publishes `recycling.alarm_raised.v1`.
     channel: {$ref: '#/channels/RecyclingAlarmRaised'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingAlarmCleared:
     action: send
-    description: recycling-service tells that a bin's alarm is over.
+    description: recycling-service publishes `recycling.alarm_cleared.v1`.
     channel: {$ref: '#/channels/RecyclingAlarmCleared'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingWeighInCredited:
     action: send
-    description: recycling-service tells that a weigh-in was credited.
+    description: recycling-service publishes `recycling.weigh_in_credited.v1`.
     channel: {$ref: '#/channels/RecyclingWeighInCredited'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingWeighInHeld:
     action: send
-    description: recycling-service tells that a weigh-in is held.
+    description: recycling-service publishes `recycling.weigh_in_held.v1`.
     channel: {$ref: '#/channels/RecyclingWeighInHeld'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingWeighInReviewed:
     action: send
-    description: recycling-service tells that a held weigh-in was decided.
+    description: recycling-service publishes `recycling.weigh_in_reviewed.v1`.
     channel: {$ref: '#/channels/RecyclingWeighInReviewed'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingWeighInCorrected:
     action: send
-    description: recycling-service tells that a weigh-in was corrected.
+    description: recycling-service publishes `recycling.weigh_in_corrected.v1`.
     channel: {$ref: '#/channels/RecyclingWeighInCorrected'}
     tags: [{name: recycling-service}]
   webhookReceivesRecyclingWeighInCredited:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingWeighInCredited'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingWeighInHeld:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingWeighInHeld'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingWeighInReviewed:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingWeighInReviewed'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingWeighInCorrected:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingWeighInCorrected'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   orderSendsCreditAsked:
     action: send
-    description: order-service asks for a step of the payment of an order with a resident's credit.
+    description: order-service publishes `credit.asked.v1`.
     channel: {$ref: '#/channels/CreditAsked'}
     tags: [{name: order-service}]
   recyclingReceivesCreditAsked:
     action: receive
-    description: recycling-service is asked for a resident's credit.
+    description: recycling-service consumes `credit.asked.v1`.
     channel: {$ref: '#/channels/CreditAsked'}
     tags: [{name: recycling-service}]
     bindings: {$ref: '#/components/operationBindings/recycling'}
   recyclingSendsCreditAnswered:
     action: send
-    description: recycling-service tells how a step of a payment with credit ended.
+    description: recycling-service publishes `credit.answered.v1`.
     channel: {$ref: '#/channels/CreditAnswered'}
     tags: [{name: recycling-service}]
   orderReceivesCreditAnswered:
     action: receive
-    description: order-service is told how a step of a payment with credit ended.
+    description: order-service consumes `credit.answered.v1`.
     channel: {$ref: '#/channels/CreditAnswered'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   orderSendsTakeBackAsked:
     action: send
-    description: 'order-service tells: an order wants old appliances fetched.'
+    description: order-service publishes `takeback.asked.v1`.
     channel: {$ref: '#/channels/TakeBackAsked'}
     tags: [{name: order-service}]
   recyclingReceivesTakeBackAsked:
     action: receive
-    description: 'recycling-service is told: an order wants old appliances fetched.'
+    description: recycling-service consumes `takeback.asked.v1`.
     channel: {$ref: '#/channels/TakeBackAsked'}
     tags: [{name: recycling-service}]
     bindings: {$ref: '#/components/operationBindings/recycling'}
   orderSendsTakeBackWithdrawn:
     action: send
-    description: 'order-service tells: old appliances stay where they are.'
+    description: order-service publishes `takeback.withdrawn.v1`.
     channel: {$ref: '#/channels/TakeBackWithdrawn'}
     tags: [{name: order-service}]
   recyclingReceivesTakeBackWithdrawn:
     action: receive
-    description: 'recycling-service is told: old appliances stay where they are.'
+    description: recycling-service consumes `takeback.withdrawn.v1`.
     channel: {$ref: '#/channels/TakeBackWithdrawn'}
     tags: [{name: recycling-service}]
     bindings: {$ref: '#/components/operationBindings/recycling'}
   recyclingSendsTakeBackAnswered:
     action: send
-    description: 'recycling-service tells: what became of an order''s old appliances.'
+    description: recycling-service publishes `takeback.answered.v1`.
     channel: {$ref: '#/channels/TakeBackAnswered'}
     tags: [{name: recycling-service}]
   orderReceivesTakeBackAnswered:
     action: receive
-    description: 'order-service is told: what became of an order''s old appliances.'
+    description: order-service consumes `takeback.answered.v1`.
     channel: {$ref: '#/channels/TakeBackAnswered'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   recyclingSendsRecyclingCustodyRecorded:
     action: send
-    description: recycling-service tells that something was handed over.
+    description: recycling-service publishes `recycling.custody_recorded.v1`.
     channel: {$ref: '#/channels/RecyclingCustodyRecorded'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingStopFinished:
     action: send
-    description: recycling-service tells that a crew is done at a stop.
+    description: recycling-service publishes `recycling.stop_finished.v1`.
     channel: {$ref: '#/channels/RecyclingStopFinished'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingRouteChanged:
     action: send
-    description: recycling-service tells a crew that its route has changed.
+    description: recycling-service publishes `recycling.route_changed.v1`.
     channel: {$ref: '#/channels/RecyclingRouteChanged'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingPickupBooked:
     action: send
-    description: recycling-service tells that a pickup is booked.
+    description: recycling-service publishes `recycling.pickup_booked.v1`.
     channel: {$ref: '#/channels/RecyclingPickupBooked'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingPickupChanged:
     action: send
-    description: recycling-service tells that a pickup was changed.
+    description: recycling-service publishes `recycling.pickup_changed.v1`.
     channel: {$ref: '#/channels/RecyclingPickupChanged'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingPickupReminded:
     action: send
-    description: recycling-service tells that a pickup is near.
+    description: recycling-service publishes `recycling.pickup_reminded.v1`.
     channel: {$ref: '#/channels/RecyclingPickupReminded'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingPickupExpired:
     action: send
-    description: recycling-service tells that a held pickup was not confirmed.
+    description: recycling-service publishes `recycling.pickup_expired.v1`.
     channel: {$ref: '#/channels/RecyclingPickupExpired'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingPickupCancelled:
     action: send
-    description: recycling-service tells that a pickup is cancelled.
+    description: recycling-service publishes `recycling.pickup_cancelled.v1`.
     channel: {$ref: '#/channels/RecyclingPickupCancelled'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingPickupCollected:
     action: send
-    description: recycling-service tells that a pickup was collected.
+    description: recycling-service publishes `recycling.pickup_collected.v1`.
     channel: {$ref: '#/channels/RecyclingPickupCollected'}
     tags: [{name: recycling-service}]
   recyclingSendsRecyclingPickupNotCollected:
     action: send
-    description: recycling-service tells that a pickup was not collected.
+    description: recycling-service publishes `recycling.pickup_not_collected.v1`.
     channel: {$ref: '#/channels/RecyclingPickupNotCollected'}
     tags: [{name: recycling-service}]
   webhookReceivesRecyclingRouteChanged:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingRouteChanged'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingPickupBooked:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingPickupBooked'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingPickupChanged:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingPickupChanged'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingPickupReminded:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingPickupReminded'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingPickupExpired:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingPickupExpired'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingPickupCancelled:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingPickupCancelled'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingPickupCollected:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingPickupCollected'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRecyclingPickupNotCollected:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/RecyclingPickupNotCollected'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   orderSendsCellHoldRequested:
     action: send
-    description: order-service tells that a cell is wanted for a bag.
+    description: order-service publishes `cell.hold_requested.v1`.
     channel: {$ref: '#/channels/CellHoldRequested'}
     tags: [{name: order-service}]
   bookingReceivesCellHoldRequested:
     action: receive
-    description: booking-service hears it.
+    description: booking-service consumes `cell.hold_requested.v1`.
     channel: {$ref: '#/channels/CellHoldRequested'}
     tags: [{name: booking-service}]
     bindings: {$ref: '#/components/operationBindings/booking'}
   orderSendsCellReleaseRequested:
     action: send
-    description: order-service tells that a cell is not needed any more.
+    description: order-service publishes `cell.release_requested.v1`.
     channel: {$ref: '#/channels/CellReleaseRequested'}
     tags: [{name: order-service}]
   bookingReceivesCellReleaseRequested:
     action: receive
-    description: booking-service hears it.
+    description: booking-service consumes `cell.release_requested.v1`.
     channel: {$ref: '#/channels/CellReleaseRequested'}
     tags: [{name: booking-service}]
     bindings: {$ref: '#/components/operationBindings/booking'}
   bookingSendsCellHoldGranted:
     action: send
-    description: booking-service tells that a cell is held.
+    description: booking-service publishes `cell.hold_granted.v1`.
     channel: {$ref: '#/channels/CellHoldGranted'}
     tags: [{name: booking-service}]
   orderReceivesCellHoldGranted:
     action: receive
-    description: order-service hears it.
+    description: order-service consumes `cell.hold_granted.v1`.
     channel: {$ref: '#/channels/CellHoldGranted'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   webhookReceivesCellHoldGranted:
     action: receive
-    description: webhook-service hears it.
+    description: webhook-service consumes `cell.hold_granted.v1`.
     channel: {$ref: '#/channels/CellHoldGranted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsCellHoldRefused:
     action: send
-    description: booking-service tells that no cell could be held.
+    description: booking-service publishes `cell.hold_refused.v1`.
     channel: {$ref: '#/channels/CellHoldRefused'}
     tags: [{name: booking-service}]
   orderReceivesCellHoldRefused:
     action: receive
-    description: order-service hears it.
+    description: order-service consumes `cell.hold_refused.v1`.
     channel: {$ref: '#/channels/CellHoldRefused'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   webhookReceivesCellHoldRefused:
     action: receive
-    description: webhook-service hears it.
+    description: webhook-service consumes `cell.hold_refused.v1`.
     channel: {$ref: '#/channels/CellHoldRefused'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsCellOpened:
     action: send
-    description: booking-service tells that a cell was opened.
+    description: booking-service publishes `cell.opened.v1`.
     channel: {$ref: '#/channels/CellOpened'}
     tags: [{name: booking-service}]
   orderReceivesCellOpened:
     action: receive
-    description: order-service hears it.
+    description: order-service consumes `cell.opened.v1`.
     channel: {$ref: '#/channels/CellOpened'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   dispatchReceivesCellOpened:
     action: receive
-    description: dispatch-service hears it.
+    description: dispatch-service consumes `cell.opened.v1`.
     channel: {$ref: '#/channels/CellOpened'}
     tags: [{name: dispatch-service}]
     bindings: {$ref: '#/components/operationBindings/dispatch'}
   webhookReceivesCellOpened:
     action: receive
-    description: webhook-service hears it.
+    description: webhook-service consumes `cell.opened.v1`.
     channel: {$ref: '#/channels/CellOpened'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsCellHoldExpired:
     action: send
-    description: booking-service tells that nobody collected it in time.
+    description: booking-service publishes `cell.hold_expired.v1`.
     channel: {$ref: '#/channels/CellHoldExpired'}
     tags: [{name: booking-service}]
   webhookReceivesCellHoldExpired:
     action: receive
-    description: webhook-service hears it.
+    description: webhook-service consumes `cell.hold_expired.v1`.
     channel: {$ref: '#/channels/CellHoldExpired'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsCellHoldReleased:
     action: send
-    description: booking-service tells that a cell is free again.
+    description: booking-service publishes `cell.hold_released.v1`.
     channel: {$ref: '#/channels/CellHoldReleased'}
     tags: [{name: booking-service}]
   orderReceivesCellHoldReleased:
     action: receive
-    description: order-service hears it.
+    description: order-service consumes `cell.hold_released.v1`.
     channel: {$ref: '#/channels/CellHoldReleased'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
   webhookReceivesCellHoldReleased:
     action: receive
-    description: webhook-service hears it.
+    description: webhook-service consumes `cell.hold_released.v1`.
     channel: {$ref: '#/channels/CellHoldReleased'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   orderSendsOrderLockerChoiceWanted:
     action: send
-    description: order-service asks which locker it shall be.
+    description: order-service publishes `order.locker_choice_wanted.v1`.
     channel: {$ref: '#/channels/OrderLockerChoiceWanted'}
     tags: [{name: order-service}]
   webhookReceivesOrderLockerChoiceWanted:
     action: receive
-    description: webhook-service hears it.
+    description: webhook-service consumes `order.locker_choice_wanted.v1`.
     channel: {$ref: '#/channels/OrderLockerChoiceWanted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   orderSendsOrderRedirected:
     action: send
-    description: order-service tells that the bag goes elsewhere.
+    description: order-service publishes `order.redirected.v1`.
     channel: {$ref: '#/channels/OrderRedirected'}
     tags: [{name: order-service}]
   dispatchReceivesOrderRedirected:
     action: receive
-    description: dispatch-service hears it.
+    description: dispatch-service consumes `order.redirected.v1`.
     channel: {$ref: '#/channels/OrderRedirected'}
     tags: [{name: dispatch-service}]
     bindings: {$ref: '#/components/operationBindings/dispatch'}
   webhookReceivesOrderRedirected:
     action: receive
-    description: webhook-service hears it.
+    description: webhook-service consumes `order.redirected.v1`.
     channel: {$ref: '#/channels/OrderRedirected'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingDamageReported:
     action: send
-    description: booking-service tells that something is broken or missing.
+    description: booking-service publishes `booking.damage_reported.v1`.
     channel: {$ref: '#/channels/BookingDamageReported'}
     tags: [{name: booking-service}]
   webhookReceivesBookingDamageReported:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingDamageReported'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingCharged:
     action: send
-    description: booking-service tells that money was taken for a booking.
+    description: booking-service publishes `booking.charged.v1`.
     channel: {$ref: '#/channels/BookingCharged'}
     tags: [{name: booking-service}]
   webhookReceivesBookingCharged:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingCharged'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsMedicineGiven:
     action: send
-    description: booking-service tells that medicine was given to a resident.
+    description: booking-service publishes `medicine.given.v1`.
     channel: {$ref: '#/channels/MedicineGiven'}
     tags: [{name: booking-service}]
   webhookReceivesMedicineGiven:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/MedicineGiven'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsMedicineRecalled:
     action: send
-    description: booking-service tells that a resident was given what is recalled.
+    description: booking-service publishes `medicine.recalled.v1`.
     channel: {$ref: '#/channels/MedicineRecalled'}
     tags: [{name: booking-service}]
   webhookReceivesMedicineRecalled:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/MedicineRecalled'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingHeld:
     action: send
-    description: booking-service tells that a booking was made.
+    description: booking-service publishes `booking.held.v1`.
     channel: {$ref: '#/channels/BookingHeld'}
     tags: [{name: booking-service}]
   webhookReceivesBookingHeld:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingHeld'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingOffered:
     action: send
-    description: booking-service tells that somebody in line is offered a time.
+    description: booking-service publishes `booking.offered.v1`.
     channel: {$ref: '#/channels/BookingOffered'}
     tags: [{name: booking-service}]
   webhookReceivesBookingOffered:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingOffered'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingConfirmed:
     action: send
-    description: booking-service tells that a booking was confirmed.
+    description: booking-service publishes `booking.confirmed.v1`.
     channel: {$ref: '#/channels/BookingConfirmed'}
     tags: [{name: booking-service}]
   webhookReceivesBookingConfirmed:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingConfirmed'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingRequested:
     action: send
-    description: booking-service tells that a booking waits for approval.
+    description: booking-service publishes `booking.requested.v1`.
     channel: {$ref: '#/channels/BookingRequested'}
     tags: [{name: booking-service}]
   webhookReceivesBookingRequested:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingRequested'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingRefused:
     action: send
-    description: booking-service tells that a booking was refused.
+    description: booking-service publishes `booking.refused.v1`.
     channel: {$ref: '#/channels/BookingRefused'}
     tags: [{name: booking-service}]
   webhookReceivesBookingRefused:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingRefused'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingDelayed:
     action: send
-    description: booking-service tells that what a booking is to have is late.
+    description: booking-service publishes `booking.delayed.v1`.
     channel: {$ref: '#/channels/BookingDelayed'}
     tags: [{name: booking-service}]
   webhookReceivesBookingDelayed:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingDelayed'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingChanged:
     action: send
-    description: booking-service tells that a booking has another time.
+    description: booking-service publishes `booking.changed.v1`.
     channel: {$ref: '#/channels/BookingChanged'}
     tags: [{name: booking-service}]
   webhookReceivesBookingChanged:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingChanged'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingStarted:
     action: send
-    description: booking-service tells that a booking has begun.
+    description: booking-service publishes `booking.started.v1`.
     channel: {$ref: '#/channels/BookingStarted'}
     tags: [{name: booking-service}]
   webhookReceivesBookingStarted:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingStarted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingCompleted:
     action: send
-    description: booking-service tells that a booking is over.
+    description: booking-service publishes `booking.completed.v1`.
     channel: {$ref: '#/channels/BookingCompleted'}
     tags: [{name: booking-service}]
   webhookReceivesBookingCompleted:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingCompleted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingCancelled:
     action: send
-    description: booking-service tells that a booking was cancelled.
+    description: booking-service publishes `booking.cancelled.v1`.
     channel: {$ref: '#/channels/BookingCancelled'}
     tags: [{name: booking-service}]
   webhookReceivesBookingCancelled:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingCancelled'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingExpired:
     action: send
-    description: booking-service tells that a hold ended.
+    description: booking-service publishes `booking.expired.v1`.
     channel: {$ref: '#/channels/BookingExpired'}
     tags: [{name: booking-service}]
   webhookReceivesBookingExpired:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingExpired'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingNoShow:
     action: send
-    description: booking-service tells that nobody came.
+    description: booking-service publishes `booking.no_show.v1`.
     channel: {$ref: '#/channels/BookingNoShow'}
     tags: [{name: booking-service}]
   webhookReceivesBookingNoShow:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingNoShow'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingOverdue:
     action: send
-    description: booking-service tells that items are overdue.
+    description: booking-service publishes `booking.overdue.v1`.
     channel: {$ref: '#/channels/BookingOverdue'}
     tags: [{name: booking-service}]
   webhookReceivesBookingOverdue:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingOverdue'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   storeSendsStoreDemandUnmet:
     action: send
-    description: store-service tells that somebody could not be served.
+    description: store-service publishes `store.demand_unmet.v1`.
     channel: {$ref: '#/channels/StoreDemandUnmet'}
     tags: [{name: store-service}]
   storeSendsStoreListed:
     action: send
-    description: store-service tells that a store says what it is.
+    description: store-service publishes `store.listed.v1`.
     channel: {$ref: '#/channels/StoreListed'}
     tags: [{name: store-service}]
   bookingSendsFacilityListed:
     action: send
-    description: booking-service tells that a place of shared things says what it is.
+    description: booking-service publishes `facility.listed.v1`.
     channel: {$ref: '#/channels/FacilityListed'}
     tags: [{name: booking-service}]
   recyclingSendsRecyclingPointListed:
     action: send
-    description: recycling-service tells that a recycling point says where it is.
+    description: recycling-service publishes `recycling.point_listed.v1`.
     channel: {$ref: '#/channels/RecyclingPointListed'}
     tags: [{name: recycling-service}]
   bookingSendsBookingTurnedAway:
     action: send
-    description: booking-service tells that somebody found everything taken.
+    description: booking-service publishes `booking.turned_away.v1`.
     channel: {$ref: '#/channels/BookingTurnedAway'}
     tags: [{name: booking-service}]
   citySendsOutletDoubted:
     action: send
-    description: city-service tells that nobody knows whether an outlet is still there.
+    description: city-service publishes `outlet.doubted.v1`.
     channel: {$ref: '#/channels/OutletDoubted'}
     tags: [{name: city-service}]
   citySendsProjectChanged:
     action: send
-    description: city-service tells that a project of the city went on.
+    description: city-service publishes `project.changed.v1`.
     channel: {$ref: '#/channels/ProjectChanged'}
     tags: [{name: city-service}]
   citySendsCircleGraded:
     action: send
-    description: city-service tells that what a 15-minute circle has is another than before.
+    description: city-service publishes `circle.graded.v1`.
     channel: {$ref: '#/channels/CircleGraded'}
     tags: [{name: city-service}]
   citySendsWishAnswered:
     action: send
-    description: city-service tells whoever wished for something what came of it.
+    description: city-service publishes `wish.answered.v1`.
     channel: {$ref: '#/channels/WishAnswered'}
     tags: [{name: city-service}]
   webhookReceivesOutletDoubted:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OutletDoubted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesProjectChanged:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/ProjectChanged'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesCircleGraded:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/CircleGraded'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesWishAnswered:
     action: receive
-    description: webhook-service tells it to the parties it concerns.
+    description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/WishAnswered'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   citySendsResidentForgottenByCity:
     action: send
-    description: city-service tells that it has forgotten the resident.
+    description: city-service publishes `resident.forgotten_by_city.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByCity'}
     tags: [{name: city-service}]
   cityReceivesStoreDemandUnmet:
     action: receive
-    description: city-service counts what nobody could bring.
+    description: city-service counts unmet demand for goods.
     channel: {$ref: '#/channels/StoreDemandUnmet'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   cityReceivesStoreListed:
     action: receive
-    description: city-service knows the outlet.
+    description: city-service updates the outlet's listing.
     channel: {$ref: '#/channels/StoreListed'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   cityReceivesFacilityListed:
     action: receive
-    description: city-service knows the outlet.
+    description: city-service updates the outlet's listing.
     channel: {$ref: '#/channels/FacilityListed'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   cityReceivesRecyclingPointListed:
     action: receive
-    description: city-service knows the outlet.
+    description: city-service updates the outlet's listing.
     channel: {$ref: '#/channels/RecyclingPointListed'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   cityReceivesBookingTurnedAway:
     action: receive
-    description: city-service counts what nobody could book.
+    description: city-service counts unmet demand for bookings.
     channel: {$ref: '#/channels/BookingTurnedAway'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   cityReceivesStoreOrderReady:
     action: receive
-    description: city-service sees that the outlet is there.
+    description: city-service records that the outlet is active.
     channel: {$ref: '#/channels/StoreOrderReady'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   cityReceivesBookingCompleted:
     action: receive
-    description: city-service sees that the outlet is there.
+    description: city-service records that the outlet is active.
     channel: {$ref: '#/channels/BookingCompleted'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   cityReceivesRecyclingWeighInCredited:
     action: receive
-    description: city-service sees that the outlet is there.
+    description: city-service records that the outlet is active.
     channel: {$ref: '#/channels/RecyclingWeighInCredited'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   cityReceivesResidentErased:
     action: receive
-    description: city-service forgets the resident.
+    description: city-service erases the resident's data.
     channel: {$ref: '#/channels/ResidentErased'}
     tags: [{name: city-service}]
     bindings: {$ref: '#/components/operationBindings/city'}
   orderReceivesResidentForgottenByCity:
     action: receive
-    description: order-service is told that city-service has forgotten the resident.
+    description: order-service consumes `resident.forgotten_by_city.v1`.
     channel: {$ref: '#/channels/ResidentForgottenByCity'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
@@ -1866,7 +1868,7 @@ components:
                 data: {$ref: './events/order.placed.v1.schema.json'}
     SandboxTold:
       name: sandbox.told.v1
-      title: Something happened to a test order
+      title: An event occurred for a test order
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -1905,7 +1907,7 @@ components:
                 data: {$ref: './events/order.offered.v1.schema.json'}
     OrderAccepted:
       name: order.accepted.v1
-      title: A store fills the order
+      title: The order was accepted by a store
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -1918,7 +1920,7 @@ components:
                 data: {$ref: './events/order.accepted.v1.schema.json'}
     OrderReady:
       name: order.ready.v1
-      title: The order is packed
+      title: The order is ready
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -1931,7 +1933,7 @@ components:
                 data: {$ref: './events/order.ready.v1.schema.json'}
     OrderCompleted:
       name: order.completed.v1
-      title: The order is completed
+      title: The order was completed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -1957,7 +1959,7 @@ components:
                 data: {$ref: './events/order.cancelled.v1.schema.json'}
     OrderUnfulfilled:
       name: order.unfulfilled.v1
-      title: Nobody could fill the order
+      title: No store could fulfil the order
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -1970,7 +1972,7 @@ components:
                 data: {$ref: './events/order.unfulfilled.v1.schema.json'}
     OrderReturned:
       name: order.returned.v1
-      title: The order went back
+      title: The order was returned
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -1983,7 +1985,7 @@ components:
                 data: {$ref: './events/order.returned.v1.schema.json'}
     OrderRefunded:
       name: order.refunded.v1
-      title: The buyer has money back
+      title: The order was refunded
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2009,7 +2011,7 @@ components:
                 data: {$ref: './events/store.offer_made.v1.schema.json'}
     StoreOfferAccepted:
       name: store.offer_accepted.v1
-      title: The store accepted
+      title: The store accepted the offer
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2022,7 +2024,7 @@ components:
                 data: {$ref: './events/store.offer_accepted.v1.schema.json'}
     StoreOfferDeclined:
       name: store.offer_declined.v1
-      title: The store declined
+      title: The store declined the offer
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2035,7 +2037,7 @@ components:
                 data: {$ref: './events/store.offer_declined.v1.schema.json'}
     StoreOfferExpired:
       name: store.offer_expired.v1
-      title: The store stayed silent
+      title: The offer to the store expired
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2048,7 +2050,7 @@ components:
                 data: {$ref: './events/store.offer_expired.v1.schema.json'}
     StoreRoutingFailed:
       name: store.routing_failed.v1
-      title: No store is left
+      title: Routing found no store
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2061,7 +2063,7 @@ components:
                 data: {$ref: './events/store.routing_failed.v1.schema.json'}
     StoreOrderReady:
       name: store.order_ready.v1
-      title: The store has packed the bag
+      title: The store packed the bag
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2074,7 +2076,7 @@ components:
                 data: {$ref: './events/store.order_ready.v1.schema.json'}
     StoreCounterReserved:
       name: store.counter_reserved.v1
-      title: The store took a counter order from its stock
+      title: The store reserved stock for a counter order
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2087,7 +2089,7 @@ components:
                 data: {$ref: './events/store.counter_reserved.v1.schema.json'}
     DeliveryCreated:
       name: delivery.created.v1
-      title: A delivery waits for a courier
+      title: A delivery was created
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2100,7 +2102,7 @@ components:
                 data: {$ref: './events/delivery.created.v1.schema.json'}
     DeliveryAssigned:
       name: delivery.assigned.v1
-      title: A courier took the delivery
+      title: A courier was assigned to the delivery
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2113,7 +2115,7 @@ components:
                 data: {$ref: './events/delivery.assigned.v1.schema.json'}
     DeliveryUnassigned:
       name: delivery.unassigned.v1
-      title: The courier no longer has the delivery
+      title: The courier was unassigned from the delivery
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2126,7 +2128,7 @@ components:
                 data: {$ref: './events/delivery.unassigned.v1.schema.json'}
     DeliveryAtPickup:
       name: delivery.at_pickup.v1
-      title: The courier is at the store
+      title: The courier arrived at the store
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2139,7 +2141,7 @@ components:
                 data: {$ref: './events/delivery.at_pickup.v1.schema.json'}
     DeliveryPickedUp:
       name: delivery.picked_up.v1
-      title: The courier has the bag
+      title: The courier picked up the bag
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2152,7 +2154,7 @@ components:
                 data: {$ref: './events/delivery.picked_up.v1.schema.json'}
     DeliveryAtDropoff:
       name: delivery.at_dropoff.v1
-      title: The courier is at the destination
+      title: The courier arrived at the destination
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2165,7 +2167,7 @@ components:
                 data: {$ref: './events/delivery.at_dropoff.v1.schema.json'}
     DeliveryDelivered:
       name: delivery.delivered.v1
-      title: The recipient has the bag
+      title: The bag was delivered
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2178,7 +2180,7 @@ components:
                 data: {$ref: './events/delivery.delivered.v1.schema.json'}
     DeliveryReturning:
       name: delivery.returning.v1
-      title: The courier brings the bag back
+      title: The courier is returning the bag
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2191,7 +2193,7 @@ components:
                 data: {$ref: './events/delivery.returning.v1.schema.json'}
     DeliveryReturned:
       name: delivery.returned.v1
-      title: The bag is back at the store
+      title: The bag was returned to the store
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2217,7 +2219,7 @@ components:
                 data: {$ref: './events/delivery.cancelled.v1.schema.json'}
     DeliveryCourierWanted:
       name: delivery.courier_wanted.v1
-      title: No courier 10 minutes after the bag was ready
+      title: No courier was found 10 minutes after the bag was ready
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2230,7 +2232,7 @@ components:
                 data: {$ref: './events/delivery.courier_wanted.v1.schema.json'}
     DeliveryNoCourier:
       name: delivery.no_courier.v1
-      title: No courier 20 minutes after the bag was ready
+      title: No courier was found 20 minutes after the bag was ready
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2243,7 +2245,7 @@ components:
                 data: {$ref: './events/delivery.no_courier.v1.schema.json'}
     DeliveryIncidentRaised:
       name: delivery.incident_raised.v1
-      title: A courier with the bag is silent
+      title: A courier carrying the bag stopped reporting
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2256,7 +2258,7 @@ components:
                 data: {$ref: './events/delivery.incident_raised.v1.schema.json'}
     DeliveryIncidentResolved:
       name: delivery.incident_resolved.v1
-      title: An operator decided
+      title: An operator resolved a delivery incident
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2269,7 +2271,7 @@ components:
                 data: {$ref: './events/delivery.incident_resolved.v1.schema.json'}
     WebhookEndpointDisabled:
       name: webhook.endpoint_disabled.v1
-      title: An endpoint was disabled
+      title: A webhook endpoint was disabled
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2282,7 +2284,7 @@ components:
                 data: {$ref: './events/webhook.endpoint_disabled.v1.schema.json'}
     WebhookEndpointTested:
       name: webhook.endpoint_tested.v1
-      title: An endpoint is tested
+      title: A webhook endpoint test was requested
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2295,7 +2297,7 @@ components:
                 data: {$ref: './events/webhook.endpoint_tested.v1.schema.json'}
     ResidentErased:
       name: resident.erased.v1
-      title: A resident is to be forgotten
+      title: A resident's data must be erased
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2308,7 +2310,7 @@ components:
                 data: {$ref: './events/resident.erased.v1.schema.json'}
     ResidentForgottenByDispatch:
       name: resident.forgotten_by_dispatch.v1
-      title: dispatch-service has forgotten a resident
+      title: dispatch-service erased a resident's data
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2321,7 +2323,7 @@ components:
                 data: {$ref: './events/resident.forgotten_by_dispatch.v1.schema.json'}
     ResidentForgottenByIdentity:
       name: resident.forgotten_by_identity.v1
-      title: identity-service has forgotten a resident
+      title: identity-service erased a resident's data
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2334,7 +2336,7 @@ components:
                 data: {$ref: './events/resident.forgotten_by_identity.v1.schema.json'}
     ResidentForgottenByBooking:
       name: resident.forgotten_by_booking.v1
-      title: booking-service has forgotten a resident
+      title: booking-service erased a resident's data
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2347,7 +2349,7 @@ components:
                 data: {$ref: './events/resident.forgotten_by_booking.v1.schema.json'}
     ResidentForgottenByRecycling:
       name: resident.forgotten_by_recycling.v1
-      title: recycling-service has forgotten a resident
+      title: recycling-service erased a resident's data
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2360,7 +2362,7 @@ components:
                 data: {$ref: './events/resident.forgotten_by_recycling.v1.schema.json'}
     MandateEnded:
       name: mandate.ended.v1
-      title: Somebody no longer acts for a resident
+      title: A mandate to act for a resident ended
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2373,7 +2375,7 @@ components:
                 data: {$ref: './events/mandate.ended.v1.schema.json'}
     ResidentForgottenByWebhook:
       name: resident.forgotten_by_webhook.v1
-      title: webhook-service has forgotten a resident
+      title: webhook-service erased a resident's data
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2386,7 +2388,7 @@ components:
                 data: {$ref: './events/resident.forgotten_by_webhook.v1.schema.json'}
     RecyclingAlarmRaised:
       name: recycling.alarm_raised.v1
-      title: A bin raises an alarm
+      title: A bin alarm was raised
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2399,7 +2401,7 @@ components:
                 data: {$ref: './events/recycling.alarm_raised.v1.schema.json'}
     RecyclingAlarmCleared:
       name: recycling.alarm_cleared.v1
-      title: A bin's alarm is over
+      title: A bin alarm was cleared
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2425,7 +2427,7 @@ components:
                 data: {$ref: './events/recycling.weigh_in_credited.v1.schema.json'}
     RecyclingWeighInHeld:
       name: recycling.weigh_in_held.v1
-      title: A weigh-in is held
+      title: A weigh-in was held for review
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2438,7 +2440,7 @@ components:
                 data: {$ref: './events/recycling.weigh_in_held.v1.schema.json'}
     RecyclingWeighInReviewed:
       name: recycling.weigh_in_reviewed.v1
-      title: A held weigh-in was decided
+      title: A held weigh-in was reviewed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2464,7 +2466,7 @@ components:
                 data: {$ref: './events/recycling.weigh_in_corrected.v1.schema.json'}
     RecyclingCustodyRecorded:
       name: recycling.custody_recorded.v1
-      title: Something was handed over
+      title: A waste handover was recorded
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2477,7 +2479,7 @@ components:
                 data: {$ref: './events/recycling.custody_recorded.v1.schema.json'}
     CreditAsked:
       name: credit.asked.v1
-      title: An order asks for a resident's credit
+      title: A credit payment step was requested
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2490,7 +2492,7 @@ components:
                 data: {$ref: './events/credit.asked.v1.schema.json'}
     CreditAnswered:
       name: credit.answered.v1
-      title: A step of an order's credit has ended
+      title: A credit payment step finished
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2503,7 +2505,7 @@ components:
                 data: {$ref: './events/credit.answered.v1.schema.json'}
     TakeBackAsked:
       name: takeback.asked.v1
-      title: An order wants old appliances fetched
+      title: An appliance take-back was requested
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2516,7 +2518,7 @@ components:
                 data: {$ref: './events/takeback.asked.v1.schema.json'}
     TakeBackWithdrawn:
       name: takeback.withdrawn.v1
-      title: Old appliances stay where they are
+      title: An appliance take-back was withdrawn
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2529,7 +2531,7 @@ components:
                 data: {$ref: './events/takeback.withdrawn.v1.schema.json'}
     TakeBackAnswered:
       name: takeback.answered.v1
-      title: What became of an order's old appliances
+      title: An appliance take-back was processed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2542,7 +2544,7 @@ components:
                 data: {$ref: './events/takeback.answered.v1.schema.json'}
     RecyclingStopFinished:
       name: recycling.stop_finished.v1
-      title: A crew is done at a stop
+      title: A crew finished a stop
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2555,7 +2557,7 @@ components:
                 data: {$ref: './events/recycling.stop_finished.v1.schema.json'}
     RecyclingRouteChanged:
       name: recycling.route_changed.v1
-      title: A crew's route has changed
+      title: A crew's route changed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2568,7 +2570,7 @@ components:
                 data: {$ref: './events/recycling.route_changed.v1.schema.json'}
     RecyclingPickupBooked:
       name: recycling.pickup_booked.v1
-      title: A pickup is booked
+      title: A pickup was booked
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2594,7 +2596,7 @@ components:
                 data: {$ref: './events/recycling.pickup_changed.v1.schema.json'}
     RecyclingPickupReminded:
       name: recycling.pickup_reminded.v1
-      title: A pickup is near
+      title: A pickup is due soon
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2607,7 +2609,7 @@ components:
                 data: {$ref: './events/recycling.pickup_reminded.v1.schema.json'}
     RecyclingPickupExpired:
       name: recycling.pickup_expired.v1
-      title: A held pickup was not confirmed
+      title: A pickup hold expired
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2620,7 +2622,7 @@ components:
                 data: {$ref: './events/recycling.pickup_expired.v1.schema.json'}
     RecyclingPickupCancelled:
       name: recycling.pickup_cancelled.v1
-      title: A pickup is cancelled
+      title: A pickup was cancelled
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2659,7 +2661,7 @@ components:
                 data: {$ref: './events/recycling.pickup_not_collected.v1.schema.json'}
     CellHoldRequested:
       name: cell.hold_requested.v1
-      title: A cell is wanted for a bag
+      title: A locker cell was requested for a bag
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2672,7 +2674,7 @@ components:
                 data: {$ref: './events/cell.hold_requested.v1.schema.json'}
     CellReleaseRequested:
       name: cell.release_requested.v1
-      title: A cell is not needed any more
+      title: A locker cell is no longer needed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2685,7 +2687,7 @@ components:
                 data: {$ref: './events/cell.release_requested.v1.schema.json'}
     CellHoldGranted:
       name: cell.hold_granted.v1
-      title: A cell is held
+      title: A locker cell was reserved
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2698,7 +2700,7 @@ components:
                 data: {$ref: './events/cell.hold_granted.v1.schema.json'}
     CellHoldRefused:
       name: cell.hold_refused.v1
-      title: No cell could be held
+      title: No locker cell could be reserved
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2711,7 +2713,7 @@ components:
                 data: {$ref: './events/cell.hold_refused.v1.schema.json'}
     CellOpened:
       name: cell.opened.v1
-      title: A cell was opened
+      title: A locker cell was opened
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2724,7 +2726,7 @@ components:
                 data: {$ref: './events/cell.opened.v1.schema.json'}
     CellHoldExpired:
       name: cell.hold_expired.v1
-      title: Nobody collected it in time
+      title: A locker cell's contents were not collected in time
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2737,7 +2739,7 @@ components:
                 data: {$ref: './events/cell.hold_expired.v1.schema.json'}
     CellHoldReleased:
       name: cell.hold_released.v1
-      title: A cell is free again
+      title: A locker cell was released
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2750,7 +2752,7 @@ components:
                 data: {$ref: './events/cell.hold_released.v1.schema.json'}
     OrderLockerChoiceWanted:
       name: order.locker_choice_wanted.v1
-      title: Another locker is to be chosen
+      title: The order needs another locker
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2763,7 +2765,7 @@ components:
                 data: {$ref: './events/order.locker_choice_wanted.v1.schema.json'}
     OrderRedirected:
       name: order.redirected.v1
-      title: The bag goes elsewhere
+      title: The order was redirected
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2776,7 +2778,7 @@ components:
                 data: {$ref: './events/order.redirected.v1.schema.json'}
     BookingDamageReported:
       name: booking.damage_reported.v1
-      title: Something is broken or missing
+      title: Damage or loss was reported
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2789,7 +2791,7 @@ components:
                 data: {$ref: './events/booking.damage_reported.v1.schema.json'}
     BookingCharged:
       name: booking.charged.v1
-      title: Money was taken for a booking
+      title: A booking was charged
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2802,7 +2804,7 @@ components:
                 data: {$ref: './events/booking.charged.v1.schema.json'}
     MedicineGiven:
       name: medicine.given.v1
-      title: Medicine was given to a resident
+      title: Medicine was dispensed to a resident
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2815,7 +2817,7 @@ components:
                 data: {$ref: './events/medicine.given.v1.schema.json'}
     MedicineRecalled:
       name: medicine.recalled.v1
-      title: A resident was given what is recalled
+      title: Medicine dispensed to a resident was recalled
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2828,7 +2830,7 @@ components:
                 data: {$ref: './events/medicine.recalled.v1.schema.json'}
     BookingHeld:
       name: booking.held.v1
-      title: A booking was made
+      title: A booking was placed on hold
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2841,7 +2843,7 @@ components:
                 data: {$ref: './events/booking.held.v1.schema.json'}
     BookingOffered:
       name: booking.offered.v1
-      title: Somebody in line is offered a time
+      title: A time was offered to a resident on the waiting list
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2867,7 +2869,7 @@ components:
                 data: {$ref: './events/booking.confirmed.v1.schema.json'}
     BookingDelayed:
       name: booking.delayed.v1
-      title: What a booking is to have is late
+      title: A booking is delayed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2893,7 +2895,7 @@ components:
                 data: {$ref: './events/booking.refused.v1.schema.json'}
     BookingRequested:
       name: booking.requested.v1
-      title: A booking waits for approval
+      title: A booking awaits approval
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2906,7 +2908,7 @@ components:
                 data: {$ref: './events/booking.requested.v1.schema.json'}
     BookingChanged:
       name: booking.changed.v1
-      title: A booking has another time
+      title: A booking was rescheduled
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2919,7 +2921,7 @@ components:
                 data: {$ref: './events/booking.changed.v1.schema.json'}
     BookingStarted:
       name: booking.started.v1
-      title: A booking has begun
+      title: A booking started
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2932,7 +2934,7 @@ components:
                 data: {$ref: './events/booking.started.v1.schema.json'}
     BookingCompleted:
       name: booking.completed.v1
-      title: A booking is over
+      title: A booking was completed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2958,7 +2960,7 @@ components:
                 data: {$ref: './events/booking.cancelled.v1.schema.json'}
     BookingExpired:
       name: booking.expired.v1
-      title: A hold ended
+      title: A booking hold expired
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2971,7 +2973,7 @@ components:
                 data: {$ref: './events/booking.expired.v1.schema.json'}
     BookingNoShow:
       name: booking.no_show.v1
-      title: Nobody came
+      title: A booking was a no-show
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2984,7 +2986,7 @@ components:
                 data: {$ref: './events/booking.no_show.v1.schema.json'}
     BookingOverdue:
       name: booking.overdue.v1
-      title: Items are overdue
+      title: Borrowed items are overdue
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -2997,7 +2999,7 @@ components:
                 data: {$ref: './events/booking.overdue.v1.schema.json'}
     StoreDemandUnmet:
       name: store.demand_unmet.v1
-      title: Somebody could not be served
+      title: Demand for goods was not met
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3010,7 +3012,7 @@ components:
                 data: {$ref: './events/store.demand_unmet.v1.schema.json'}
     StoreListed:
       name: store.listed.v1
-      title: A store says what it is
+      title: A store's listing was published
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3023,7 +3025,7 @@ components:
                 data: {$ref: './events/store.listed.v1.schema.json'}
     FacilityListed:
       name: facility.listed.v1
-      title: A place of shared things says what it is
+      title: A facility's listing was published
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3036,7 +3038,7 @@ components:
                 data: {$ref: './events/facility.listed.v1.schema.json'}
     RecyclingPointListed:
       name: recycling.point_listed.v1
-      title: A recycling point says where it is
+      title: A recycling point's listing was published
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3049,7 +3051,7 @@ components:
                 data: {$ref: './events/recycling.point_listed.v1.schema.json'}
     BookingTurnedAway:
       name: booking.turned_away.v1
-      title: Somebody found everything taken
+      title: Booking requests found no availability
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3062,7 +3064,7 @@ components:
                 data: {$ref: './events/booking.turned_away.v1.schema.json'}
     OutletDoubted:
       name: outlet.doubted.v1
-      title: Nobody knows whether an outlet is still there
+      title: An outlet may have closed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3075,7 +3077,7 @@ components:
                 data: {$ref: './events/outlet.doubted.v1.schema.json'}
     ProjectChanged:
       name: project.changed.v1
-      title: A project of the city went on
+      title: A city project changed state
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3088,7 +3090,7 @@ components:
                 data: {$ref: './events/project.changed.v1.schema.json'}
     WishAnswered:
       name: wish.answered.v1
-      title: Something came of what a resident wished for
+      title: A resident's wish was updated
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3101,7 +3103,7 @@ components:
                 data: {$ref: './events/wish.answered.v1.schema.json'}
     CircleGraded:
       name: circle.graded.v1
-      title: What a 15-minute circle has is another than before
+      title: A 15-minute circle's assessment changed
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
@@ -3114,7 +3116,7 @@ components:
                 data: {$ref: './events/circle.graded.v1.schema.json'}
     ResidentForgottenByCity:
       name: resident.forgotten_by_city.v1
-      title: city-service has forgotten a resident
+      title: city-service erased a resident's data
       contentType: application/cloudevents+json
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12

@@ -3,10 +3,11 @@ info:
   title: Yike telemetry
   version: 1.0.0
   description: >-
-    How a fleet bridge hands over what many devices measured. The bridge has one account, which may write to this exchange and do nothing
-    else. Each message is one batch of one device and is signed with that device's key, so that a bridge cannot speak for a device. It is
-    handled as `reportReadings` of recycling-service is. Publish with `mandatory` and wait for the confirm: what is confirmed is kept in
-    the queue until it stands in the database, and a message sent again changes nothing.
+    A fleet bridge publishes the readings of many devices over AMQP. The bridge has one broker account, which can only
+    write to this exchange. Each message is one batch from one device and is signed with that device's key, so a bridge
+    cannot impersonate a device. recycling-service processes it like a `reportReadings` request. Publish with
+    `mandatory` and wait for the publisher confirm. A confirmed message stays in the queue until it is stored in the
+    database. A duplicate message has no effect.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
@@ -15,14 +16,14 @@ servers:
   broker:
     host: '{host}:{port}'
     protocol: amqp
-    description: RabbitMQ, or any broker of AMQP 0-9-1.
+    description: RabbitMQ or any other AMQP 0-9-1 broker.
     variables:
       host: {default: 127.0.0.1}
       port: {default: '5672'}
 channels:
   Readings:
     address: readings
-    description: The routing key is not looked at.
+    description: The routing key is ignored.
     messages:
       ReadingBatch: {$ref: '#/components/messages/ReadingBatch'}
     bindings:
@@ -33,7 +34,7 @@ channels:
 operations:
   recyclingReceivesReadings:
     action: receive
-    description: recycling-service takes in what a device measured.
+    description: recycling-service consumes device readings.
     channel: {$ref: '#/channels/Readings'}
     tags: [{name: recycling-service}]
     bindings:
@@ -42,11 +43,11 @@ components:
   messages:
     ReadingBatch:
       name: readings
-      title: What a device measured
+      title: A batch of readings from one device
       description: >-
-        The body is that of `reportReadings`, at most 2 MiB. The property `timestamp` says when the bridge received it, and the device's
-        clock is put right by the difference to `sentAt`; without it times are taken as they are, since the time in a queue says nothing
-        of a clock.
+        The body is the request body of `reportReadings`, at most 2 MiB. The `timestamp` property is the time at which
+        the bridge received the batch. Its difference from `sentAt` is used to correct the device's clock. Without it,
+        times are not corrected, because queueing delay cannot be distinguished from clock offset.
       contentType: application/json
       headers:
         type: object
@@ -56,8 +57,8 @@ components:
           signature:
             type: string
             description: >-
-              HMAC-SHA256 of the device's id as 36 lower-case characters, a full stop, and the body's bytes, under the key of `getSigningKey`;
-              base64url without padding.
+              HMAC-SHA256 of the device ID (36 lower-case characters), a full stop and the body's bytes, with the key
+              from `getSigningKey`. Encoded as base64url without padding.
       payload:
         schemaFormat: application/schema+json;version=draft-2020-12
         schema: {$ref: './openapi/recycling-service.yaml#/components/schemas/ReadingBatch'}

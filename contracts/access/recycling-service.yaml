@@ -1,16 +1,16 @@
 recycling-service:
   registerPoint:
-    any: {operator: decides where points are}
+    any: {operator: manages recycling points}
   listPoints:
     everybody: to find a point nearby
   getPoint:
-    everybody: to see whether there is room
+    everybody: to check fill levels
   editPoint:
-    any: {operator: decides where points are}
+    any: {operator: manages recycling points}
   retirePoint:
-    any: {operator: decides where points are}
+    any: {operator: manages recycling points}
   registerDevice:
-    any: {operator: puts devices into bins}
+    any: {operator: installs devices in bins}
   listPointDevices:
     any: {operator: maintains the devices}
   retireBinDevice:
@@ -21,30 +21,30 @@ recycling-service:
     own: {device: is the device}
   getSigningKey:
     own: {device: is the device}
-    any: {operator: puts it into the device}
+    any: {operator: installs the key on the device}
   listRefusedTelemetry:
-    any: {operator: looks after bridges and devices}
+    any: {operator: maintains bridges and devices}
   listAlarms:
-    any: {operator: sends somebody}
+    any: {operator: responds to alarms}
   openDropOff:
-    own: {resident: drops it off}
+    own: {resident: makes the drop-off}
   getDropOff:
-    own: {resident: drops it off}
+    own: {resident: makes the drop-off}
     any: {operator: 'helps at the bin; never sees the code'}
   enterCode:
-    own: {device: is in the bin}
+    own: {device: is installed in the bin}
   weighIn:
-    own: {device: is in the bin}
+    own: {device: is installed in the bin}
   listWeighIns:
-    own: {resident: dropped it off}
-    any: {operator: looks at what is held}
+    own: {resident: made the drop-off}
+    any: {operator: reviews held weigh-ins}
   getWeighIn:
-    own: {resident: dropped it off}
+    own: {resident: made the drop-off}
     any: {operator: settles disputes about weights}
   correctWeighIn:
     any: {operator: settles disputes about weights}
   reviewWeighIn:
-    any: {operator: decides what is fraud}
+    any: {operator: reviews suspected fraud}
   getCredit:
     own: {resident: is the resident}
     any: {operator: settles disputes about credit}
@@ -52,120 +52,120 @@ recycling-service:
     own: {resident: is the resident}
     any: {operator: settles disputes about credit}
   listUnderWay:
-    any: {service: forgets nobody before it has ended}
+    any: {service: delays erasure until activities have ended}
   getResidentRecord:
-    any: {service: gives residents all that is known of them}
+    any: {service: builds the personal data export}
   putPickupItem:
-    any: {operator: decides what is fetched at what price}
+    any: {operator: manages the pickup catalogue}
   getPickupItem:
-    everybody: to know what is fetched at what price
+    everybody: to see catalogue items and prices
   retirePickupItem:
-    any: {operator: decides what is fetched at what price}
+    any: {operator: manages the pickup catalogue}
   listPickupItems:
-    everybody: to know what is fetched at what price
+    everybody: to see catalogue items and prices
   openPickupSlot:
-    any: {operator: knows how many crews there are}
+    any: {operator: plans pickup capacity}
   listPickupSlots:
-    everybody: to see when there is room
+    everybody: to find a free slot
   openWeeklyPickupSlots:
     any: {operator: schedules the pickups}
   editPickupSlot:
     any: {operator: schedules the pickups}
   closePickupSlot:
-    any: {operator: knows when a crew is ill}
+    any: {operator: closes slots when a crew is unavailable}
   quotePickup:
-    everybody: to know what it costs
+    everybody: to see the price before booking
   requestPickup:
-    own: {resident: has something to be fetched, agent: 'acts for the resident, who has agreed'}
+    own: {resident: owns the pickup, agent: has a mandate from the resident}
   listPickups:
-    own: {resident: has something to be fetched, agent: 'acts for the resident, who has agreed'}
-    any: {operator: helps on the phone}
+    own: {resident: owns the pickup, agent: has a mandate from the resident}
+    any: {operator: provides phone support}
   getPickup:
-    own: {resident: has something to be fetched, agent: 'acts for the resident, who has agreed'}
-    any: {operator: helps on the phone}
+    own: {resident: owns the pickup, agent: has a mandate from the resident}
+    any: {operator: provides phone support}
   confirmPickup:
-    own: {resident: 'pays; nobody else spends a resident''s credit', agent: 'has the crew paid at the door, for a resident who has agreed'}
+    own: {resident: pays; only the resident can spend their credit, agent: has a mandate from the resident; can only choose payment at the door}
   amendPickup:
-    own: {resident: has something to be fetched, agent: 'acts for the resident, who has agreed'}
-    any: {operator: helps on the phone}
+    own: {resident: owns the pickup, agent: has a mandate from the resident}
+    any: {operator: provides phone support}
   getPickupCancelTerms:
-    own: {resident: has something to be fetched, agent: 'acts for the resident, who has agreed'}
-    any: {operator: helps on the phone}
+    own: {resident: owns the pickup, agent: has a mandate from the resident}
+    any: {operator: provides phone support}
   cancelPickup:
-    own: {resident: has something to be fetched, agent: 'acts for the resident, who has agreed'}
-    any: {operator: helps on the phone}
+    own: {resident: owns the pickup, agent: has a mandate from the resident}
+    any: {operator: provides phone support}
   reportMissedPickup:
-    own: {resident: waited in vain, agent: 'acts for the resident, who has agreed'}
-    any: {operator: helps on the phone}
+    own: {resident: owns the missed pickup, agent: has a mandate from the resident}
+    any: {operator: provides phone support}
   recordPickupOutcome:
-    any: {operator: helps a crew whose phone is down}
+    any: {operator: acts for a crew whose phone is not working}
   registerPlant:
-    any: {operator: has the contracts with plants}
+    any: {operator: manages contracts with plants}
   listPlants:
-    any: {crew: unloads there, plant: is one of them, operator: has the contracts with plants}
+    any: {crew: unloads there, plant: is a listed plant, operator: manages contracts with plants}
   getPlant:
-    any: {crew: unloads there, plant: is one of them, operator: has the contracts with plants}
+    any: {crew: unloads there, plant: is a listed plant, operator: manages contracts with plants}
   editPlant:
-    any: {operator: has the contracts with plants}
+    any: {operator: manages contracts with plants}
   retirePlant:
-    any: {operator: has the contracts with plants}
+    any: {operator: manages contracts with plants}
   registerCrew:
-    any: {operator: hires crews}
+    any: {operator: manages crews}
   getCrew:
     own: {crew: is the crew}
-    any: {operator: hires crews}
+    any: {operator: manages crews}
   editCrew:
-    any: {operator: hires crews}
+    any: {operator: manages crews}
   retireCrew:
-    any: {operator: hires crews}
+    any: {operator: manages crews}
   listCrews:
-    any: {operator: hires crews}
+    any: {operator: manages crews}
   startCrewShift:
-    own: {crew: drives}
-    any: {operator: helps a crew whose phone is down}
+    own: {crew: works the shift}
+    any: {operator: acts for a crew whose phone is not working}
   endCrewShift:
-    own: {crew: drives}
-    any: {operator: helps a crew whose phone is down}
+    own: {crew: works the shift}
+    any: {operator: acts for a crew whose phone is not working}
   getCrewRoute:
-    own: {crew: drives it}
-    any: {operator: sees where crews are}
+    own: {crew: drives the route}
+    any: {operator: monitors crews}
   unload:
-    own: {crew: drives}
-    any: {operator: helps a crew whose phone is down}
+    own: {crew: works the shift}
+    any: {operator: acts for a crew whose phone is not working}
   listCollectionJobs:
-    any: {operator: sees what is full}
+    any: {operator: monitors collection jobs}
   planRoutes:
-    any: {operator: decides who drives where}
+    any: {operator: plans routes}
   arriveAtStop:
-    own: {crew: drives there}
-    any: {operator: helps a crew whose phone is down}
+    own: {crew: serves the stop}
+    any: {operator: acts for a crew whose phone is not working}
   finishStop:
-    own: {crew: drives there}
-    any: {operator: helps a crew whose phone is down}
+    own: {crew: serves the stop}
+    any: {operator: acts for a crew whose phone is not working}
   getCertificate:
-    own: {resident: wants to know where it went}
-    any: {operator: answers for it}
+    own: {resident: tracks their own waste}
+    any: {operator: is accountable for waste disposal}
   getCertificatePage:
-    own: {resident: wants to know where it went}
-    any: {operator: answers for it}
+    own: {resident: tracks their own waste}
+    any: {operator: is accountable for waste disposal}
   listPlantEntries:
-    own: {plant: took it}
-    any: {operator: answers for it}
+    own: {plant: received the waste}
+    any: {operator: is accountable for waste disposal}
   getPlantBalance:
-    own: {plant: took it}
-    any: {operator: answers for it}
+    own: {plant: received the waste}
+    any: {operator: is accountable for waste disposal}
   recordHandOver:
-    own: {plant: has it}
-    any: {operator: 'has the depots, and helps a plant'}
+    own: {plant: holds the stock}
+    any: {operator: manages depots and assists plants}
   getCityFigures:
-    everybody: the city answers to whoever lives in it
+    everybody: the city is accountable to its residents
   getFiguresCsv:
     public: open data
   getPointsGeoJson:
     public: open data
   setPrice:
-    any: {operator: decides what a kilogram is worth}
+    any: {operator: sets the prices}
   setCurrentMaterialPrice:
     any: {operator: sets the prices}
   listPrices:
-    everybody: to know what a kilogram is worth
+    everybody: to see material prices

@@ -1,50 +1,50 @@
 webhook-service:
   listEventTypes:
-    any: {platform: the same for everybody, resident: the same for everybody, store: the same for everybody, chain: the same for everybody, fleet: the same for everybody, courier: the same for everybody, keeper: the same for everybody, crew: the same for everybody, operator: the same for everybody}
+    any: {platform: the list is the same for all callers, resident: the list is the same for all callers, store: the list is the same for all callers, chain: the list is the same for all callers, fleet: the list is the same for all callers, courier: the list is the same for all callers, keeper: the list is the same for all callers, crew: the list is the same for all callers, operator: the list is the same for all callers}
   listEvents:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: helps a party that missed something}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: helps a party recover missed events}
   getEvent:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: helps a party that missed something}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: helps a party recover missed events}
   createEndpoint:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: keeps the endpoints of the city}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: manages the city endpoints}
   listEndpoints:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: sees where it goes out}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: audits where events are sent}
   getEndpoint:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: sees where it goes out}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: audits where events are sent}
   editEndpoint:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: keeps the endpoints of the city}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: manages the city endpoints}
   deleteEndpoint:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: ends what does harm}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: controls harmful endpoints}
   pauseEndpoint:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: ends what does harm}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: controls harmful endpoints}
   resumeEndpoint:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: ends what does harm}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: controls harmful endpoints}
   rotateSecret:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: keeps the endpoints of the city}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: manages the city endpoints}
   testEndpoint:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: keeps the endpoints of the city}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: manages the city endpoints}
   resendEvents:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: helps a party that missed something}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: helps a party recover missed events}
   listDeliveryRecords:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: helps a party that missed something}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: helps a party recover missed events}
   getDeliveryRecord:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: helps a party that missed something}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: helps a party recover missed events}
   resendDelivery:
-    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the house, crew: is the crew}
-    any: {operator: helps a party that missed something}
+    own: {platform: acts for the party, resident: acts for the party, store: acts for the party, chain: acts for the party, fleet: acts for the party, courier: acts for the party, keeper: acts for the facility, crew: is the crew}
+    any: {operator: helps a party recover missed events}
   getResidentRecord:
-    any: {service: makes the file that residents get of themselves}
+    any: {service: builds the personal data export}

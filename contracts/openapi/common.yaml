@@ -2,7 +2,7 @@ openapi: 3.1.0
 info:
   title: Yike, shared components
   version: 1.0.0
-  summary: What every contract of Yike has in common.
+  summary: Parameters, schemas and responses shared by all Yike APIs.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -14,9 +14,10 @@ components:
       in: header
       required: true
       description: >-
-        Chosen by the client, one per intended effect. Once it had its effect, the same key with the same body gives the same answer again for
-        24 hours; with another body 422 `idempotency_key_reused`; while the first is in progress 409 `idempotency_key_in_progress`.
-        What was refused had no effect, and may be asked again under the same key.
+        A client-generated key, unique per intended operation. After a request succeeds, repeating it with the same key
+        and body returns the same response for 24 hours. The same key with a different body returns 422
+        `idempotency_key_reused`. While the first request is in progress, a repeat returns 409
+        `idempotency_key_in_progress`. A rejected request has no effect and can be retried with the same key.
       schema:
         type: string
         minLength: 8
@@ -27,7 +28,7 @@ components:
       name: cursor
       in: query
       required: false
-      description: The `nextCursor` of the page before. Opaque.
+      description: 'Opaque pagination cursor: the `nextCursor` of the previous page. Default: the first page.'
       schema:
         type: string
         maxLength: 512
@@ -35,7 +36,7 @@ components:
       name: limit
       in: query
       required: false
-      description: How many at most.
+      description: 'Maximum number of results per page. Default: 50.'
       schema:
         type: integer
         format: int32
@@ -46,7 +47,7 @@ components:
       name: If-Match
       in: header
       required: true
-      description: The `ETag` of the representation that was edited.
+      description: The `ETag` from the last read of the resource, for optimistic locking.
       schema:
         type: string
         minLength: 3
@@ -56,7 +57,7 @@ components:
     Money:
       type: object
       additionalProperties: false
-      description: An amount in minor units (fen for CNY).
+      description: An amount of money in minor units, such as fen for CNY or cents for EUR.
       required: [amount, currency]
       properties:
         amount:
@@ -64,30 +65,35 @@ components:
           format: int64
           minimum: -1000000000000
           maximum: 1000000000000
-          description: Minor units.
+          description: Amount in minor units of the currency.
         currency:
           type: string
           pattern: '^[A-Z]{3}$'
-          description: ISO 4217.
+          description: ISO 4217 currency code.
       example: {amount: 1250, currency: CNY}
     GeoPoint:
       type: object
       additionalProperties: false
-      description: A place. `gcj02` and `bd09` are converted to WGS 84 once, at the edge; answers are always `wgs84`.
+      description: >-
+        A geographic location. `gcj02` and `bd09` coordinates are converted to WGS 84 once, on input. Responses always
+        use `wgs84`.
       required: [lat, lng]
       properties:
         lat:
           type: number
+          description: Latitude, in degrees.
           format: double
           minimum: -90
           maximum: 90
         lng:
           type: number
+          description: Longitude, in degrees.
           format: double
           minimum: -180
           maximum: 180
         datum:
           type: string
+          description: 'Coordinate system of `lat` and `lng`. Default: `wgs84`.'
           enum: [wgs84, gcj02, bd09]
           default: wgs84
       example: {lat: 31.2304, lng: 121.4737, datum: wgs84}
@@ -101,16 +107,16 @@ components:
       example: {start: '2026-11-23T10:00:00Z', end: '2026-11-23T10:30:00Z'}
     Problem:
       type: object
-      description: RFC 9457 problem details. `code` is stable; `fields` name what is at fault.
+      description: RFC 9457 problem details. `code` is stable. `fields` lists the invalid fields.
       required: [type, title, status, code]
       properties:
-        type: {type: string, format: uri-reference, example: 'urn:yike:problem:validation_failed'}
-        title: {type: string, example: The request is not valid}
-        status: {type: integer, format: int32, minimum: 400, maximum: 599, example: 400}
-        detail: {type: string}
+        type: {type: string, format: uri-reference, example: 'urn:yike:problem:validation_failed', description: 'URI of the problem type: `urn:yike:problem:` followed by the code.'}
+        title: {type: string, example: The request is not valid, description: 'Short summary for people. The wording can change, so programs must use `code`.'}
+        status: {type: integer, format: int32, minimum: 400, maximum: 599, example: 400, description: HTTP status code.}
+        detail: {type: string, description: Explanation of this occurrence of the problem.}
         instance: {type: string}
-        code: {type: string, pattern: '^[a-z][a-z0-9_]*$', example: validation_failed}
-        requestId: {type: string}
+        code: {type: string, pattern: '^[a-z][a-z0-9_]*$', example: validation_failed, description: 'Stable, machine-readable problem code.'}
+        requestId: {type: string, description: 'ID of the request, for finding it in the logs.'}
         fields:
           type: array
           items: {$ref: '#/components/schemas/FieldProblem'}
@@ -118,58 +124,61 @@ components:
       type: object
       required: [field, code]
       properties:
-        field: {type: string, description: 'JSON path, header, path or query parameter at fault.', example: 'lines[0].quantity'}
-        code: {type: string, example: out_of_range}
-        message: {type: string}
+        field: {type: string, description: 'JSON path, header, path parameter or query parameter that is invalid.', example: 'lines[0].quantity'}
+        code: {type: string, example: out_of_range, description: 'Stable, machine-readable reason why the field is invalid.'}
+        message: {type: string, description: Explanation for people.}
   responses:
     BadRequest:
-      description: Malformed (`malformed_request`, `validation_failed`); a cursor that is none of ours (`invalid_cursor`).
+      description: >-
+        The request is malformed (`malformed_request`, `validation_failed`), or the cursor is invalid
+        (`invalid_cursor`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:validation_failed', title: The request is not valid, status: 400, code: validation_failed, fields: [{field: 'lines[0].quantity', code: out_of_range, message: must be at least 1}]}
     Unauthorized:
-      description: No valid token (`unauthenticated`).
+      description: The access token is missing or invalid (`unauthenticated`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:unauthenticated', title: A valid token is needed, status: 401, code: unauthenticated}
     Forbidden:
-      description: The caller lacks the role (`forbidden`).
+      description: The caller does not have the required role (`forbidden`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:forbidden', title: The role is missing, status: 403, code: forbidden}
     NotFound:
-      description: No such thing, or not the caller's (`not_found`).
+      description: The resource does not exist or does not belong to the caller (`not_found`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:not_found', title: No such thing, status: 404, code: not_found}
     BodyTooLarge:
-      description: The body is longer than the route takes (`body_too_large`; `payload_too_large` where the gateway says so).
+      description: >-
+        The request body exceeds the route's size limit (`body_too_large`, or `payload_too_large` from the gateway).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:body_too_large', title: The body is too large, status: 413, code: body_too_large}
     UnsupportedMediaType:
-      description: The body is of a type that is not taken (`unsupported_media_type`).
+      description: The media type of the request body is not supported (`unsupported_media_type`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:unsupported_media_type', title: The media type of the body is not taken, status: 415, code: unsupported_media_type}
     TooManyRequests:
-      description: Rate limit of the client reached (`rate_limited`); answered by the gateway.
+      description: The client has exceeded its rate limit (`rate_limited`). The gateway returns this response.
       headers:
-        Retry-After: {schema: {type: integer}, description: Seconds.}
+        Retry-After: {schema: {type: integer}, description: 'Time to wait before retrying, in seconds.'}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:rate_limited', title: Too many requests, status: 429, code: rate_limited}
     Unavailable:
-      description: Try again later (`unavailable`).
+      description: The service is temporarily unavailable (`unavailable`). Retry later.
       headers:
-        Retry-After: {schema: {type: integer}, description: Seconds.}
+        Retry-After: {schema: {type: integer}, description: 'Time to wait before retrying, in seconds.'}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -177,7 +186,7 @@ components:
   securitySchemes:
     oauth2:
       type: oauth2
-      description: Tokens of identity-service, or of any other OIDC issuer.
+      description: Access tokens from identity-service or any other OIDC issuer.
       flows:
         clientCredentials:
           tokenUrl: /oauth2/token

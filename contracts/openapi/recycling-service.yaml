@@ -2,22 +2,22 @@ openapi: 3.1.0
 info:
   title: Yike recycling-service
   version: 1.0.0
-  summary: Recycling points and their sensors, drop-offs and credit.
+  summary: Recycling points and their sensors, drop-offs, credit and bulky waste pickups.
   description: |
-    A recycling point has a bin for each material; the device in a bin reports how full it is. A resident opens a bin by code,
-    the device weighs what was dropped, and the resident is credited at the price list of that time. Weigh-ins beyond the
-    limits against fraud are held until an operator has looked at them; nothing is dropped silently.
+    A recycling point has one bin per material, and the device in each bin reports its fill level. A resident opens a bin with a
+    code, the device weighs the drop-off, and the resident is credited at the price valid at that time. A weigh-in that exceeds
+    a fraud limit is held until an operator reviews it. No weigh-in is discarded silently.
 
-    | caller | sees |
+    | caller | can read |
     |---|---|
-    | anybody with a token | points, how full they are, prices |
-    | `device:ID` | nothing; reports its readings, openings and weigh-ins |
-    | `resident:ID` | its own drop-offs, weigh-ins, credit and pickups |
-    | agent | pickups of residents who let it act for them |
-    | `crew:ID` | its own route and stops, with the addresses on them |
+    | any token | points, fill levels and prices |
+    | `device:ID` | nothing; it reports its readings, openings and weigh-ins |
+    | `resident:ID` | their own drop-offs, weigh-ins, credit and pickups |
+    | agent | pickups of residents who gave the agent a mandate |
+    | `crew:ID` | its own route and stops, including their addresses |
     | operator | everything |
 
-    A missing role is answered with 403, another's thing with 404, as if it did not exist.
+    A request without the required role returns 403. A request for another party's resource returns 404, as if it did not exist.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -25,25 +25,25 @@ security:
   - oauth2: []
 tags:
   - name: Points
-    description: Where what is taken, how full it is, and when it will be full.
+    description: Recycling points, the materials they accept, fill levels and fill forecasts.
   - name: Telemetry
-    description: What devices report, and the alarms that come of it.
+    description: Device readings and the alarms they raise.
   - name: DropOffs
-    description: Open by code, weigh in, correct and review.
+    description: Opening a bin with a code; recording, correcting and reviewing weigh-ins.
   - name: Credit
-    description: What a resident is owed, entry by entry.
+    description: A resident's recycling credit and its ledger entries.
   - name: Residents
-    description: What other services ask of a resident who is to be forgotten, or wants to see what is known.
+    description: Internal operations for the erasure and export of a resident's data.
   - name: Prices
-    description: What a kilogram and a piece are worth, and from when.
+    description: Material prices per kilogram and per piece, with their validity periods.
   - name: Pickups
-    description: 'Bulky waste and appliances: what is taken at what price, when there is room, and a resident''s own.'
+    description: 'Pickups of bulky waste and appliances: the catalogue, time slots and bookings.'
   - name: Crews
-    description: 'What must be collected, who drives where for it, and to which plant.'
+    description: Collection jobs, crews, their routes and disposal plants.
   - name: Custody
-    description: Who had what when, from the resident to the plant.
+    description: The chain of custody from the resident to the plant.
   - name: Figures
-    description: What the city collects, as an API and as open data.
+    description: The city's collection statistics, as an API and as open data.
   - name: RecyclingSetup
     description: Which recycling services the city has set up.
 paths:
@@ -56,7 +56,7 @@ paths:
         Any token. Clients use it to offer residents only what the city can carry out, and to show operators what is missing.
       responses:
         '200':
-          description: The services as of now.
+          description: The services that are currently available.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecyclingServices'}
@@ -71,7 +71,7 @@ paths:
       operationId: registerPoint
       summary: Register a recycling point
       description: >-
-        Role `operator`. One bin for each material; a device is put into each by `registerDevice`.
+        Role `operator`. A point has one bin per material. Register a device for each bin with `registerDevice`.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -82,9 +82,9 @@ paths:
             example: {name: Compound gate, place: {lat: 31.2304, lng: 121.4737, datum: wgs84}, streams: [{material: plastic, volumeLitres: 240}, {material: paper, volumeLitres: 240}], hours: [{day: mon, opens: '06:00', closes: '22:00'}]}
       responses:
         '201':
-          description: Registered; nothing is known of its bins yet.
+          description: The registered point. Its bins have no readings yet.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecyclingPoint'}
@@ -104,14 +104,15 @@ paths:
       operationId: listPoints
       summary: List recycling points, newest first
       description: >-
-        Whoever has a token. A stream whose last reading is older than 30 minutes is `unknown`, never empty.
+        Any token. A stream (the bin for one material) whose last reading is older than 30 minutes is `unknown`, never
+        empty.
       parameters:
-        - {name: material, in: query, description: Only points that take it., schema: {$ref: '#/components/schemas/Material'}}
+        - {name: material, in: query, description: 'Return only points that accept this material. Default: all points.', schema: {$ref: '#/components/schemas/Material'}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecyclingPointPage'}
@@ -127,9 +128,8 @@ paths:
     get:
       tags: [Points]
       operationId: getPoint
-      summary: Read a recycling point with the forecast of its streams
-      description: >-
-        Whoever has a token. `fullAt` is missing while too little is known: no fresh reading, or less than a day of history.
+      summary: Get a recycling point with its fill forecasts
+      description: Any token. `fullAt` is absent if the bin has no recent reading or less than a day of history.
       responses:
         '200':
           description: The point.
@@ -148,9 +148,8 @@ paths:
     put:
       tags: [Points]
       operationId: editPoint
-      summary: Correct a recycling point
-      description: >-
-        Role `operator`. Name, place and hours, all of them; the bins stay.
+      summary: Update a recycling point
+      description: Role `operator`. Replaces the name, location and opening hours. The bins do not change.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -161,7 +160,7 @@ paths:
             example: {name: Compound gate, place: {lat: 31.2304, lng: 121.4737, datum: wgs84}, hours: [{day: mon, opens: '06:00', closes: '02:00'}]}
       responses:
         '200':
-          description: Edited.
+          description: The updated resource.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -185,12 +184,13 @@ paths:
     post:
       tags: [Points]
       operationId: retirePoint
-      summary: Close a recycling point for good
+      summary: Retire a recycling point
       description: >-
-        Role `operator`. It is listed no more, nobody drops anything off there, and its devices are retired; what is in its bins is still collected. Retired already, it is answered the same.
+        Role `operator`. The point is no longer listed and accepts no drop-offs, and its devices are retired. The
+        contents of its bins are still collected. Repeating the request returns the same response.
       responses:
         '200':
-          description: Retired.
+          description: The retired resource.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -210,9 +210,10 @@ paths:
     post:
       tags: [Points]
       operationId: registerDevice
-      summary: Put a device into a bin
+      summary: Register a device for a bin
       description: >-
-        Role `operator`. The device that was in the bin until now is retired: its readings are refused from then on. A client with the party `device:ID` is then made in identity-service.
+        Role `operator`. The bin's previous device is retired, and its readings are rejected from then on. Afterwards,
+        create a client with the party `device:ID` in identity-service.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -223,9 +224,9 @@ paths:
             example: {material: plastic}
       responses:
         '201':
-          description: Registered.
+          description: The registered resource.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecyclingDevice'}
@@ -271,7 +272,7 @@ paths:
         Role `operator`. The device's reports are refused from then on, and no code opens its bin until another device is registered. Repeating the request changes nothing.
       responses:
         '200':
-          description: Retired.
+          description: The retired resource.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecyclingDevice'}
@@ -290,7 +291,10 @@ paths:
       operationId: reportReadings
       summary: Report readings
       description: >-
-        Role `device`, its own only; up to 5,000 in a batch of at most 2 MiB, in any order. A reading sent again is counted as repeated, one that cannot be is refused by itself, and the others are kept. `sentAt` is the device's clock at sending: where it is off by more than 30 seconds, the times of the batch are put right by as much.
+        Role `device`, for itself only. A batch has at most 5,000 readings, in any order, and at most 2 MiB. A duplicate
+        reading is counted as repeated. An invalid reading is rejected individually, and the others are stored. `sentAt`
+        is the device's clock time at sending. If it is off by more than 30 seconds, all times in the batch are
+        corrected by that offset.
       requestBody:
         required: true
         content:
@@ -299,7 +303,7 @@ paths:
             example: {sentAt: '2026-11-23T10:00:05Z', readings: [{measuredAt: '2026-11-23T10:00:00Z', fillPercent: 62.5, weightGrams: 41200, temperatureCelsius: 18.5, tiltDegrees: 1, batteryPercent: 88, door: closed}]}
       responses:
         '200':
-          description: What became of them. At least one was kept, or known already.
+          description: The result for the batch. At least one reading was stored or was a duplicate.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ReadingsReceipt'}
@@ -321,9 +325,11 @@ paths:
     get:
       tags: [Telemetry]
       operationId: getSigningKey
-      summary: The key that a device signs with on the way through a fleet bridge
+      summary: Get a device's signing key
       description: >-
-        Role `device`, its own only, or `operator`, who puts it into the device. It is the same each time. What is signed, and how a bridge hands it over, is in `telemetry.asyncapi.yaml`.
+        Role `device`, for itself only, or `operator`, to install the key on the device. The device signs the readings
+        that it sends through a fleet bridge with this key. Every request returns the same key.
+        `telemetry.asyncapi.yaml` describes the signature and how a bridge publishes readings.
       responses:
         '200':
           description: The key.
@@ -342,15 +348,16 @@ paths:
     get:
       tags: [Telemetry]
       operationId: listRefusedTelemetry
-      summary: List what was refused of what fleet bridges brought, the latest first
+      summary: List rejected fleet bridge telemetry, newest first
       description: >-
-        Role `operator`. A bridge has no answer to read: what cannot be kept is counted here by day, device and reason.
+        Role `operator`. A bridge receives no response, so rejected messages and readings are counted here by day,
+        device and reason.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RefusedTelemetryPage'}
@@ -365,15 +372,14 @@ paths:
       tags: [Telemetry]
       operationId: listAlarms
       summary: List alarms, newest first
-      description: >-
-        Role `operator`. At most one alarm of a kind stands at a bin at a time.
+      description: Role `operator`. A bin has at most one open alarm of each kind.
       parameters:
-        - {name: open, in: query, description: 'Only those that stand, or only those that are over.', schema: {type: boolean}}
+        - {name: open, in: query, description: '`true` returns only open alarms, `false` only cleared alarms. Default: both.', schema: {type: boolean}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AlarmPage'}
@@ -388,9 +394,10 @@ paths:
     post:
       tags: [DropOffs]
       operationId: openDropOff
-      summary: Ask for a code that opens a bin
+      summary: Create a drop-off and its bin code
       description: >-
-        Role `resident`. The code is good for ten minutes, at this bin, once. One drop-off at a time.
+        Role `resident`. The code opens this bin once, within ten minutes. A resident can have one drop-off in progress
+        at a time.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -401,9 +408,9 @@ paths:
             example: {pointId: 01937f3c-0000-7000-8000-00000000b101, material: plastic}
       responses:
         '201':
-          description: The code to enter at the bin.
+          description: The drop-off, with the code to enter at the bin.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DropOff'}
@@ -424,9 +431,8 @@ paths:
     get:
       tags: [DropOffs]
       operationId: getDropOff
-      summary: Read a drop-off
-      description: >-
-        The code is shown to the resident only, and only while it can be entered.
+      summary: Get a drop-off
+      description: The code is returned only to the resident, and only while it is valid.
       responses:
         '200':
           description: The drop-off.
@@ -447,9 +453,10 @@ paths:
     post:
       tags: [DropOffs]
       operationId: enterCode
-      summary: Open the bin by a code
+      summary: Open a bin with a code
       description: >-
-        Role `device`, its own only. Five wrong codes within ten minutes lock the bin for ten minutes. The same code again, while the bin is open for it, is answered the same.
+        Role `device`, for itself only. Five wrong codes within ten minutes lock the bin for ten minutes. Repeating a
+        code while the bin is open for it returns the same response.
       requestBody:
         required: true
         content:
@@ -458,7 +465,7 @@ paths:
             example: {code: '482913'}
       responses:
         '200':
-          description: Open the door.
+          description: The code is valid. The device opens the door.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BinOpening'}
@@ -480,9 +487,10 @@ paths:
     post:
       tags: [DropOffs]
       operationId: weighIn
-      summary: Weigh in what was dropped
+      summary: Record a weigh-in
       description: >-
-        Role `device`, its own only. Credited at the price valid at `weighedAt`, or held: `reasons` says why. A weigh-in that comes late, because the device had no connection, is taken all the same.
+        Role `device`, for itself only. The weigh-in is credited at the price valid at `weighedAt`, or held for the
+        `reasons` in the response. A weigh-in that arrives late because the device was offline is also accepted.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -493,9 +501,9 @@ paths:
             example: {dropOffId: 01937f3c-0000-7000-8000-00000000b301, weightGrams: 1250, barcodes: ['6901234567892'], weighedAt: '2026-11-23T10:02:00Z'}
       responses:
         '201':
-          description: Recorded, and credited or held.
+          description: The weigh-in, credited or held.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WeighIn'}
@@ -516,15 +524,14 @@ paths:
       tags: [DropOffs]
       operationId: listWeighIns
       summary: List weigh-ins, newest first
-      description: >-
-        A resident sees its own, an operator all.
+      description: A resident sees their own weigh-ins. An operator sees all.
       parameters:
-        - {name: state, in: query, description: Only those in this state., schema: {$ref: '#/components/schemas/WeighInState'}}
+        - {name: state, in: query, description: 'Return only results in this state. Default: all states.', schema: {$ref: '#/components/schemas/WeighInState'}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WeighInPage'}
@@ -541,7 +548,7 @@ paths:
     get:
       tags: [DropOffs]
       operationId: getWeighIn
-      summary: Read a weigh-in
+      summary: Get a weigh-in
       responses:
         '200':
           description: The weigh-in.
@@ -564,7 +571,8 @@ paths:
       operationId: correctWeighIn
       summary: Correct the weight of a weigh-in
       description: >-
-        Role `operator`. What was credited is reversed and credited anew; both stay in the books. Refused if the resident has spent what would have to be taken back.
+        Role `operator`. The original credit is reversed and the corrected amount is credited. Both entries stay in the
+        ledger. The request fails if the resident has already spent the credit to be reversed.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -575,7 +583,7 @@ paths:
             example: {weightGrams: 1050, reason: The scale showed a wet bag}
       responses:
         '200':
-          description: Corrected.
+          description: The corrected weigh-in.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WeighIn'}
@@ -598,8 +606,7 @@ paths:
       tags: [DropOffs]
       operationId: reviewWeighIn
       summary: Release or refuse a held weigh-in
-      description: >-
-        Role `operator`. The same decision again is answered the same.
+      description: Role `operator`. Repeating the same decision returns the same response.
       requestBody:
         required: true
         content:
@@ -608,7 +615,7 @@ paths:
             example: {decision: release, reason: A whole household moved out}
       responses:
         '200':
-          description: Decided.
+          description: The reviewed weigh-in.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WeighIn'}
@@ -629,12 +636,12 @@ paths:
     get:
       tags: [Credit]
       operationId: getCredit
-      summary: Read what a resident is owed
+      summary: Get a resident's credit
       description: >-
-        `balance` can be spent; `held` waits for an operator; `reserved` is set aside for orders that have not ended.
+        `balance` can be spent. `held` awaits an operator's review. `reserved` is reserved for orders in progress.
       responses:
         '200':
-          description: Both balances.
+          description: The balances.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Credit'}
@@ -652,15 +659,14 @@ paths:
     get:
       tags: [Credit]
       operationId: listCreditEntries
-      summary: List the entries of a resident's credit, newest first
-      description: >-
-        Never changed and never deleted; their sum is the balance.
+      summary: List a resident's credit entries, newest first
+      description: Entries are never changed or deleted. Their sum is the balance.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CreditEntryPage'}
@@ -678,13 +684,13 @@ paths:
     get:
       tags: [Residents]
       operationId: listUnderWay
-      summary: List what a resident has under way
+      summary: List a resident's activities in progress
       description: >-
-        Internal, role `service`; the gateway does not route it. Nobody is forgotten before these have ended: pickups, an
-        open bin, and credit that is set aside for an order. `until` is when it should be over.
+        Internal, role `service`; the gateway does not route it. A resident is erased only after these activities have
+        ended: pickups, an open bin, and credit reserved for an order. `until` is the expected end.
       responses:
         '200':
-          description: All of it; empty when nothing is.
+          description: All activities in progress. The list is empty if there are none.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/UnderWayList'}
@@ -700,13 +706,13 @@ paths:
     get:
       tags: [Residents]
       operationId: getResidentRecord
-      summary: Read all that is known of a resident
+      summary: Export a resident's data
       description: >-
-        Internal, role `service`; the gateway does not route it. A section for each kind of thing, in plain words, for the
-        file that residents get of themselves.
+        Internal, role `service`; the gateway does not route it. Returns one section per kind of data, in plain
+        language, for the resident's personal data export.
       responses:
         '200':
-          description: What is known; empty sections of somebody who has never been here.
+          description: The resident's data. The sections are empty if the resident has never used the service.
           content:
             application/json:
               schema: {type: object, additionalProperties: true}
@@ -720,9 +726,10 @@ paths:
     post:
       tags: [Prices]
       operationId: setPrice
-      summary: Set what a kilogram, and a piece, is worth from a time on
+      summary: Schedule a material price
       description: >-
-        Role `operator`. The price until now ends at that time. Never in the past: what was weighed keeps its price.
+        Role `operator`. Sets the price per kilogram and per piece from `validFrom`, when the previous price ends.
+        `validFrom` cannot be in the past, so earlier weigh-ins keep their price.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -733,9 +740,9 @@ paths:
             example: {material: plastic, perKilogram: {amount: 120, currency: CNY}, validFrom: '2026-12-01T00:00:00Z'}
       responses:
         '201':
-          description: Set.
+          description: The new price.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MaterialPrice'}
@@ -753,12 +760,11 @@ paths:
     get:
       tags: [Prices]
       operationId: listPrices
-      summary: List prices
-      description: >-
-        Whoever has a token. By material, the latest first; at most the 200 latest.
+      summary: List material prices
+      description: Any token. Returns at most the 200 latest prices, sorted by material and then newest first.
       responses:
         '200':
-          description: All of them.
+          description: The prices.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MaterialPriceList'}
@@ -785,7 +791,7 @@ paths:
             example: {perKilogram: {amount: 120, currency: CNY}}
       responses:
         '200':
-          description: Set.
+          description: The new price.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MaterialPrice'}
@@ -805,9 +811,8 @@ paths:
     get:
       tags: [Pickups]
       operationId: getPickupItem
-      summary: Read an item of the catalogue
-      description: >-
-        Whoever has a token. Also one that is retired.
+      summary: Get a catalogue item
+      description: Any token. Retired items are also returned.
       responses:
         '200':
           description: The item.
@@ -826,11 +831,12 @@ paths:
     put:
       tags: [Pickups]
       operationId: putPickupItem
-      summary: Put an item into the catalogue
+      summary: Create or replace a catalogue item
       description: >-
-        Role `operator`. Replaces what stood under the code; with `If-Match`, only if nobody has edited it meanwhile. What is booked keeps the terms that it was booked at.
+        Role `operator`. Replaces the item with this code, if there is one. With `If-Match`, the request fails if the
+        item has changed since it was read. Existing bookings keep their terms.
       parameters:
-        - {name: If-Match, in: header, required: false, description: 'The `ETag` of the item that was edited.', schema: {type: string, minLength: 3, maxLength: 40}}
+        - {name: If-Match, in: header, required: false, description: 'The `ETag` from the last read of the item. Default: no version check.', schema: {type: string, minLength: 3, maxLength: 40}}
       requestBody:
         required: true
         content:
@@ -839,7 +845,7 @@ paths:
             example: {name: Refrigerator, kind: appliance, litres: 600, weightGrams: 65000, twoPersons: true, terms: [{condition: working, price: {amount: 0, currency: CNY}, credit: {amount: 5000, currency: CNY}}, {condition: broken, price: {amount: 1500, currency: CNY}, credit: {amount: 0, currency: CNY}}]}
       responses:
         '200':
-          description: In the catalogue.
+          description: The stored item.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -862,12 +868,13 @@ paths:
     post:
       tags: [Pickups]
       operationId: retirePickupItem
-      summary: Take an item off the catalogue
+      summary: Retire a catalogue item
       description: >-
-        Role `operator`. It is listed no more and nobody books it; what is booked is still fetched. `putPickupItem` brings it back. Retired already, it is answered the same.
+        Role `operator`. The item is no longer listed and cannot be booked. Existing bookings are still collected.
+        `putPickupItem` restores the item. Repeating the request returns the same response.
       responses:
         '200':
-          description: Retired.
+          description: The retired resource.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PickupItem'}
@@ -883,9 +890,8 @@ paths:
     get:
       tags: [Pickups]
       operationId: listPickupItems
-      summary: List what is fetched, and at what price
-      description: >-
-        Whoever has a token. By code.
+      summary: List catalogue items and their prices
+      description: Any token. Sorted by code.
       responses:
         '200':
           description: The catalogue.
@@ -902,9 +908,8 @@ paths:
     post:
       tags: [Pickups]
       operationId: openPickupSlot
-      summary: Open a slot
-      description: >-
-        Role `operator`. So many pickups at most are booked into it.
+      summary: Open a pickup slot
+      description: Role `operator`. The slot accepts at most `capacity` pickups.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -915,9 +920,9 @@ paths:
             example: {window: {start: '2026-11-26T01:00:00Z', end: '2026-11-26T05:00:00Z'}, capacity: 8}
       responses:
         '201':
-          description: Opened.
+          description: The new slot.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PickupSlot'}
@@ -935,9 +940,8 @@ paths:
     get:
       tags: [Pickups]
       operationId: listPickupSlots
-      summary: List the slots to come, soonest first
-      description: >-
-        Whoever has a token. At most 200 that have not begun; `free` may be 0.
+      summary: List upcoming pickup slots, soonest first
+      description: Any token. Returns at most 200 slots that have not started. `free` may be 0.
       responses:
         '200':
           description: The slots.
@@ -996,7 +1000,7 @@ paths:
             example: {capacity: 8, closed: false}
       responses:
         '200':
-          description: Changed.
+          description: The updated resource.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PickupSlot'}
@@ -1017,12 +1021,13 @@ paths:
     post:
       tags: [Pickups]
       operationId: closePickupSlot
-      summary: Close a slot
+      summary: Close a pickup slot
       description: >-
-        Role `operator`. Nothing is booked into it any more, and what is held in it cannot be confirmed; what is booked stays.
+        Role `operator`. The slot accepts no new bookings, and held pickups in it cannot be confirmed. Booked pickups
+        stay.
       responses:
         '200':
-          description: Closed.
+          description: The closed slot.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PickupSlot'}
@@ -1038,9 +1043,9 @@ paths:
     post:
       tags: [Pickups]
       operationId: quotePickup
-      summary: Ask what a pickup costs, or brings
+      summary: Get a quote for a pickup
       description: >-
-        Whoever has a token. Nothing is kept: `requestPickup` binds the price.
+        Any token. Returns the price and the credit. The quote is not stored: only `requestPickup` fixes the price.
       requestBody:
         required: true
         content:
@@ -1066,9 +1071,10 @@ paths:
     post:
       tags: [Pickups]
       operationId: requestPickup
-      summary: Ask for a pickup, and hold a slot for it
+      summary: Request a pickup and hold its slot
       description: >-
-        By the resident, or an agent whom they let act for them, by a mandate of identity-service. The slot and the price are held for ten minutes; `confirmPickup` books them.
+        For the resident, or an agent with the resident's mandate in identity-service. The slot and the price are held
+        for ten minutes. `confirmPickup` books the pickup.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1079,9 +1085,9 @@ paths:
             example: {place: {lat: 31.2304, lng: 121.4737, datum: wgs84}, address: 'Lane 88, house 5, room 301', standing: {floor: 3, lift: true, where: inside, assisted: false}, items: [{code: fridge, condition: working, quantity: 1, photos: [photos/01937f3c.jpg]}], slotId: 01937f3c-0000-7000-8000-00000000bb01}
       responses:
         '201':
-          description: Held.
+          description: The held pickup.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Pickup'}
@@ -1101,16 +1107,17 @@ paths:
       operationId: listPickups
       summary: List pickups, newest first
       description: >-
-        A resident sees its own, an agent those of residents who let it act for them, an operator all.
+        A resident sees their own pickups. An agent sees those of residents who gave the agent a mandate. An operator
+        sees all.
       parameters:
-        - {name: state, in: query, description: Only those in this state., schema: {$ref: '#/components/schemas/PickupState'}}
-        - {name: paymentState, in: query, description: 'Only those whose price stands there at the payment provider. Of `capture_refused` what is due is unpaid.', schema: {$ref: '#/components/schemas/PickupPaymentState'}}
-        - {name: residentId, in: query, description: 'Only of this resident.', schema: {type: string, format: uuid}}
+        - {name: state, in: query, description: 'Return only results in this state. Default: all states.', schema: {$ref: '#/components/schemas/PickupState'}}
+        - {name: paymentState, in: query, description: 'Return only pickups in this state at the payment provider. With `capture_refused`, the amount due is unpaid. Default: all pickups.', schema: {$ref: '#/components/schemas/PickupPaymentState'}}
+        - {name: residentId, in: query, description: 'Return only this resident''s pickups. Default: all pickups that the caller may see.', schema: {type: string, format: uuid}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PickupPage'}
@@ -1127,9 +1134,10 @@ paths:
     get:
       tags: [Pickups]
       operationId: getPickup
-      summary: Read a pickup
+      summary: Get a pickup
       description: >-
-        A resident reads its own, an agent those of residents who let it act for them, an operator any.
+        A resident can read their own pickups, an agent those of residents who gave the agent a mandate, and an operator
+        any.
       responses:
         '200':
           description: The pickup.
@@ -1150,9 +1158,14 @@ paths:
     post:
       tags: [Pickups]
       operationId: confirmPickup
-      summary: Book what is held
+      summary: Confirm a held pickup
       description: >-
-        By the resident, or an agent for them, who says `at_door`: nobody else spends what a resident has. The slot is looked at again. `credit` pays at once from what the resident is owed, `at_door` is paid to the crew; where the price is nothing, nothing is paid. With `provider` the price is held there first: until it is, the pickup stays `held` with `paymentState` `pending`, and no longer than the hold lasts; then it is `booked`, or `cancelled` with the reason `payment_refused`, and its slot is free. What is held is taken when the crew was there. Confirmed already, it is answered the same.
+        For the resident or their agent. An agent must choose `at_door`, because only the resident can spend the
+        resident's funds. The slot is checked again. `credit` pays immediately from the resident's credit, and `at_door`
+        is paid to the crew. If the price is zero, nothing is paid. With `provider`, the payment provider first places a
+        hold for the price. Until then, and at most until the slot hold expires, the pickup stays `held` with
+        `paymentState` `pending`. It then becomes `booked`, or `cancelled` with the reason `payment_refused`, which
+        frees its slot. The payment is captured after the crew's visit. Repeating the request returns the same response.
       requestBody:
         required: true
         content:
@@ -1161,7 +1174,7 @@ paths:
             example: {payment: credit}
       responses:
         '200':
-          description: Booked.
+          description: The confirmed pickup.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Pickup'}
@@ -1183,9 +1196,11 @@ paths:
     post:
       tags: [Pickups]
       operationId: amendPickup
-      summary: Change a pickup
+      summary: Amend a pickup
       description: >-
-        By the resident, or an agent or operator for them, until 24 hours before its slot; the address until the crew was there. What is left out stays as it is. Items are priced anew; a price that rises is refused, one that falls is refunded at once; of what a provider holds, less is taken in the end.
+        For the resident, their agent or an operator, until 24 hours before the slot. The address can be changed until
+        the crew's visit. Omitted fields do not change. Items are priced again. A higher price is rejected. A lower
+        price is refunded immediately or, if a payment provider holds the price, reduces the amount captured.
       requestBody:
         required: true
         content:
@@ -1194,7 +1209,7 @@ paths:
             example: {slotId: 01937f3c-0000-7000-8000-00000000bb01, standing: {floor: 3, lift: true, where: inside, assisted: false}}
       responses:
         '200':
-          description: Changed.
+          description: The updated resource.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Pickup'}
@@ -1216,12 +1231,12 @@ paths:
     get:
       tags: [Pickups]
       operationId: getPickupCancelTerms
-      summary: Ask what a cancellation costs
+      summary: Get a pickup's cancellation terms
       description: >-
-        Free until 24 hours before the slot, then half of the price until it begins.
+        Cancellation is free until 24 hours before the slot. From then until the slot starts, it costs half the price.
       responses:
         '200':
-          description: What comes back, and what is kept.
+          description: The refund and the fee.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CancelTerms'}
@@ -1241,7 +1256,8 @@ paths:
       operationId: cancelPickup
       summary: Cancel a pickup
       description: >-
-        By the resident, or an agent or operator for them. `refund` is what the terms showed: if they have changed meanwhile, nothing is cancelled. Cancelled already, it is answered the same.
+        For the resident, their agent or an operator. Send the `refund` from the cancellation terms. If the terms have
+        changed since, the pickup is not cancelled. Repeating the request returns the same response.
       requestBody:
         required: true
         content:
@@ -1250,7 +1266,7 @@ paths:
             example: {refund: {amount: 0, currency: CNY}}
       responses:
         '200':
-          description: Cancelled.
+          description: The cancelled pickup.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Pickup'}
@@ -1271,12 +1287,13 @@ paths:
     post:
       tags: [Pickups]
       operationId: reportMissedPickup
-      summary: Report that nobody came
+      summary: Report a missed pickup
       description: >-
-        By the resident, or an agent or operator for them, from the end of the slot until 48 hours later. It is planned again at once, before all others. Reported already, it is answered the same.
+        For the resident, their agent or an operator, within 48 hours after the slot ends. The pickup is planned again
+        immediately, with the highest priority. Repeating the request returns the same response.
       responses:
         '200':
-          description: Planned again.
+          description: The pickup, which is planned again.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Pickup'}
@@ -1295,9 +1312,12 @@ paths:
     post:
       tags: [Pickups]
       operationId: recordPickupOutcome
-      summary: Record what became of a pickup
+      summary: Record a pickup's outcome
       description: >-
-        Role `operator`, for a crew whose phone is down. From 15 minutes before the slot, and `no_access` from its beginning on. What is collected is charged and credited: a line that was refused is not. `no_access` costs the price if the crew came in the slot; after it, everything is paid back. The same outcome again is answered the same.
+        Role `operator`, on behalf of a crew whose phone is not working. Allowed from 15 minutes before the slot, and
+        for `no_access` from the start of the slot. Collected lines are charged and credited; refused lines are not.
+        `no_access` costs the full price if the crew came during the slot, and is fully refunded if the crew came later.
+        Repeating the same outcome returns the same response.
       requestBody:
         required: true
         content:
@@ -1306,7 +1326,7 @@ paths:
             example: {outcome: collected}
       responses:
         '200':
-          description: Recorded.
+          description: The outcome is recorded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Pickup'}
@@ -1327,8 +1347,7 @@ paths:
       tags: [Crews]
       operationId: registerPlant
       summary: Register a disposal plant
-      description: >-
-        Role `operator`. A client with the party `plant:ID` is then made in identity-service.
+      description: Role `operator`. Afterwards, create a client with the party `plant:ID` in identity-service.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1339,9 +1358,9 @@ paths:
             example: {name: North plant, place: {lat: 31.25, lng: 121.48, datum: wgs84}}
       responses:
         '201':
-          description: Registered.
+          description: The registered resource.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Plant'}
@@ -1359,12 +1378,11 @@ paths:
     get:
       tags: [Crews]
       operationId: listPlants
-      summary: List the disposal plants
-      description: >-
-        Role `crew`, `plant` or `operator`. By name.
+      summary: List disposal plants
+      description: Role `crew`, `plant` or `operator`. Sorted by name.
       responses:
         '200':
-          description: All of them.
+          description: The plants.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PlantList'}
@@ -1381,7 +1399,7 @@ paths:
     get:
       tags: [Crews]
       operationId: getPlant
-      summary: Read a disposal plant
+      summary: Get a disposal plant
       description: >-
         Role `crew`, `plant` or `operator`.
       responses:
@@ -1403,7 +1421,7 @@ paths:
     put:
       tags: [Crews]
       operationId: editPlant
-      summary: Correct a disposal plant
+      summary: Update a disposal plant
       description: >-
         Role `operator`.
       parameters:
@@ -1416,7 +1434,7 @@ paths:
             example: {name: North plant, place: {lat: 31.25, lng: 121.48, datum: wgs84}}
       responses:
         '200':
-          description: Edited.
+          description: The updated resource.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -1439,12 +1457,13 @@ paths:
     post:
       tags: [Crews]
       operationId: retirePlant
-      summary: Let a disposal plant go
+      summary: Retire a disposal plant
       description: >-
-        Role `operator`. It is listed no more; what it took is still accounted for. Retired already, it is answered the same.
+        Role `operator`. The plant is no longer listed. The waste it accepted stays on record. Repeating the request
+        returns the same response.
       responses:
         '200':
-          description: Retired.
+          description: The retired resource.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -1465,7 +1484,9 @@ paths:
       operationId: registerCrew
       summary: Register a crew with its vehicle
       description: >-
-        Role `operator`. It drives from `shiftStart` to `shiftEnd`, which may be on the next day, from its depot, by its plant, and back; what is not among its `materials` and `skills` it does not load. A client with the party `crew:ID` is then made in identity-service.
+        Role `operator`. The crew works from `shiftStart` to `shiftEnd`, which may be on the next day. Its route leads
+        from its depot via its plant back to the depot. It loads only what its `materials` and `skills` allow.
+        Afterwards, create a client with the party `crew:ID` in identity-service.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1476,9 +1497,9 @@ paths:
             example: {name: North 1, depot: {lat: 31.25, lng: 121.48, datum: wgs84}, plantId: 01937f3c-0000-7000-8000-00000000bc04, shiftStart: '07:00', shiftEnd: '17:00', breakStart: '11:30', breakMinutes: 45, maxKilograms: 8000, maxLitres: 24000, materials: [paper, plastic], skills: [bulky, appliance, two_persons]}
       responses:
         '201':
-          description: Registered.
+          description: The registered resource.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Crew'}
@@ -1496,12 +1517,11 @@ paths:
     get:
       tags: [Crews]
       operationId: listCrews
-      summary: List the crews
-      description: >-
-        Role `operator`. By name.
+      summary: List crews
+      description: Role `operator`. Sorted by name.
       responses:
         '200':
-          description: All of them.
+          description: The crews.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CrewList'}
@@ -1518,9 +1538,8 @@ paths:
     get:
       tags: [Crews]
       operationId: getCrew
-      summary: Read a crew
-      description: >-
-        A crew reads itself, an operator any.
+      summary: Get a crew
+      description: A crew can read itself. An operator can read any crew.
       responses:
         '200':
           description: The crew.
@@ -1540,9 +1559,8 @@ paths:
     put:
       tags: [Crews]
       operationId: editCrew
-      summary: Correct a crew
-      description: >-
-        Role `operator`. All that is known of it, as when it was registered; its route follows.
+      summary: Update a crew
+      description: Role `operator`. Replaces all fields given at registration. The crew's route is adjusted to them.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -1553,7 +1571,7 @@ paths:
             example: {name: North 1, depot: {lat: 31.25, lng: 121.48, datum: wgs84}, plantId: 01937f3c-0000-7000-8000-00000000bc04, shiftStart: '07:00', shiftEnd: '17:00', breakStart: '11:30', breakMinutes: 45, maxKilograms: 8000, maxLitres: 24000, materials: [paper, plastic], skills: [bulky, appliance, two_persons]}
       responses:
         '200':
-          description: Edited.
+          description: The updated resource.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -1577,12 +1595,13 @@ paths:
     post:
       tags: [Crews]
       operationId: retireCrew
-      summary: Let a crew go
+      summary: Retire a crew
       description: >-
-        Role `operator`. It is listed no more and gets no route. Retired already, it is answered the same.
+        Role `operator`. The crew is no longer listed and gets no route. Repeating the request returns the same
+        response.
       responses:
         '200':
-          description: Retired.
+          description: The retired resource.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -1603,9 +1622,10 @@ paths:
     post:
       tags: [Crews]
       operationId: startCrewShift
-      summary: Start the shift of today
+      summary: Start today's shift
       description: >-
-        By the crew, or an operator for it. A crew that has not started half an hour after its `shiftStart` gets no route. Started already, it is answered the same.
+        For the crew or an operator. A crew that has not started 30 minutes after its `shiftStart` gets no route.
+        Repeating the request returns the same response.
       requestBody:
         required: false
         content:
@@ -1614,7 +1634,7 @@ paths:
             example: {happenedAt: '2026-11-23T03:40:00Z'}
       responses:
         '200':
-          description: Started.
+          description: The shift has started.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Crew'}
@@ -1636,9 +1656,10 @@ paths:
     post:
       tags: [Crews]
       operationId: endCrewShift
-      summary: End the shift of today
+      summary: End today's shift
       description: >-
-        By the crew, or an operator for it. What is left on its route is planned anew. Ended already, it is answered the same.
+        For the crew or an operator. The remaining stops of the route are planned again. Repeating the request returns
+        the same response.
       requestBody:
         required: false
         content:
@@ -1647,7 +1668,7 @@ paths:
             example: {happenedAt: '2026-11-23T03:40:00Z'}
       responses:
         '200':
-          description: Ended.
+          description: The shift has ended.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Crew'}
@@ -1669,12 +1690,13 @@ paths:
     get:
       tags: [Crews]
       operationId: getCrewRoute
-      summary: Read what a crew still has to do today, in its order
+      summary: Get a crew's remaining route for today
       description: >-
-        A crew reads its own, an operator every one's. The first stop is the next one.
+        A crew can read its own route, and an operator any route. Stops are in driving order, starting with the next
+        one.
       responses:
         '200':
-          description: The route; without stops when there is nothing to do.
+          description: The route. It has no stops if the crew has no work.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CrewRoute'}
@@ -1692,9 +1714,10 @@ paths:
     post:
       tags: [Crews]
       operationId: unload
-      summary: Unload at the plant
+      summary: Unload a vehicle at the plant
       description: >-
-        By the crew, or an operator for it. All that is loaded: what the plant refuses goes to the depot. The vehicle is empty then, and goes on.
+        For the crew or an operator. Unloads the whole load. Waste that the plant refuses goes to the depot. The vehicle
+        is then empty and continues its route.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1705,7 +1728,7 @@ paths:
             example: {refused: [{stream: plastic, weightGrams: 2000, reason: full of food}]}
       responses:
         '200':
-          description: Unloaded.
+          description: The vehicle is unloaded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Unloading'}
@@ -1727,14 +1750,15 @@ paths:
       operationId: listCollectionJobs
       summary: List collection jobs, newest first
       description: >-
-        Role `operator`. One for each point with a bin that is full, or will be within 12 hours, and one for each pickup. `unplanned` says why a job is on no route.
+        Role `operator`. There is one job per pickup, and one per point with a bin that is full or will be full within
+        12 hours. `unplanned` gives the reason why a job is on no route.
       parameters:
         - {$ref: '#/components/parameters/JobStateFilter'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CollectionJobPage'}
@@ -1749,16 +1773,17 @@ paths:
     post:
       tags: [Crews]
       operationId: planRoutes
-      summary: Plan the routes of all crews anew
+      summary: Replan the routes of all crews
       description: >-
-        Role `operator`. It happens by itself within 10 seconds of a new job. Where a crew is, or is on its way to, and what it has loaded, stays as it is.
+        Role `operator`. Planning also runs automatically within 10 seconds of a new job. The stop that a crew is at or
+        driving to does not change, nor does its load.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       responses:
         '201':
-          description: Planned.
+          description: The new plan.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RoutePlan'}
@@ -1776,9 +1801,11 @@ paths:
     post:
       tags: [Crews]
       operationId: arriveAtStop
-      summary: Arrive at a stop
+      summary: Record arrival at a stop
       description: >-
-        By the crew, or an operator for it. At a pickup from 15 minutes before its slot. Arrived already, it is answered the same. A stop that was `dropped` is the crew's again if it was there before anybody else, as a crew is whose page was offline: what it loads counts, and nobody else is sent.
+        For the crew or an operator. At a pickup, allowed from 15 minutes before its slot. Repeating the request returns
+        the same response. A `dropped` stop is assigned back to the crew if it arrived before any other crew, for
+        example while its app was offline. Its load then counts, and no other crew is sent.
       requestBody:
         required: false
         content:
@@ -1787,7 +1814,7 @@ paths:
             example: {happenedAt: '2026-11-23T03:40:00Z'}
       responses:
         '200':
-          description: Arrived.
+          description: The arrival is recorded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StopReceipt'}
@@ -1809,9 +1836,11 @@ paths:
     post:
       tags: [Crews]
       operationId: finishStop
-      summary: Say how it went
+      summary: Finish a stop with an outcome
       description: >-
-        By the crew, or an operator for it. At a point, `collected` and `refused` end the job, and it is planned again after `partly` and `no_access`. At a pickup every outcome is its end. The same outcome again is answered the same. `next` is where to go now.
+        For the crew or an operator. At a point, `collected` and `refused` end the job; after `partly` and `no_access`,
+        the job is planned again. At a pickup, every outcome ends the pickup. Repeating the same outcome returns the
+        same response. `next` is the crew's next stop.
       requestBody:
         required: true
         content:
@@ -1820,7 +1849,7 @@ paths:
             example: {outcome: collected, weightGrams: 86000}
       responses:
         '200':
-          description: Recorded.
+          description: The outcome is recorded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StopReceipt'}
@@ -1842,9 +1871,10 @@ paths:
     get:
       tags: [Custody]
       operationId: getCertificate
-      summary: Read where the items of a pickup went
+      summary: Get a pickup's custody certificate
       description: >-
-        By the resident, or an operator. Every hand-over from the door to the plant, each with the hashes of those before it.
+        For the resident or an operator. Lists every handover from the door to the plant, each with the hashes of the
+        preceding ones.
       responses:
         '200':
           description: The certificate.
@@ -1866,12 +1896,11 @@ paths:
     get:
       tags: [Custody]
       operationId: getCertificatePage
-      summary: The same as a page to read and print
-      description: >-
-        By the resident, or an operator.
+      summary: Get a pickup's custody certificate as a printable page
+      description: For the resident or an operator.
       responses:
         '200':
-          description: A page.
+          description: The certificate as a printable page.
           content:
             text/html:
               schema: {type: string}
@@ -1888,15 +1917,14 @@ paths:
     get:
       tags: [Custody]
       operationId: listPlantEntries
-      summary: List the hand-overs to and from a plant, newest first
-      description: >-
-        A plant reads its own, an operator all.
+      summary: List a plant's custody entries, newest first
+      description: Lists handovers to and from the plant. A plant can read its own, and an operator any.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustodyEntryPage'}
@@ -1914,9 +1942,10 @@ paths:
     get:
       tags: [Custody]
       operationId: getPlantBalance
-      summary: Check the balance of a plant
+      summary: Get a plant's mass balance
       description: >-
-        A plant reads its own, an operator all. What came in is what went out, what is in stock and what was refused; `balanced` says whether the books and the stock agree.
+        A plant can read its own balance, and an operator any. The weight that came in equals the weight passed on, in
+        stock and refused. `balanced` is true if the ledger and the stock agree.
       responses:
         '200':
           description: The balance.
@@ -1935,9 +1964,10 @@ paths:
     post:
       tags: [Custody]
       operationId: recordHandOver
-      summary: Hand something over
+      summary: Record a handover
       description: >-
-        A plant what it has, an operator for a depot besides. What a crew collects and unloads is written by itself.
+        A plant can hand over its own stock. An operator can also hand over a depot's stock. Collection and unloading by
+        a crew are recorded automatically.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1948,9 +1978,9 @@ paths:
             example: {giverKind: plant, giverId: 01937f3c-0000-7000-8000-00000000bc04, takerKind: processor, takerId: 01937f3c-0000-7000-8000-00000000bd09, stream: appliance, acceptedGrams: 65000, refusedGrams: 0, place: {lat: 31.25, lng: 121.48, datum: wgs84}}
       responses:
         '201':
-          description: Written, for good.
+          description: The custody entry. It can never be changed.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustodyEntry'}
@@ -1970,15 +2000,14 @@ paths:
     get:
       tags: [Figures]
       operationId: getCityFigures
-      summary: Read the figures of the city
-      description: >-
-        Whoever has a token. By days of the city. Overflow is known of the last 35 days.
+      summary: Get the city's recycling statistics
+      description: Any token. Days are in the city's time zone. Overflow data covers only the last 35 days.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
       responses:
         '200':
-          description: The figures.
+          description: The statistics.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CityFigures'}
@@ -1993,16 +2022,15 @@ paths:
     get:
       tags: [Figures]
       operationId: getFiguresCsv
-      summary: The figures of the city as CSV
-      description: >-
-        Nobody needs a token.
+      summary: Download the city's recycling statistics as CSV
+      description: No token is required.
       security: []
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
       responses:
         '200':
-          description: RFC 4180, with a header line.
+          description: CSV (RFC 4180) with a header row.
           content:
             text/csv:
               schema: {type: string}
@@ -2014,9 +2042,9 @@ paths:
     get:
       tags: [Figures]
       operationId: getPointsGeoJson
-      summary: The recycling points as GeoJSON
+      summary: Download the recycling points as GeoJSON
       description: >-
-        Nobody needs a token. RFC 7946; a stream whose last reading is older than 30 minutes is `unknown`.
+        No token is required. The format is RFC 7946. A stream whose last reading is older than 30 minutes is `unknown`.
       security: []
       responses:
         '200':
@@ -2036,11 +2064,11 @@ components:
       example: '"7"'
   parameters:
     PlantId: {name: plantId, in: path, required: true, description: The plant., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000bc04}
-    From: {name: from, in: query, required: true, description: 'The first day.', schema: {type: string, format: date}, example: '2026-11-01'}
-    To: {name: to, in: query, required: true, description: 'The last day; at most 366 after the first.', schema: {type: string, format: date}, example: '2026-11-23'}
+    From: {name: from, in: query, required: true, description: 'First day of the period, in the city''s time zone.', schema: {type: string, format: date}, example: '2026-11-01'}
+    To: {name: to, in: query, required: true, description: 'Last day of the period, at most 366 days after the first.', schema: {type: string, format: date}, example: '2026-11-23'}
     CrewId: {name: crewId, in: path, required: true, description: The crew., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000bc01}
     StopId: {name: stopId, in: path, required: true, description: The stop., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000bc03}
-    JobStateFilter: {name: state, in: query, description: Only those in this state., schema: {$ref: '#/components/schemas/CollectionJobState'}}
+    JobStateFilter: {name: state, in: query, description: 'Return only results in this state. Default: all states.', schema: {$ref: '#/components/schemas/CollectionJobState'}}
     PickupId: {name: pickupId, in: path, required: true, description: The pickup., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000bb02}
     SlotId: {name: slotId, in: path, required: true, description: The slot., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000bb01}
     ItemCode: {name: itemCode, in: path, required: true, description: The item's code., schema: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9-]{1,39}$'}, example: fridge}
@@ -2051,127 +2079,131 @@ components:
     ResidentId: {name: residentId, in: path, required: true, description: The resident., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000b501}
   responses:
     Stale:
-      description: >-
-        The representation was edited meanwhile (`stale`); read it again.
+      description: The resource has changed since it was read (`stale`). Read it again.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:stale', title: 'It was edited meanwhile', status: 412, code: stale}
     PlantInUse:
-      description: >-
-        `plant_in_use`: crews unload there.
+      description: '`plant_in_use`: crews still unload at the plant.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:plant_in_use', title: 'Crews unload there', status: 409, code: plant_in_use}
     CrewAtWork:
-      description: >-
-        `shift_under_way`; `crew_loaded`: it has not unloaded.
+      description: '`shift_under_way`: the crew''s shift is in progress; `crew_loaded`: the crew has not unloaded.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:shift_under_way', title: 'The crew is at work', status: 409, code: shift_under_way}
     HoursRefused:
-      description: >-
-        `hours_overlap`: two openings have a minute in common.
+      description: '`hours_overlap`: two opening periods overlap.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:hours_overlap', title: 'Opening hours overlap', status: 422, code: hours_overlap}
     HappenedAtRefused:
       description: >-
-        `happened_at_invalid`: in the future, more than 24 hours ago, or before what was done last.
+        `happened_at_invalid`: the time is in the future, more than 24 hours ago, or before the previous action.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:happened_at_invalid', title: 'It cannot have been then', status: 422, code: happened_at_invalid, fields: [{field: 'happenedAt', code: happened_at_invalid}]}
     CertificateConflict:
-      description: >-
-        `pickup_not_collected`: there is nothing to certify yet.
+      description: '`pickup_not_collected`: the pickup has not been collected, so it has no certificate.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:pickup_not_collected', title: 'The pickup is not collected', status: 409, code: pickup_not_collected}
     HandOverConflict:
-      description: >-
-        `stock_insufficient`: the giver has less; `idempotency_key_in_progress`.
+      description: '`stock_insufficient`: the giver has too little stock; `idempotency_key_in_progress`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:stock_insufficient', title: 'The giver has less than that', status: 409, code: stock_insufficient}
     UnloadRefused:
       description: >-
-        `more_than_loaded`: more was refused than was loaded; `stream_twice`; `happened_at_invalid`; `idempotency_key_reused`.
+        `more_than_loaded`: the refused weight exceeds the load; `stream_twice`; `happened_at_invalid`;
+        `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:more_than_loaded', title: 'More was refused than was loaded', status: 422, code: more_than_loaded, fields: [{field: 'refused[0].weightGrams', code: more_than_loaded}]}
     HandOverRefused:
       description: >-
-        `reason_required`: why it was refused; `nothing_handed_over`; `giver_unknown`; `taker_unknown`; `idempotency_key_reused`.
+        `reason_required`: a refusal needs a reason; `nothing_handed_over`; `giver_unknown`; `taker_unknown`;
+        `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:nothing_handed_over', title: 'Nothing is handed over', status: 422, code: nothing_handed_over, fields: [{field: 'acceptedGrams', code: nothing_handed_over}]}
     PeriodRefused:
-      description: >-
-        `period_refused`: it ends before it begins, or is longer than 366 days.
+      description: '`period_refused`: the period ends before it starts, or is longer than 366 days.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:period_refused', title: 'The period ends before it begins', status: 422, code: period_refused, fields: [{field: 'to', code: period_refused}]}
     CrewRefused:
       description: >-
-        `shift_ends_first`: the shift ends before it begins, or on the next day after more than 16 hours; `break_outside_shift`; `break_incomplete`: `breakStart` and `breakMinutes` belong together; `plant_unknown`; `nothing_loaded`: neither materials nor skills for things; `idempotency_key_reused`.
+        `shift_ends_first`: the shift ends before it starts, or ends on the next day after more than 16 hours;
+        `break_outside_shift`; `break_incomplete`: `breakStart` and `breakMinutes` must be given together;
+        `plant_unknown`; `nothing_loaded`: the crew has neither materials nor skills for pickup items;
+        `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:shift_ends_first', title: 'The shift ends before it begins', status: 422, code: shift_ends_first, fields: [{field: 'shiftEnd', code: shift_ends_first}]}
     ShiftConflict:
       description: >-
-        `shift_ended`: it has ended for today; `shift_not_started`; `crew_retired`; `stop_under_way`: finish it first; `crew_loaded`: unload first.
+        `shift_ended`: today's shift has ended; `shift_not_started`; `crew_retired`; `stop_under_way`: finish the
+        current stop first; `crew_loaded`: unload first.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:shift_ended', title: 'The shift has ended', status: 409, code: shift_ended}
     UnloadConflict:
-      description: >-
-        `nothing_loaded`; `stop_under_way`: finish it first; `idempotency_key_in_progress`.
+      description: '`nothing_loaded`; `stop_under_way`: finish the current stop first; `idempotency_key_in_progress`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:nothing_loaded', title: 'Nothing is loaded', status: 409, code: nothing_loaded}
     PlanConflict:
-      description: >-
-        `planning_under_way`: somebody plans right now; `idempotency_key_in_progress`.
+      description: '`planning_under_way`: route planning is already in progress; `idempotency_key_in_progress`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:planning_under_way', title: 'Somebody plans right now', status: 409, code: planning_under_way}
     StopConflict:
       description: >-
-        `stop_finished`: with another outcome, or it was taken from the crew, and there is nothing to do any more; `crew_elsewhere`: it is at another stop; `shift_not_started`; `stop_not_arrived`; `too_early`: the slot of the pickup has not begun; `pickup_not_booked`: it was cancelled meanwhile, go on.
+        `stop_finished`: the stop was finished with another outcome, or was removed from the crew's route and needs no
+        action; `crew_elsewhere`: the crew is at another stop; `shift_not_started`; `stop_not_arrived`; `too_early`: the
+        pickup's slot has not started; `pickup_not_booked`: the pickup was cancelled, so continue to the next stop.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:stop_finished', title: 'The stop is finished', status: 409, code: stop_finished}
     FinishRefused:
       description: >-
-        `weight_required`: of what was collected at a point; `reason_required` and `photo_required`: why it was not, or not all; `lines_required`, `line_unknown`, `lines_all_refused`: which lines of a pickup were refused; `happened_at_invalid`: before the arrival, in the future, or more than 24 hours ago.
+        `weight_required`: the weight collected at a point is missing; `reason_required` and `photo_required`: an
+        incomplete or failed collection needs a reason and a photo; `lines_required`, `line_unknown`,
+        `lines_all_refused`: the list of refused pickup lines is invalid; `happened_at_invalid`: the time is before the
+        arrival, in the future, or more than 24 hours ago.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:weight_required', title: 'How much was collected?', status: 422, code: weight_required, fields: [{field: 'weightGrams', code: weight_required}]}
     ItemRefused:
       description: >-
-        `terms_twice`: two terms for one condition; `price_and_credit`: an item costs or brings something, not both; `amount_negative`; `currency_unknown`.
+        `terms_twice`: a condition has two sets of terms; `price_and_credit`: an item can have a price or a credit, but
+        not both; `amount_negative`; `currency_unknown`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:price_and_credit', title: 'An item costs or brings something', status: 422, code: price_and_credit, fields: [{field: 'terms[0].credit', code: price_and_credit}]}
     SlotRefused:
       description: >-
-        `slot_in_past`; `slot_too_short`: it ends before it begins, or lasts less than 30 minutes or more than 24 hours; `slot_too_far`: more than 90 days ahead; `idempotency_key_reused`.
+        `slot_in_past`; `slot_too_short`: the slot ends before it starts, or lasts less than 30 minutes or more than 24
+        hours; `slot_too_far`: the slot is more than 90 days ahead; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2192,168 +2224,188 @@ components:
           example: {type: 'urn:yike:problem:capacity_below_booked', title: 'The slot has more pickups than that', status: 409, code: capacity_below_booked}
     PickupRefused:
       description: >-
-        `item_unknown`: not in the catalogue, or not in this condition; `too_many_items`: more than 20 in all; `slot_unknown`; `slot_too_soon`: it begins within two hours, or has begun; `resident_required`: the token is not of exactly one resident, and none is named; `mandate_required`: the one who is named does not let the caller act for them; `nothing_to_change`; `idempotency_key_reused`.
+        `item_unknown`: the catalogue does not have the item, or not in this condition; `too_many_items`: the pickup has
+        more than 20 items in total; `slot_unknown`; `slot_too_soon`: the slot starts within two hours or has started;
+        `resident_required`: the token does not belong to exactly one resident, and the request names none;
+        `mandate_required`: the caller has no mandate from the named resident; `nothing_to_change`;
+        `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:item_unknown', title: 'The catalogue has no such item', status: 422, code: item_unknown, fields: [{field: 'items[0].code', code: item_unknown}]}
     PickupConflict:
       description: >-
-        `slot_full`; `slot_closed`; `too_many_pickups`: the resident has three under way; `resident_forgotten`; `idempotency_key_in_progress`.
+        `slot_full`; `slot_closed`; `too_many_pickups`: the resident already has three pickups in progress;
+        `resident_forgotten`; `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:slot_full', title: 'The slot is full', status: 409, code: slot_full}
     ConfirmRefused:
       description: >-
-        `payment_method_not_offered`: there is no payment provider here, or an agent would spend what the resident has; `token_required`: nothing to pay with there.
+        `payment_method_not_offered`: no payment provider is configured, or an agent tried to spend the resident's
+        funds; `token_required`: the payment token for the provider is missing.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:token_required', title: 'There is nothing to pay with', status: 422, code: token_required, fields: [{field: token, code: token_required}]}
     ConfirmConflict:
       description: >-
-        `hold_expired`: it was held too long ago; `slot_closed`; `slot_too_soon`; `credit_insufficient`: the resident is owed less than the price; `payment_under_way`: the provider has been asked to hold the price; `pickup_ended`.
+        `hold_expired`: the slot hold has expired; `slot_closed`; `slot_too_soon`; `credit_insufficient`: the resident's
+        credit is less than the price; `payment_under_way`: a payment hold has already been requested from the provider;
+        `pickup_ended`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:hold_expired', title: 'The slot is held no more', status: 409, code: hold_expired}
     AmendConflict:
       description: >-
-        `amend_too_late`: within 24 hours of the slot; `price_rises`: cancel and book anew; `slot_full`; `slot_closed`; `pickup_not_booked`.
+        `amend_too_late`: the slot starts within 24 hours; `price_rises`: the price would rise, so cancel and book
+        again; `slot_full`; `slot_closed`; `pickup_not_booked`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:amend_too_late', title: 'It is too late to change it', status: 409, code: amend_too_late}
     CancelConflict:
       description: >-
-        `terms_changed`: another amount would come back; `pickup_not_cancellable`: its slot has begun, or it has ended.
+        `terms_changed`: the refund differs from the one in the request; `pickup_not_cancellable`: the slot has started,
+        or the pickup has ended.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:terms_changed', title: 'The terms have changed', status: 409, code: terms_changed}
     MissedConflict:
       description: >-
-        `slot_not_over`; `report_too_late`: more than 48 hours after the slot; `crew_was_there`: the crew has reported what it found; `pickup_not_booked`.
+        `slot_not_over`; `report_too_late`: the slot ended more than 48 hours ago; `crew_was_there`: the crew has
+        already reported an outcome; `pickup_not_booked`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:slot_not_over', title: 'The slot is not over yet', status: 409, code: slot_not_over}
     OutcomeConflict:
       description: >-
-        `too_early`: the slot has not begun; `pickup_not_booked`: it is not booked, or has ended otherwise.
+        `too_early`: the slot has not started; `pickup_not_booked`: the pickup is not booked, or has ended with another
+        outcome.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:pickup_not_booked', title: 'The pickup is not booked', status: 409, code: pickup_not_booked}
     OutcomeRefused:
       description: >-
-        `reason_required`: why it was not, or not all, collected; `line_unknown`; `lines_required`: which lines were refused; `lines_all_refused`: then the outcome is `refused`; `happened_at_invalid`: in the future, or more than 24 hours ago.
+        `reason_required`: an incomplete or failed collection needs a reason; `line_unknown`; `lines_required`: the
+        refused lines are missing; `lines_all_refused`: if all lines are refused, use the outcome `refused`;
+        `happened_at_invalid`: the time is in the future, or more than 24 hours ago.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:reason_required', title: 'Why was it not, or not all?', status: 422, code: reason_required, fields: [{field: 'reason', code: reason_required}]}
     KeyInProgress:
-      description: >-
-        The first call with this key is in progress (`idempotency_key_in_progress`).
+      description: The first request with this idempotency key is still in progress (`idempotency_key_in_progress`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first call with this key is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
-      description: >-
-        The key was used with another body (`idempotency_key_reused`).
+      description: The idempotency key was already used for a different request (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another body, status: 422, code: idempotency_key_reused}
     PointRefused:
       description: >-
-        `material_twice`: one bin for each material; `hours_overlap`: two openings of a day overlap, or one ends before it begins; `idempotency_key_reused`.
+        `material_twice`: a point can have only one bin per material; `hours_overlap`: two opening periods of a day
+        overlap, or one ends before it starts; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:material_twice', title: A material stands there twice, status: 422, code: material_twice, fields: [{field: 'streams[1].material', code: material_twice}]}
     DeviceRefused:
-      description: >-
-        `material_unknown`: the point has no bin for it; `idempotency_key_reused`.
+      description: '`material_unknown`: the point has no bin for the material; `idempotency_key_reused`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:material_unknown', title: The point does not take this material, status: 422, code: material_unknown, fields: [{field: 'material', code: material_unknown}]}
     DeviceRetired:
-      description: >-
-        `device_retired`: another device is in the bin now.
+      description: '`device_retired`: the device was retired or replaced.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:device_retired', title: Another device is in the bin now, status: 409, code: device_retired}
     ReadingsRefused:
       description: >-
-        None of the readings could be kept (`readings_refused`); each field with its code: `fill_out_of_range` (0 to 100), `weight_negative`, `temperature_out_of_range` (-60 to 300), `tilt_out_of_range` (0 to 180), `battery_out_of_range` (0 to 100), `measured_too_long_ago` (30 days), `measured_in_future`, `nothing_measured`.
+        All readings were rejected (`readings_refused`). Each field has its own code: `fill_out_of_range` (0 to 100),
+        `weight_negative`, `temperature_out_of_range` (-60 to 300), `tilt_out_of_range` (0 to 180),
+        `battery_out_of_range` (0 to 100), `measured_too_long_ago` (30 days), `measured_in_future`, `nothing_measured`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:readings_refused', title: None of the readings can be kept, status: 422, code: readings_refused}
     DropOffConflict:
       description: >-
-        `drop_off_under_way`: the resident has another; `point_closed`: outside its hours; `bin_without_device`; `material_not_priced`; `resident_forgotten`; `idempotency_key_in_progress`.
+        `drop_off_under_way`: the resident has another drop-off in progress; `point_closed`: the point is outside its
+        opening hours; `bin_without_device`; `material_not_priced`; `resident_forgotten`; `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:drop_off_under_way', title: Another drop-off is under way, status: 409, code: drop_off_under_way}
     DropOffRefused:
       description: >-
-        `point_unknown`; `material_unknown`: the point does not take it; `resident_required`: the token is not of exactly one resident; `idempotency_key_reused`.
+        `point_unknown`; `material_unknown`: the point does not accept the material; `resident_required`: the token does
+        not belong to exactly one resident; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:point_unknown', title: No such point, status: 422, code: point_unknown, fields: [{field: 'pointId', code: point_unknown}]}
     CodeLocked:
       description: >-
-        `code_locked`: too many wrong codes, the bin opens again in ten minutes at most; `device_retired`.
+        `code_locked`: the bin is locked for up to ten minutes after too many wrong codes; `device_retired`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:code_locked', title: Too many wrong codes, status: 409, code: code_locked}
     WrongCode:
       description: >-
-        `wrong_code`: not of this bin, used, or too old; the try is counted.
+        `wrong_code`: the code is not for this bin, was used, or has expired. The attempt counts towards the lockout.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:wrong_code', title: The code opens nothing here, status: 422, code: wrong_code, fields: [{field: 'code', code: wrong_code}]}
     WeighInConflict:
       description: >-
-        `drop_off_not_opened`: no code was entered; `drop_off_weighed`: it has its weigh-in already; `device_retired`; `idempotency_key_in_progress`.
+        `drop_off_not_opened`: no code was entered; `drop_off_weighed`: the drop-off already has a weigh-in;
+        `device_retired`; `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:drop_off_weighed', title: It was weighed already, status: 409, code: drop_off_weighed}
     WeighInRefused:
       description: >-
-        `drop_off_unknown`: none at this bin; `weighed_too_early`: before the bin was opened; `weighed_in_future`; `idempotency_key_reused`.
+        `drop_off_unknown`: this bin has no such drop-off; `weighed_too_early`: the time is before the bin was opened;
+        `weighed_in_future`; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:weighed_in_future', title: Weighed in the future, status: 422, code: weighed_in_future, fields: [{field: 'weighedAt', code: weighed_in_future}]}
     CorrectionConflict:
       description: >-
-        `weigh_in_held`: review it first; `weigh_in_refused`: nothing was credited; `credit_spent`: what would be taken back is spent; `idempotency_key_in_progress`.
+        `weigh_in_held`: review the weigh-in first; `weigh_in_refused`: nothing was credited; `credit_spent`: the credit
+        to be reversed has been spent; `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:credit_spent', title: The credit is spent already, status: 409, code: credit_spent}
     ReviewConflict:
       description: >-
-        `weigh_in_not_held`: it never was; `weigh_in_reviewed`: another decision was taken.
+        `weigh_in_not_held`: the weigh-in was never held; `weigh_in_reviewed`: the weigh-in was already reviewed with
+        another decision.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:weigh_in_reviewed', title: It was decided already, status: 409, code: weigh_in_reviewed}
     PriceRefused:
       description: >-
-        `valid_from_past`; `valid_from_not_last`: a later price is set already; `price_negative`; `price_too_high`; `currency_unknown`; `idempotency_key_reused`.
+        `valid_from_past`; `valid_from_not_last`: a later price is already scheduled; `price_negative`;
+        `price_too_high`; `currency_unknown`; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2412,15 +2464,16 @@ components:
     ClockTime:
       type: string
       pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$'
-      description: Local time of the city.
+      description: Time of day in the city's time zone.
     WeighInState:
       type: string
-      description: '`held` waits for an operator, who makes it `released` or `refused`.'
+      description: A `held` weigh-in awaits review by an operator, after which it is `released` or `refused`.
       enum: [credited, held, released, refused]
     PointHours:
       type: object
       additionalProperties: false
-      description: From `opens` to `closes`; where `closes` is not after `opens`, it is on the next day.
+      description: >-
+        An opening period from `opens` to `closes`. If `closes` is not after `opens`, the period ends on the next day.
       required: [day, opens, closes]
       properties:
         day: {$ref: '#/components/schemas/Day'}
@@ -2432,7 +2485,7 @@ components:
       required: [material, volumeLitres]
       properties:
         material: {$ref: '#/components/schemas/Material'}
-        volumeLitres: {type: integer, format: int32, minimum: 1, maximum: 50000}
+        volumeLitres: {type: integer, format: int32, minimum: 1, maximum: 50000, description: 'Volume of the bin, in litres.'}
     NewPoint:
       type: object
       additionalProperties: false
@@ -2440,8 +2493,8 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$'}
         place: {$ref: '#/components/schemas/GeoPoint'}
-        streams: {type: array, minItems: 1, maxItems: 5, items: {$ref: '#/components/schemas/NewStream'}}
-        hours: {type: array, maxItems: 28, description: Always open without them., items: {$ref: '#/components/schemas/PointHours'}}
+        streams: {type: array, minItems: 1, maxItems: 5, items: {$ref: '#/components/schemas/NewStream'}, description: 'The bins, one per material.'}
+        hours: {type: array, maxItems: 28, description: 'Weekly opening hours. Default: always open.', items: {$ref: '#/components/schemas/PointHours'}}
     PointEdit:
       type: object
       additionalProperties: false
@@ -2449,28 +2502,30 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$'}
         place: {$ref: '#/components/schemas/GeoPoint'}
-        hours: {type: array, maxItems: 28, description: Always open without them., items: {$ref: '#/components/schemas/PointHours'}}
+        hours: {type: array, maxItems: 28, description: 'Weekly opening hours. Default: always open.', items: {$ref: '#/components/schemas/PointHours'}}
     FullAt:
       type: object
-      description: When the bin will be full if every hour brings what that hour of the week usually does (a mean whose outliers are capped).
+      description: >-
+        Forecast of when the bin will be full. It assumes that each hour adds the usual amount for that hour of the week
+        (a mean with capped outliers).
       required: [at, earliest, latest, errorPercent, hoursKnown]
       properties:
-        at: {type: string, format: date-time}
-        earliest: {type: string, format: date-time, description: One standard error sooner.}
-        latest: {type: string, format: date-time, description: One standard error later; at most four weeks ahead.}
-        errorPercent: {type: number, format: double, description: "Standard error of an hour, in percent of the bin, by the median absolute deviation."}
-        hoursKnown: {type: integer, format: int32, description: How many hours of the last four weeks it rests on.}
+        at: {type: string, format: date-time, description: Forecast time at which the bin is full.}
+        earliest: {type: string, format: date-time, description: 'The forecast time, one standard error earlier.'}
+        latest: {type: string, format: date-time, description: 'The forecast time, one standard error later. At most four weeks ahead.'}
+        errorPercent: {type: number, format: double, description: 'Standard error per hour, in percent of the bin''s volume, estimated from the median absolute deviation.'}
+        hoursKnown: {type: integer, format: int32, description: Number of hours of data from the last four weeks on which the forecast is based.}
     BinStream:
       type: object
       required: [material, volumeLitres, state]
       properties:
         material: {$ref: '#/components/schemas/Material'}
-        volumeLitres: {type: integer, format: int32}
-        state: {type: string, enum: [known, unknown], description: '`unknown` says nothing of how full it is.'}
-        fillPercent: {type: number, format: double}
-        weightGrams: {type: integer, format: int64}
-        lastReportedAt: {type: string, format: date-time}
-        ageSeconds: {type: integer, format: int64}
+        volumeLitres: {type: integer, format: int32, description: 'Volume of the bin, in litres.'}
+        state: {type: string, enum: [known, unknown], description: '`unknown` means that no recent fill level is available.'}
+        fillPercent: {type: number, format: double, description: 'Fill level, in percent of the bin''s volume.'}
+        weightGrams: {type: integer, format: int64, description: 'Weight of the bin''s contents, in grams.'}
+        lastReportedAt: {type: string, format: date-time, description: Time of the latest reading.}
+        ageSeconds: {type: integer, format: int64, description: 'Age of the latest reading, in seconds.'}
         fullAt: {$ref: '#/components/schemas/FullAt'}
         hasDevice: {type: boolean, description: The bin has a device that is not retired.}
         opensByCode: {type: boolean, description: 'Residents can get a code for the bin during opening hours: it has a device, and its material has a price.'}
@@ -2481,16 +2536,16 @@ components:
         pointId: {type: string, format: uuid}
         name: {type: string}
         place: {$ref: '#/components/schemas/GeoPoint'}
-        streams: {type: array, items: {$ref: '#/components/schemas/BinStream'}}
-        hours: {type: array, items: {$ref: '#/components/schemas/PointHours'}}
+        streams: {type: array, items: {$ref: '#/components/schemas/BinStream'}, description: 'The bins, one per material.'}
+        hours: {type: array, items: {$ref: '#/components/schemas/PointHours'}, description: Weekly opening hours. Empty if the point is always open.}
         registeredAt: {type: string, format: date-time}
-        retiredAt: {type: string, format: date-time, description: 'Nobody drops anything off there any more.'}
+        retiredAt: {type: string, format: date-time, description: Time at which the point was retired and stopped accepting drop-offs. Absent for an active point.}
     RecyclingPointPage:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/RecyclingPoint'}}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     NewDevice:
       type: object
       additionalProperties: false
@@ -2537,50 +2592,52 @@ components:
       type: object
       required: [code, count, lastAt]
       properties:
-        deviceId: {type: string, format: uuid, description: 'Absent where no registered device is named.'}
-        code: {type: string, description: 'Of messages: `unreadable`, `too_large`, `signature_missing`, `signature_wrong`, `device_unknown`, `device_retired`, `failed`. Of readings: the codes of `readings_refused`.'}
-        count: {type: integer, format: int64}
-        lastAt: {type: string, format: date-time}
+        deviceId: {type: string, format: uuid, description: The device. Absent if the message names no registered device.}
+        code: {type: string, description: 'Reason for the rejection. For messages: `unreadable`, `too_large`, `signature_missing`, `signature_wrong`, `device_unknown`, `device_retired`, `failed`. For readings: the field codes of `readings_refused`.'}
+        count: {type: integer, format: int64, description: Number of rejections on that day for this device and reason.}
+        lastAt: {type: string, format: date-time, description: Time of the latest rejection.}
     RefusedTelemetryPage:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/RefusedTelemetry'}}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     Reading:
       type: object
       additionalProperties: false
-      description: The bounds here are those of the wire; what a device can have measured is checked reading by reading.
+      description: >-
+        One measurement by a device. The bounds in this schema limit only the wire format. Each reading is also checked
+        for plausible values.
       required: [measuredAt]
       properties:
-        measuredAt: {type: string, format: date-time, description: By the device's clock.}
-        fillPercent: {type: number, format: double, minimum: -100000, maximum: 100000}
-        weightGrams: {type: integer, format: int64, minimum: -1000000000, maximum: 1000000000}
-        temperatureCelsius: {type: number, format: double, minimum: -100000, maximum: 100000}
-        tiltDegrees: {type: number, format: double, minimum: -100000, maximum: 100000}
-        batteryPercent: {type: number, format: double, minimum: -100000, maximum: 100000}
+        measuredAt: {type: string, format: date-time, description: 'Time of the measurement, by the device''s clock.'}
+        fillPercent: {type: number, format: double, minimum: -100000, maximum: 100000, description: 'Fill level, in percent of the bin''s volume.'}
+        weightGrams: {type: integer, format: int64, minimum: -1000000000, maximum: 1000000000, description: 'Weight of the bin''s contents, in grams.'}
+        temperatureCelsius: {type: number, format: double, minimum: -100000, maximum: 100000, description: 'Temperature, in degrees Celsius.'}
+        tiltDegrees: {type: number, format: double, minimum: -100000, maximum: 100000, description: 'Tilt of the bin, in degrees.'}
+        batteryPercent: {type: number, format: double, minimum: -100000, maximum: 100000, description: 'Battery charge, in percent.'}
         door: {type: string, enum: [open, closed]}
     ReadingBatch:
       type: object
       additionalProperties: false
       required: [sentAt, readings]
       properties:
-        sentAt: {type: string, format: date-time, description: The device's clock as it sends.}
+        sentAt: {type: string, format: date-time, description: 'Time of sending, by the device''s clock.'}
         readings: {type: array, minItems: 1, maxItems: 5000, items: {$ref: '#/components/schemas/Reading'}}
     RefusedReading:
       type: object
       required: [field, code]
       properties:
-        field: {type: string}
-        code: {type: string}
+        field: {type: string, description: JSON path of the rejected value.}
+        code: {type: string, description: 'Reason for the rejection, one of the field codes of `readings_refused`.'}
     ReadingsReceipt:
       type: object
       required: [kept, repeated, refused, clockOffSeconds]
       properties:
-        kept: {type: integer, format: int32}
-        repeated: {type: integer, format: int32, description: Known already.}
-        refused: {type: array, description: At most 50 of them., items: {$ref: '#/components/schemas/RefusedReading'}}
-        clockOffSeconds: {type: integer, format: int64, description: By how much the times were put right.}
+        kept: {type: integer, format: int32, description: Number of new readings stored.}
+        repeated: {type: integer, format: int32, description: Number of readings that were already stored.}
+        refused: {type: array, description: 'The rejected readings, at most 50.', items: {$ref: '#/components/schemas/RefusedReading'}}
+        clockOffSeconds: {type: integer, format: int64, description: 'Clock correction applied to the times in the batch, in seconds.'}
     Alarm:
       type: object
       required: [alarmId, pointId, material, kind, raisedAt]
@@ -2588,15 +2645,15 @@ components:
         alarmId: {type: string, format: uuid}
         pointId: {type: string, format: uuid}
         material: {$ref: '#/components/schemas/Material'}
-        kind: {type: string, enum: [fire, tilt, door], description: '`door`: open although nobody drops anything off.'}
+        kind: {type: string, enum: [fire, tilt, door], description: Kind of alarm. `door` means that the door is open without a drop-off in progress.}
         raisedAt: {type: string, format: date-time}
-        clearedAt: {type: string, format: date-time}
+        clearedAt: {type: string, format: date-time, description: Time at which the alarm was cleared. Absent while it is open.}
     AlarmPage:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Alarm'}}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     NewDropOff:
       type: object
       additionalProperties: false
@@ -2604,7 +2661,7 @@ components:
       properties:
         pointId: {type: string, format: uuid}
         material: {$ref: '#/components/schemas/Material'}
-        pieces: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'So many bottles or cans, as the resident counts them. What the bin counts goes before.'}
+        pieces: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'Number of bottles or cans, as counted by the resident. The bin''s own count takes precedence.'}
     DropOff:
       type: object
       required: [dropOffId, residentId, pointId, material, state, createdAt, expiresAt]
@@ -2613,8 +2670,8 @@ components:
         residentId: {type: string, format: uuid}
         pointId: {type: string, format: uuid}
         material: {$ref: '#/components/schemas/Material'}
-        state: {type: string, enum: [awaiting, opened, closed, expired, weighed]}
-        code: {type: string, description: While it can be entered.}
+        state: {type: string, enum: [awaiting, opened, closed, expired, weighed], description: '`awaiting`: the code has not been entered. `opened`: the bin is open. `expired`: the code was not entered in time. `closed`: the opening time ended without a weigh-in. `weighed`: the weigh-in is recorded.'}
+        code: {type: string, description: The code that opens the bin. Present only while it is valid.}
         createdAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}
     EnteredCode:
@@ -2622,35 +2679,38 @@ components:
       additionalProperties: false
       required: [code]
       properties:
-        code: {type: string, pattern: '^[0-9]{6}$'}
+        code: {type: string, pattern: '^[0-9]{6}$', description: The code that the resident entered at the bin.}
     BinOpening:
       type: object
       required: [dropOffId, material, openUntil]
       properties:
         dropOffId: {type: string, format: uuid}
         material: {$ref: '#/components/schemas/Material'}
-        openUntil: {type: string, format: date-time}
+        openUntil: {type: string, format: date-time, description: Time until which the bin is open for this drop-off.}
     NewWeighIn:
       type: object
       additionalProperties: false
       required: [dropOffId, weightGrams, weighedAt]
       properties:
         dropOffId: {type: string, format: uuid}
-        weightGrams: {type: integer, format: int64, minimum: 1, maximum: 2000000}
-        barcodes: {type: array, maxItems: 200, description: Where the bin reads those of single items., items: {type: string, minLength: 4, maxLength: 64, pattern: '^[A-Za-z0-9-]{4,64}$'}}
-        weighedAt: {type: string, format: date-time}
-        pieces: {type: integer, format: int32, minimum: 0, maximum: 1000, description: Where the bin counts them.}
+        weightGrams: {type: integer, format: int64, minimum: 1, maximum: 2000000, description: 'Weight of the drop-off, in grams.'}
+        barcodes: {type: array, maxItems: 200, description: 'Barcodes of individual items, if the bin scans them.', items: {type: string, minLength: 4, maxLength: 64, pattern: '^[A-Za-z0-9-]{4,64}$'}}
+        weighedAt: {type: string, format: date-time, description: 'Time of weighing, which determines the price.'}
+        pieces: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'Number of pieces, if the bin counts them.'}
     HoldReason:
       type: string
-      description: '`too_heavy` for one drop-off; `too_often`, `too_much` in 24 hours; `barcode_seen` before; `too_light` for so many pieces.'
+      description: >-
+        Why a weigh-in is held. `too_heavy`: over the weight limit for one drop-off. `too_often`, `too_much`: over the
+        count or weight limit for 24 hours. `barcode_seen`: a barcode was scanned before. `too_light`: the weight is too
+        low for the number of pieces.
       enum: [too_heavy, too_often, too_much, barcode_seen, too_light]
     WeighInChange:
       type: object
       required: [correctionId, weightBefore, weightAfter, creditedBefore, creditedAfter, reason, at]
       properties:
         correctionId: {type: string, format: uuid}
-        weightBefore: {type: integer, format: int64}
-        weightAfter: {type: integer, format: int64}
+        weightBefore: {type: integer, format: int64, description: 'Weight before the correction, in grams.'}
+        weightAfter: {type: integer, format: int64, description: 'Weight after the correction, in grams.'}
         creditedBefore: {$ref: '#/components/schemas/Money'}
         creditedAfter: {$ref: '#/components/schemas/Money'}
         reason: {type: string}
@@ -2666,30 +2726,30 @@ components:
         residentId: {type: string, format: uuid}
         pointId: {type: string, format: uuid}
         material: {$ref: '#/components/schemas/Material'}
-        weightGrams: {type: integer, format: int64}
+        weightGrams: {type: integer, format: int64, description: 'Weight of the drop-off, in grams.'}
         perKilogram: {$ref: '#/components/schemas/Money'}
         credited: {$ref: '#/components/schemas/Money'}
         state: {$ref: '#/components/schemas/WeighInState'}
-        reasons: {type: array, items: {$ref: '#/components/schemas/HoldReason'}}
-        weighedAt: {type: string, format: date-time}
-        recordedAt: {type: string, format: date-time}
+        reasons: {type: array, items: {$ref: '#/components/schemas/HoldReason'}, description: The fraud limits that the weigh-in exceeded. Empty if it was never held.}
+        weighedAt: {type: string, format: date-time, description: 'Time of weighing, which determines the price.'}
+        recordedAt: {type: string, format: date-time, description: Time at which the service recorded the weigh-in.}
         corrections: {type: array, items: {$ref: '#/components/schemas/WeighInChange'}}
-        pieces: {type: integer, format: int32, description: Where they were counted.}
-        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'The deposit of each, credited beside what the weight is worth.'}
+        pieces: {type: integer, format: int32, description: Number of pieces. Absent if they were not counted.}
+        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit per piece, credited in addition to the amount for the weight.'}
     WeighInPage:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/WeighIn'}}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     WeighInCorrection:
       type: object
       additionalProperties: false
       required: [weightGrams, reason]
       properties:
-        weightGrams: {type: integer, format: int64, minimum: 0, maximum: 2000000}
+        weightGrams: {type: integer, format: int64, minimum: 0, maximum: 2000000, description: 'Corrected weight, in grams.'}
         reason: {type: string, minLength: 3, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$'}
-        pieces: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'Left out, they stay as they are.'}
+        pieces: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'Corrected number of pieces. Default: unchanged.'}
     WeighInReview:
       type: object
       additionalProperties: false
@@ -2709,10 +2769,10 @@ components:
       type: object
       required: [entryId, account, kind, reference, amount, at]
       properties:
-        entryId: {type: string, format: uuid, description: The journal that it is a line of.}
-        account: {type: string, enum: [credit, held, reserved]}
+        entryId: {type: string, format: uuid, description: ID of the ledger journal that this entry belongs to.}
+        account: {type: string, enum: [credit, held, reserved], description: 'The balance that the entry changes: spendable (`credit`), awaiting review (`held`) or reserved for orders (`reserved`).'}
         kind: {type: string}
-        reference: {type: string, description: 'The weigh-in, the correction, the pickup, or the change of a pickup.'}
+        reference: {type: string, description: 'ID of the weigh-in, correction, pickup or pickup amendment that caused the entry.'}
         amount: {$ref: '#/components/schemas/Money'}
         at: {type: string, format: date-time}
     CreditEntryPage:
@@ -2720,14 +2780,14 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/CreditEntry'}}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     UnderWay:
       type: object
       required: [what, id]
       properties:
-        what: {type: string, enum: [pickup, drop_off, order_credit], description: '`order_credit` has the id of the order.'}
+        what: {type: string, enum: [pickup, drop_off, order_credit], description: 'Kind of activity. For `order_credit`, the ID is that of the order.'}
         id: {type: string, format: uuid}
-        until: {type: string, format: date-time}
+        until: {type: string, format: date-time, description: Expected end of the activity.}
     UnderWayList:
       type: object
       required: [items]
@@ -2740,8 +2800,8 @@ components:
       properties:
         material: {$ref: '#/components/schemas/Material'}
         perKilogram: {$ref: '#/components/schemas/Money'}
-        validFrom: {type: string, format: date-time}
-        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit of each bottle or can, beside the weight.'}
+        validFrom: {type: string, format: date-time, description: Time from which the price applies.}
+        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit per bottle or can, paid in addition to the weight. Default: none.'}
     CurrentMaterialPrice:
       type: object
       additionalProperties: false
@@ -2755,9 +2815,9 @@ components:
       properties:
         material: {$ref: '#/components/schemas/Material'}
         perKilogram: {$ref: '#/components/schemas/Money'}
-        validFrom: {type: string, format: date-time}
-        validUntil: {type: string, format: date-time}
-        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit of each bottle or can, beside the weight.'}
+        validFrom: {type: string, format: date-time, description: Time from which the price applies.}
+        validUntil: {type: string, format: date-time, description: Time at which the next price starts. Absent for the latest price.}
+        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit per bottle or can, paid in addition to the weight. Default: none.'}
     MaterialPriceList:
       type: object
       required: [items]
@@ -2765,7 +2825,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/MaterialPrice'}}
     PickupItemKind:
       type: string
-      description: An appliance is taken by a licensed crew only.
+      description: Kind of item. Only a licensed crew can collect an appliance.
       enum: [bulky, appliance]
     PickupCondition:
       type: string
@@ -2785,10 +2845,10 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$'}
         kind: {$ref: '#/components/schemas/PickupItemKind'}
-        litres: {type: integer, format: int32, minimum: 1, maximum: 20000}
-        weightGrams: {type: integer, format: int32, minimum: 1, maximum: 2000000}
-        twoPersons: {type: boolean, description: Two are needed to carry it.}
-        terms: {type: array, minItems: 1, maxItems: 2, items: {$ref: '#/components/schemas/PickupTerms'}}
+        litres: {type: integer, format: int32, minimum: 1, maximum: 20000, description: 'Volume of one item, in litres.'}
+        weightGrams: {type: integer, format: int32, minimum: 1, maximum: 2000000, description: 'Weight of one item, in grams.'}
+        twoPersons: {type: boolean, description: Carrying the item takes two people.}
+        terms: {type: array, minItems: 1, maxItems: 2, items: {$ref: '#/components/schemas/PickupTerms'}, description: Price or credit for each condition in which the item is accepted.}
     PickupItem:
       type: object
       required: [code, name, kind, litres, weightGrams, twoPersons, terms]
@@ -2796,11 +2856,11 @@ components:
         code: {type: string}
         name: {type: string}
         kind: {$ref: '#/components/schemas/PickupItemKind'}
-        litres: {type: integer, format: int32}
-        weightGrams: {type: integer, format: int32}
-        twoPersons: {type: boolean}
-        terms: {type: array, items: {$ref: '#/components/schemas/PickupTerms'}}
-        retiredAt: {type: string, format: date-time, description: Nobody books it any more.}
+        litres: {type: integer, format: int32, description: 'Volume of one item, in litres.'}
+        weightGrams: {type: integer, format: int32, description: 'Weight of one item, in grams.'}
+        twoPersons: {type: boolean, description: Carrying the item takes two people.}
+        terms: {type: array, items: {$ref: '#/components/schemas/PickupTerms'}, description: Price or credit for each condition in which the item is accepted.}
+        retiredAt: {type: string, format: date-time, description: Time at which the item was retired and could no longer be booked. Absent for an active item.}
     PickupItemList:
       type: object
       required: [items]
@@ -2812,16 +2872,16 @@ components:
       required: [window, capacity]
       properties:
         window: {$ref: '#/components/schemas/TimeWindow'}
-        capacity: {type: integer, format: int32, minimum: 1, maximum: 1000}
+        capacity: {type: integer, format: int32, minimum: 1, maximum: 1000, description: Maximum number of pickups.}
     PickupSlot:
       type: object
       required: [slotId, window, capacity, free, closed]
       properties:
         slotId: {type: string, format: uuid}
         window: {$ref: '#/components/schemas/TimeWindow'}
-        capacity: {type: integer, format: int32}
-        free: {type: integer, format: int32}
-        closed: {type: boolean}
+        capacity: {type: integer, format: int32, description: Maximum number of pickups.}
+        free: {type: integer, format: int32, description: Number of pickups that can still be booked.}
+        closed: {type: boolean, description: A closed slot takes no new bookings.}
         bookableUntil: {type: string, format: date-time, description: 'Pickups must be requested before this time. Default: two hours before the start.'}
     PickupSlotEdit:
       type: object
@@ -2849,23 +2909,23 @@ components:
     Standing:
       type: object
       additionalProperties: false
-      description: Where the items stand.
+      description: Where the items are located, and how the crew reaches them.
       required: [floor, lift, where, assisted]
       properties:
-        floor: {type: integer, format: int32, minimum: -5, maximum: 150}
-        lift: {type: boolean, description: One into which they fit.}
-        where: {type: string, enum: [kerbside, door, inside]}
-        assisted: {type: boolean, description: The resident cannot help to carry.}
-        note: {type: string, maxLength: 200}
+        floor: {type: integer, format: int32, minimum: -5, maximum: 150, description: 'Floor on which the items are located. Without a lift, a carrying fee is charged per floor.'}
+        lift: {type: boolean, description: The building has a lift that is large enough for the items.}
+        where: {type: string, enum: [kerbside, door, inside], description: Where the crew collects the items.}
+        assisted: {type: boolean, description: The resident cannot help to carry the items.}
+        note: {type: string, maxLength: 200, description: Instructions for the crew.}
     WishedItem:
       type: object
       additionalProperties: false
       required: [code, condition, quantity]
       properties:
-        code: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9-]{1,39}$'}
+        code: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9-]{1,39}$', description: Item code in the catalogue.}
         condition: {$ref: '#/components/schemas/PickupCondition'}
         quantity: {type: integer, format: int32, minimum: 1, maximum: 1000}
-        photos: {type: array, maxItems: 5, description: References into the object store., items: {type: string, minLength: 8, maxLength: 200, pattern: '^[A-Za-z0-9][A-Za-z0-9/_.-]{7,199}$'}}
+        photos: {type: array, maxItems: 5, description: References to photos in the object store., items: {type: string, minLength: 8, maxLength: 200, pattern: '^[A-Za-z0-9][A-Za-z0-9/_.-]{7,199}$'}}
     PickupWish:
       type: object
       additionalProperties: false
@@ -2877,7 +2937,7 @@ components:
       type: object
       required: [line, code, name, condition, quantity, price, credit]
       properties:
-        line: {type: integer, format: int32}
+        line: {type: integer, format: int32, description: Line number in the pickup.}
         code: {type: string}
         name: {type: string}
         condition: {$ref: '#/components/schemas/PickupCondition'}
@@ -2890,32 +2950,34 @@ components:
       properties:
         lines: {type: array, items: {$ref: '#/components/schemas/QuotedLine'}}
         carrying: {$ref: '#/components/schemas/Money'}
-        price: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Of all lines, with the carrying.'}
-        credit: {allOf: [{$ref: '#/components/schemas/Money'}], description: Credited when collected.}
-        litres: {type: integer, format: int64}
-        weightGrams: {type: integer, format: int64}
+        price: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Total price of all lines, including the carrying fee.'}
+        credit: {allOf: [{$ref: '#/components/schemas/Money'}], description: Amount credited to the resident on collection.}
+        litres: {type: integer, format: int64, description: 'Total volume, in litres.'}
+        weightGrams: {type: integer, format: int64, description: 'Total weight, in grams.'}
     NewPickup:
       type: object
       additionalProperties: false
       required: [place, address, standing, items, slotId]
       properties:
-        residentId: {type: string, format: uuid, description: For whom; needed of an agent.}
+        residentId: {type: string, format: uuid, description: The resident who the pickup is for. Required if the caller is an agent.}
         place: {$ref: '#/components/schemas/GeoPoint'}
-        address: {type: string, minLength: 1, maxLength: 300, pattern: '^[\s\S]*\S[\s\S]*$', description: Shown to the crew; forgotten 30 days after the end.}
+        address: {type: string, minLength: 1, maxLength: 300, pattern: '^[\s\S]*\S[\s\S]*$', description: Address shown to the crew. Erased 30 days after the pickup ends.}
         standing: {$ref: '#/components/schemas/Standing'}
         items: {type: array, minItems: 1, maxItems: 50, items: {$ref: '#/components/schemas/WishedItem'}}
         slotId: {type: string, format: uuid}
-        contact: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$', description: 'Whom the crew asks for; forgotten with the address.'}
-        photoIds: {type: array, maxItems: 10, description: 'Photos that dispatch-service keeps.', items: {type: string, format: uuid}}
+        contact: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$', description: Contact person for the crew. Erased together with the address.}
+        photoIds: {type: array, maxItems: 10, description: IDs of photos stored in dispatch-service., items: {type: string, format: uuid}}
     PickupState:
       type: string
-      description: '`missed`: nobody came, and it is planned again; `not_collected`: `reason` says why; `lapsed` and everything at the city''s fault is refunded.'
+      description: >-
+        `missed`: the crew did not come, and the pickup is planned again. `not_collected`: `reason` gives the cause. The
+        price is refunded for `lapsed` and whenever the city is at fault.
       enum: [held, booked, missed, collected, not_collected, cancelled, expired]
     PickupLine:
       type: object
       required: [line, code, name, condition, quantity, price, credit, photos, state]
       properties:
-        line: {type: integer, format: int32}
+        line: {type: integer, format: int32, description: Line number in the pickup.}
         code: {type: string}
         name: {type: string}
         condition: {$ref: '#/components/schemas/PickupCondition'}
@@ -2935,7 +2997,7 @@ components:
         pickupId: {type: string, format: uuid}
         residentId: {type: string, format: uuid}
         place: {$ref: '#/components/schemas/GeoPoint'}
-        address: {type: string, description: Until it is forgotten.}
+        address: {type: string, description: The pickup address. Absent after it is erased.}
         standing: {$ref: '#/components/schemas/Standing'}
         lines: {type: array, items: {$ref: '#/components/schemas/PickupLine'}}
         slotId: {type: string, format: uuid}
@@ -2945,42 +3007,44 @@ components:
         payment: {$ref: '#/components/schemas/PickupPayment'}
         state: {$ref: '#/components/schemas/PickupState'}
         paymentState: {$ref: '#/components/schemas/PickupPaymentState'}
-        paymentDue: {$ref: '#/components/schemas/Money', description: 'So much of the price is taken, or was to be taken, through the payment provider: of `capturing`, `captured` and `capture_refused`.'}
-        paymentRefusal: {type: string, description: 'Why, in the words of the payment provider: of `refused` and `capture_refused`.'}
-        reason: {type: string, enum: [no_access, refused, lapsed, payment_refused], description: 'Of `not_collected`; of `cancelled` if it was not the wish of anybody.'}
-        heldUntil: {type: string, format: date-time}
+        paymentDue: {$ref: '#/components/schemas/Money', description: 'Amount captured, or to be captured, through the payment provider. Present when `paymentState` is `capturing`, `captured` or `capture_refused`.'}
+        paymentRefusal: {type: string, description: The payment provider's reason for declining. Present when `paymentState` is `refused` or `capture_refused`.}
+        reason: {type: string, enum: [no_access, refused, lapsed, payment_refused], description: 'Why the pickup is `not_collected`, or why it is `cancelled` without a cancellation request.'}
+        heldUntil: {type: string, format: date-time, description: Deadline for confirming a held pickup.}
         createdAt: {type: string, format: date-time}
         endedAt: {type: string, format: date-time}
-        contact: {type: string, description: Until it is forgotten.}
-        photoIds: {type: array, description: Until they are forgotten., items: {type: string, format: uuid}}
+        contact: {type: string, description: Contact person for the crew. Absent after it is erased.}
+        photoIds: {type: array, description: IDs of the photos. Absent after they are erased., items: {type: string, format: uuid}}
     PickupPaymentState:
       type: string
-      description: 'Where the price stands at the payment provider, if it is paid there. `capture_refused`: the provider never pays what it held, so what is due is unpaid, for an operator to ask for.'
+      description: >-
+        State of the payment at the payment provider, if the pickup is paid through one. `capture_refused`: the provider
+        permanently declined to pay the held amount, so the amount due is unpaid and an operator must collect it.
       enum: [pending, authorised, refused, capturing, captured, capture_refused, doubtful, releasing, released, never_held]
     PickupPage:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Pickup'}}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     PickupConfirmation:
       type: object
       additionalProperties: false
       required: [payment]
       properties:
-        payment: {type: string, enum: [credit, at_door, provider]}
-        token: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]*$', writeOnly: true, description: 'What the wallet or card gave to pay with; for `provider`.'}
+        payment: {type: string, enum: [credit, at_door, provider], description: 'Payment method: the resident''s recycling credit, payment to the crew at the door, or the payment provider.'}
+        token: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]*$', writeOnly: true, description: Payment token from the wallet or card. Required for `provider`.}
     PickupAmendment:
       type: object
       additionalProperties: false
       properties:
         slotId: {type: string, format: uuid}
         standing: {$ref: '#/components/schemas/Standing'}
-        address: {type: string, minLength: 1, maxLength: 300, pattern: '^[\s\S]*\S[\s\S]*$', description: 'The same place, told better; until the crew was there.'}
-        items: {type: array, description: 'All of them; left out or empty, they stay.', maxItems: 50, items: {$ref: '#/components/schemas/WishedItem'}}
-        note: {type: string, minLength: 1, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$', description: 'As in `standing`; until the crew was there.'}
-        contact: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$', description: 'Whom the crew asks for; until the crew was there.'}
-        photoIds: {type: array, maxItems: 10, description: 'All of them; left out or empty, they stay.', items: {type: string, format: uuid}}
+        address: {type: string, minLength: 1, maxLength: 300, pattern: '^[\s\S]*\S[\s\S]*$', description: 'A more precise address for the same location. Can be changed until the crew''s visit. Default: unchanged.'}
+        items: {type: array, description: 'The complete new list of items. If omitted or empty, the items do not change.', maxItems: 50, items: {$ref: '#/components/schemas/WishedItem'}}
+        note: {type: string, minLength: 1, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$', description: 'Replaces the note in `standing`. Can be changed until the crew''s visit. Default: unchanged.'}
+        contact: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$', description: 'Contact person for the crew. Can be changed until the crew''s visit. Default: unchanged.'}
+        photoIds: {type: array, maxItems: 10, description: 'The complete new list of photo IDs. If omitted or empty, the photos do not change.', items: {type: string, format: uuid}}
     CancelTerms:
       type: object
       required: [cancellable, refund, fee]
@@ -2988,7 +3052,7 @@ components:
         cancellable: {type: boolean}
         refund: {$ref: '#/components/schemas/Money'}
         fee: {$ref: '#/components/schemas/Money'}
-        freeUntil: {type: string, format: date-time}
+        freeUntil: {type: string, format: date-time, description: Time until which cancellation is free.}
     PickupCancellation:
       type: object
       additionalProperties: false
@@ -3001,9 +3065,9 @@ components:
       required: [outcome]
       properties:
         outcome: {type: string, enum: [collected, partly, refused, no_access]}
-        refusedLines: {type: array, maxItems: 50, description: 'Of `partly`: their numbers.', items: {type: integer, format: int32, minimum: 1, maximum: 50}}
+        refusedLines: {type: array, maxItems: 50, description: 'Numbers of the refused lines, for the outcome `partly`.', items: {type: integer, format: int32, minimum: 1, maximum: 50}}
         reason: {type: string, minLength: 3, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$'}
-        happenedAt: {type: string, format: date-time, description: 'When it was done, at most 24 hours ago; now, if left out.'}
+        happenedAt: {type: string, format: date-time, description: 'Time of the action, at most 24 hours ago. Default: now.'}
     TimeWindow: {$ref: 'common.yaml#/components/schemas/TimeWindow'}
     NewPlant:
       type: object
@@ -3039,11 +3103,11 @@ components:
         shiftStart: {$ref: '#/components/schemas/ClockTime'}
         shiftEnd: {$ref: '#/components/schemas/ClockTime'}
         breakStart: {$ref: '#/components/schemas/ClockTime'}
-        breakMinutes: {type: integer, format: int32, minimum: 1, maximum: 240}
-        maxKilograms: {type: integer, format: int32, minimum: 1, maximum: 40000}
-        maxLitres: {type: integer, format: int32, minimum: 1, maximum: 100000}
-        materials: {type: array, maxItems: 5, description: Which it may load together., items: {$ref: '#/components/schemas/Material'}}
-        skills: {type: array, maxItems: 3, description: '`appliance`: it has the licence; `two_persons`: they are two.', items: {$ref: '#/components/schemas/CrewSkill'}}
+        breakMinutes: {type: integer, format: int32, minimum: 1, maximum: 240, description: 'Length of the break, in minutes. Must be given together with `breakStart`. Default: no break.'}
+        maxKilograms: {type: integer, format: int32, minimum: 1, maximum: 40000, description: 'Maximum load of the vehicle, in kilograms.'}
+        maxLitres: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'Maximum load of the vehicle, in litres.'}
+        materials: {type: array, maxItems: 5, description: Materials that the vehicle may carry together., items: {$ref: '#/components/schemas/Material'}}
+        skills: {type: array, maxItems: 3, description: '`appliance`: the crew is licensed to collect appliances. `two_persons`: the crew has two members.', items: {$ref: '#/components/schemas/CrewSkill'}}
     Crew:
       type: object
       required: [crewId, name, depot, plantId, shiftStart, shiftEnd, maxKilograms, maxLitres, materials, skills, shift]
@@ -3055,12 +3119,12 @@ components:
         shiftStart: {$ref: '#/components/schemas/ClockTime'}
         shiftEnd: {$ref: '#/components/schemas/ClockTime'}
         breakStart: {$ref: '#/components/schemas/ClockTime'}
-        breakMinutes: {type: integer, format: int32, minimum: 1, maximum: 240}
-        maxKilograms: {type: integer, format: int32, minimum: 1, maximum: 40000}
-        maxLitres: {type: integer, format: int32, minimum: 1, maximum: 100000}
-        materials: {type: array, maxItems: 5, description: Which it may load together., items: {$ref: '#/components/schemas/Material'}}
-        skills: {type: array, maxItems: 3, description: '`appliance`: it has the licence; `two_persons`: they are two.', items: {$ref: '#/components/schemas/CrewSkill'}}
-        shift: {type: string, enum: [not_started, started, ended], description: Of today.}
+        breakMinutes: {type: integer, format: int32, minimum: 1, maximum: 240, description: 'Length of the break, in minutes. Must be given together with `breakStart`. Default: no break.'}
+        maxKilograms: {type: integer, format: int32, minimum: 1, maximum: 40000, description: 'Maximum load of the vehicle, in kilograms.'}
+        maxLitres: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'Maximum load of the vehicle, in litres.'}
+        materials: {type: array, maxItems: 5, description: Materials that the vehicle may carry together., items: {$ref: '#/components/schemas/Material'}}
+        skills: {type: array, maxItems: 3, description: '`appliance`: the crew is licensed to collect appliances. `two_persons`: the crew has two members.', items: {$ref: '#/components/schemas/CrewSkill'}}
+        shift: {type: string, enum: [not_started, started, ended], description: State of today's shift.}
         retiredAt: {type: string, format: date-time}
     CrewList:
       type: object
@@ -3069,7 +3133,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Crew'}}
     CollectionJobState:
       type: string
-      description: '`void`: the pickup was cancelled, or has lapsed.'
+      description: State of a collection job. `void` means that the pickup was cancelled or has expired.
       enum: [open, collected, refused, void]
     CollectionCause:
       type: object
@@ -3079,7 +3143,9 @@ components:
         cause: {type: string, enum: [full, soon_full]}
     UnplannedWhy:
       type: string
-      description: '`awaits_unloading`: there is no room for it before somebody has unloaded; `out_of_reach`: no crew gets there in its time and back.'
+      description: >-
+        Why a job is on no route. `awaits_unloading`: no vehicle has room until one unloads. `out_of_reach`: no crew can
+        get there and back in the time available.
       enum: [no_crew, skills_missing, too_large, out_of_reach, no_time_left, awaits_unloading]
     CollectionJob:
       type: object
@@ -3089,16 +3155,16 @@ components:
         pointId: {type: string, format: uuid}
         pickupId: {type: string, format: uuid}
         state: {$ref: '#/components/schemas/CollectionJobState'}
-        urgency: {type: integer, format: int32, description: 'From 1 to 10, which is full or missed: where not all can be done, the less urgent are left.'}
-        bins: {type: array, items: {$ref: '#/components/schemas/CollectionCause'}}
+        urgency: {type: integer, format: int32, description: 'Priority from 1 to 10, where 10 is a full bin or a missed pickup. If not all jobs fit, those with lower priority stay unplanned.'}
+        bins: {type: array, items: {$ref: '#/components/schemas/CollectionCause'}, description: 'The bins that need emptying, each with the cause.'}
         unplanned: {$ref: '#/components/schemas/UnplannedWhy'}
-        raisedAt: {type: string, format: date-time}
+        raisedAt: {type: string, format: date-time, description: Time at which the job was created.}
     CollectionJobPage:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/CollectionJob'}}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     StopOutcome:
       type: string
       enum: [collected, partly, refused, no_access]
@@ -3106,13 +3172,13 @@ components:
       type: object
       required: [line, name, quantity]
       properties:
-        line: {type: integer, format: int32}
+        line: {type: integer, format: int32, description: Line number in the pickup.}
         name: {type: string}
         quantity: {type: integer, format: int32}
         price: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'This line''s part of `dueAtDoor`, which is not due if the crew leaves the line behind.'}
     Stop:
       type: object
-      description: Of a point with what is in its bins, or of a pickup with its items.
+      description: A stop at a recycling point, with the materials in its bins, or at a pickup, with its items.
       required: [stopId, jobId, crewId, place, materials, plannedAt, state]
       properties:
         stopId: {type: string, format: uuid}
@@ -3121,21 +3187,21 @@ components:
         pointId: {type: string, format: uuid}
         pickupId: {type: string, format: uuid}
         place: {$ref: '#/components/schemas/GeoPoint'}
-        name: {type: string, description: 'Of the point, or whom to ask for.'}
+        name: {type: string, description: 'Name of the point, or of the pickup''s contact person.'}
         address: {type: string}
         note: {type: string}
-        standing: {$ref: '#/components/schemas/Standing', description: 'Where the items stand, and whether there is a lift.'}
+        standing: {$ref: '#/components/schemas/Standing', description: 'Where the items are located, and whether there is a lift.'}
         materials: {type: array, items: {$ref: '#/components/schemas/Material'}}
         items: {type: array, items: {$ref: '#/components/schemas/StopItem'}}
         dueAtDoor: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'What the resident pays the crew. Absent if the pickup is free, prepaid or was not collected.'}
-        plannedAt: {type: string, format: date-time, description: When the work there is to begin.}
-        state: {type: string, enum: [planned, arrived, finished, dropped], description: '`dropped`: it was planned otherwise.'}
+        plannedAt: {type: string, format: date-time, description: Planned start of the work at the stop.}
+        state: {type: string, enum: [planned, arrived, finished, dropped], description: State of the stop. `dropped` means that replanning removed it from the route.}
         outcome: {$ref: '#/components/schemas/StopOutcome'}
-        weightGrams: {type: integer, format: int64}
+        weightGrams: {type: integer, format: int64, description: 'Loaded weight, in grams.'}
         reason: {type: string}
         photo: {type: string}
-        photoIds: {type: array, description: What the crew photographed., items: {type: string, format: uuid}}
-        itemPhotoIds: {type: array, description: What the resident photographed of what is to be fetched., items: {type: string, format: uuid}}
+        photoIds: {type: array, description: IDs of the crew's photos., items: {type: string, format: uuid}}
+        itemPhotoIds: {type: array, description: IDs of the resident's photos of the items., items: {type: string, format: uuid}}
     StopReceipt:
       type: object
       required: [stop]
@@ -3153,7 +3219,7 @@ components:
       required: [crewId, metres, load, stops]
       properties:
         crewId: {type: string, format: uuid}
-        metres: {type: integer, format: int64, description: 'Along the streets, from where the crew is by its plant to the depot.'}
+        metres: {type: integer, format: int64, description: 'Street distance from the crew''s position via its plant to the depot, in metres.'}
         load: {$ref: '#/components/schemas/CrewLoad'}
         stops: {type: array, items: {$ref: '#/components/schemas/Stop'}}
     Unloading:
@@ -3176,25 +3242,27 @@ components:
       required: [routes, unplanned]
       properties:
         routes: {type: array, items: {$ref: '#/components/schemas/CrewRoute'}}
-        unplanned: {type: array, items: {$ref: '#/components/schemas/UnplannedJob'}}
+        unplanned: {type: array, items: {$ref: '#/components/schemas/UnplannedJob'}, description: 'Jobs that are on no route, each with the reason.'}
     Deed:
       type: object
       additionalProperties: false
-      description: Told by a page that may have been without a connection; what is told later counts when it was done.
+      description: >-
+        An action reported by an app that may have been offline. An action reported later takes effect at the time it
+        was done.
       properties:
-        happenedAt: {type: string, format: date-time, description: 'When it was done, at most 24 hours ago; now, if left out.'}
+        happenedAt: {type: string, format: date-time, description: 'Time of the action, at most 24 hours ago. Default: now.'}
     StopOutcomeReport:
       type: object
       additionalProperties: false
       required: [outcome]
       properties:
         outcome: {$ref: '#/components/schemas/StopOutcome'}
-        weightGrams: {type: integer, format: int64, minimum: 0, maximum: 40000000}
-        refusedLines: {type: array, maxItems: 50, items: {type: integer, format: int32, minimum: 1, maximum: 50}}
-        reason: {type: string, minLength: 3, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$'}
-        photo: {type: string, minLength: 8, maxLength: 200, pattern: '^[A-Za-z0-9][A-Za-z0-9/_.-]{7,199}$', description: 'A reference into the object store. `photoIds` do as well.'}
-        photoIds: {type: array, maxItems: 10, description: 'Photos that dispatch-service keeps.', items: {type: string, format: uuid}}
-        happenedAt: {type: string, format: date-time, description: 'When it was done, at most 24 hours ago; now, if left out.'}
+        weightGrams: {type: integer, format: int64, minimum: 0, maximum: 40000000, description: 'Loaded weight, in grams. Required for a collection at a point.'}
+        refusedLines: {type: array, maxItems: 50, items: {type: integer, format: int32, minimum: 1, maximum: 50}, description: 'Numbers of the refused pickup lines, for the outcome `partly`.'}
+        reason: {type: string, minLength: 3, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$', description: Why the collection was incomplete or failed.}
+        photo: {type: string, minLength: 8, maxLength: 200, pattern: '^[A-Za-z0-9][A-Za-z0-9/_.-]{7,199}$', description: Reference to a photo in the object store. `photoIds` can be used instead.}
+        photoIds: {type: array, maxItems: 10, description: IDs of photos stored in dispatch-service., items: {type: string, format: uuid}}
+        happenedAt: {type: string, format: date-time, description: 'Time of the action, at most 24 hours ago. Default: now.'}
     WasteStream:
       type: string
       enum: [paper, plastic, metal, glass, textiles, bulky, appliance]
@@ -3209,43 +3277,43 @@ components:
       required: [entryId, giver, taker, stream, acceptedGrams, refusedGrams, place, at, parents, hash]
       properties:
         entryId: {type: string, format: uuid}
-        giver: {type: string, description: 'Such as `crew:ID`.'}
-        taker: {type: string}
+        giver: {type: string, description: 'The party that handed the waste over, such as `crew:ID`.'}
+        taker: {type: string, description: 'The receiving party, such as `plant:ID`.'}
         stream: {$ref: '#/components/schemas/WasteStream'}
         item: {type: string}
         pickupId: {type: string, format: uuid}
-        acceptedGrams: {type: integer, format: int64}
-        refusedGrams: {type: integer, format: int64}
+        acceptedGrams: {type: integer, format: int64, description: 'Accepted weight, in grams.'}
+        refusedGrams: {type: integer, format: int64, description: 'Refused weight, in grams.'}
         reason: {type: string}
         proof: {type: string}
         place: {$ref: '#/components/schemas/GeoPoint'}
         at: {type: string, format: date-time}
-        parents: {type: array, description: Where it came from; goods merge and part., items: {$ref: '#/components/schemas/CustodyParent'}}
-        hash: {type: string, description: 'SHA-256, of all that is above and of the hashes of its parents.'}
+        parents: {type: array, description: The preceding entries. Loads can be merged and split., items: {$ref: '#/components/schemas/CustodyParent'}}
+        hash: {type: string, description: SHA-256 of the entry's fields and of its parents' hashes.}
     CustodyEntryPage:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/CustodyEntry'}}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     Certificate:
       type: object
       required: [pickupId, residentId, atPlant, entries]
       properties:
         pickupId: {type: string, format: uuid}
         residentId: {type: string, format: uuid}
-        atPlant: {type: boolean, description: All of it has reached a plant.}
+        atPlant: {type: boolean, description: All items have reached a plant.}
         entries: {type: array, items: {$ref: '#/components/schemas/CustodyEntry'}}
     StreamBalance:
       type: object
       required: [stream, inGrams, outGrams, stockGrams, refusedGrams, balanced]
       properties:
         stream: {$ref: '#/components/schemas/WasteStream'}
-        inGrams: {type: integer, format: int64, description: What was brought.}
-        outGrams: {type: integer, format: int64, description: What was passed on.}
-        stockGrams: {type: integer, format: int64}
-        refusedGrams: {type: integer, format: int64, description: What was brought and not taken.}
-        balanced: {type: boolean}
+        inGrams: {type: integer, format: int64, description: 'Weight brought to the plant, in grams.'}
+        outGrams: {type: integer, format: int64, description: 'Weight passed on by the plant, in grams.'}
+        stockGrams: {type: integer, format: int64, description: 'Weight in stock at the plant, in grams.'}
+        refusedGrams: {type: integer, format: int64, description: 'Weight brought to the plant and refused, in grams.'}
+        balanced: {type: boolean, description: The ledger and the stock agree.}
     PlantBalance:
       type: object
       required: [plantId, streams]
@@ -3257,15 +3325,15 @@ components:
       additionalProperties: false
       required: [giverKind, giverId, takerKind, takerId, stream, acceptedGrams, refusedGrams, place]
       properties:
-        giverKind: {type: string, enum: [depot, plant], description: A depot has the id of its crew.}
+        giverKind: {type: string, enum: [depot, plant], description: Kind of giver. A depot is identified by its crew's ID.}
         giverId: {type: string, format: uuid}
         takerKind: {type: string, enum: [plant, processor]}
         takerId: {type: string, format: uuid}
         stream: {$ref: '#/components/schemas/WasteStream'}
-        acceptedGrams: {type: integer, format: int64, minimum: 0, maximum: 1000000000}
-        refusedGrams: {type: integer, format: int64, minimum: 0, maximum: 1000000000}
-        reason: {type: string, minLength: 3, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$'}
-        proof: {type: string, minLength: 8, maxLength: 200, pattern: '^[A-Za-z0-9][A-Za-z0-9/_.-]{7,199}$', description: A reference into the object store.}
+        acceptedGrams: {type: integer, format: int64, minimum: 0, maximum: 1000000000, description: 'Accepted weight, in grams.'}
+        refusedGrams: {type: integer, format: int64, minimum: 0, maximum: 1000000000, description: 'Refused weight, in grams.'}
+        reason: {type: string, minLength: 3, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$', description: Why waste was refused. Required if any was refused.}
+        proof: {type: string, minLength: 8, maxLength: 200, pattern: '^[A-Za-z0-9][A-Za-z0-9/_.-]{7,199}$', description: Reference to a proof in the object store.}
         place: {$ref: '#/components/schemas/GeoPoint'}
     RefusedLoad:
       type: object
@@ -3273,15 +3341,15 @@ components:
       required: [stream, weightGrams, reason]
       properties:
         stream: {$ref: '#/components/schemas/WasteStream'}
-        weightGrams: {type: integer, format: int64, minimum: 1, maximum: 1000000000}
+        weightGrams: {type: integer, format: int64, minimum: 1, maximum: 1000000000, description: 'Refused weight, in grams.'}
         reason: {type: string, minLength: 3, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$'}
     UnloadReport:
       type: object
       additionalProperties: false
       properties:
-        refused: {type: array, maxItems: 7, description: 'What the plant did not take; the crew brings it to its depot.', items: {$ref: '#/components/schemas/RefusedLoad'}}
-        proof: {type: string, minLength: 8, maxLength: 200, pattern: '^[A-Za-z0-9][A-Za-z0-9/_.-]{7,199}$', description: A reference into the object store.}
-        happenedAt: {type: string, format: date-time, description: 'When it was done, at most 24 hours ago; now, if left out.'}
+        refused: {type: array, maxItems: 7, description: 'Waste that the plant refused. The crew takes it to its depot. Default: none.', items: {$ref: '#/components/schemas/RefusedLoad'}}
+        proof: {type: string, minLength: 8, maxLength: 200, pattern: '^[A-Za-z0-9][A-Za-z0-9/_.-]{7,199}$', description: Reference to a proof in the object store.}
+        happenedAt: {type: string, format: date-time, description: 'Time of the action, at most 24 hours ago. Default: now.'}
     CollectedStream:
       type: object
       required: [stream, kilograms]
@@ -3294,13 +3362,13 @@ components:
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
-        collected: {type: array, description: 'What plants took, by stream.', items: {$ref: '#/components/schemas/CollectedStream'}}
-        overflowHours: {type: number, format: double, description: 'For how long bins were at least 95 % full, added up.'}
-        kilometres: {type: number, format: double}
-        kilometresPerTonne: {type: number, format: double}
-        firstTimeRate: {type: number, format: double, description: Of the jobs that ended; those that one visit sufficed for.}
-        residents: {type: integer, format: int64, description: Who dropped something off or had something fetched.}
-        participationRate: {type: number, format: double, description: 'Those residents, of the households that the city has. Absent while nobody has said how many these are.'}
+        collected: {type: array, description: 'Weight accepted by plants, per waste stream.', items: {$ref: '#/components/schemas/CollectedStream'}}
+        overflowHours: {type: number, format: double, description: 'Total time for which bins were at least 95% full, in hours.'}
+        kilometres: {type: number, format: double, description: 'Distance driven by crews, in kilometres.'}
+        kilometresPerTonne: {type: number, format: double, description: 'Distance driven per tonne collected, in kilometres.'}
+        firstTimeRate: {type: number, format: double, description: Share of ended jobs that needed only one visit.}
+        residents: {type: integer, format: int64, description: Number of residents who made a drop-off or had a pickup collected.}
+        participationRate: {type: number, format: double, description: '`residents` divided by the city''s number of households. Absent if the number of households is not configured.'}
     GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
     Money: {$ref: 'common.yaml#/components/schemas/Money'}
     Problem: {$ref: 'common.yaml#/components/schemas/Problem'}

@@ -2,39 +2,42 @@ openapi: 3.1.0
 info:
   title: Yike webhook-service
   version: 1.0.0
-  summary: What the outside is told - webhook endpoints, signed deliveries, and the same events to be polled.
+  summary: Webhook endpoints, signed event deliveries, and an event feed for polling.
   description: |
-    Every public event of every service, told to the parties it concerns and to nobody else: by a signed call to an
-    endpoint of theirs, or whenever they ask for it.
+    Delivers the public events of all services, only to the parties they concern. A party receives them as signed webhooks
+    or polls for them.
 
-    | party | role | is told of |
+    | party | role | receives events about |
     |---|---|---|
     | `platform:ID` | `platform` | its orders, their routing and their deliveries |
-    | `resident:ID` | `resident` | the same of the orders that are the resident's; their bookings, parcels, medicine, drop-offs and pickups |
-    | `store:ID` | `store`, `chain` | offers to it, orders it fills and their deliveries; no address, no payment, no other store |
-    | `fleet:ID` | `fleet` | deliveries while one of its couriers is at them |
-    | `courier:ID` | `courier` | deliveries while that courier is at them |
-    | `facility:ID` | `keeper` | bookings of the house that wait for approval or are certain, and what becomes of them |
-    | `crew:ID` | `crew` | changes of its route that the crew did not make itself |
+    | `resident:ID` | `resident` | the same for the resident's orders; their bookings, parcels, medicine, drop-offs and pickups |
+    | `store:ID` | `store`, `chain` | its offers, the orders it fulfils and their deliveries, without addresses, payment data or other stores |
+    | `fleet:ID` | `fleet` | deliveries while one of its couriers is assigned |
+    | `courier:ID` | `courier` | deliveries while that courier is assigned |
+    | `facility:ID` | `keeper` | the facility's bookings that await approval or are confirmed, and their later changes |
+    | `crew:ID` | `crew` | route changes that the crew did not make itself |
 
-    Whoever acts for a party owns its endpoints and reads its events. An operator reads everybody's, and may pause, resume
-    and delete endpoints and have events sent again. A missing role is answered with 403, another's thing with 404, as if it did not exist.
+    A caller that acts for a party manages its endpoints and reads its events. An operator can read those of every party, pause,
+    resume and delete endpoints, and resend events. A request without the required role returns 403. A request for another
+    party's resource returns 404, as if it did not exist.
 
     ### What an endpoint receives
     A `POST` of the event ([CloudEvents 1.0](https://cloudevents.io), JSON, `application/cloudevents+json`, the same as in
     `GET /v1/events`) with the headers of [Standard Webhooks](https://www.standardwebhooks.com):
 
-    | header | |
+    | header | value |
     |---|---|
-    | `webhook-id` | the event's id, the same in every attempt: know a repetition by it |
-    | `webhook-timestamp` | seconds since 1970, of this attempt |
-    | `webhook-signature` | `v1,` and the base64 of HMAC-SHA256 over `id.timestamp.body`; two or more, separated by blanks, while a secret is being changed |
+    | `webhook-id` | the event ID, identical in every attempt; use it to detect duplicates |
+    | `webhook-timestamp` | the time of this attempt, in Unix seconds |
+    | `webhook-signature` | `v1,` followed by the base64 HMAC-SHA256 of `id.timestamp.body`; during a secret rotation, two or more signatures separated by spaces |
 
-    Any 2xx says it has been taken. Everything else, also a redirect, is a failure and tried again, after 5 s, 5 min, 30 min, 2 h and
-    ever longer, over 72 hours, and soon after the endpoint answers again; `Retry-After` of a 429 or 503 is kept to; 410 disables the endpoint, and so does failing and nothing
-    else for four days. Answer within 15 seconds; what stands in the answer's body is not looked at.
+    ### Responses and retries
+    Respond within 15 seconds. Any 2xx status acknowledges the event, and the response body is ignored. Every other result,
+    including a redirect, is a failure. A failed delivery is retried for 72 hours with backoff: after 5 s, 5 min, 30 min, 2 h and
+    increasingly longer intervals, and also soon after the endpoint recovers. `Retry-After` on a 429 or 503 is honoured.
+    A 410 disables the endpoint, as do four days of continuous failure.
 
-    Delivery is at least once and in any order: `sequence` counts per `source` and `subject`.
+    Delivery is at least once and in any order. `sequence` orders the events of each `source` and `subject`.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -42,22 +45,22 @@ security:
   - oauth2: []
 tags:
   - name: Endpoints
-    description: Where events go, which, and signed with what.
+    description: Webhook URLs, their event types and their signing secrets.
   - name: Events
-    description: The events themselves, oldest first.
+    description: The event feed, oldest first.
   - name: Deliveries
-    description: What became of each event at each endpoint, attempt by attempt, and sending it again.
+    description: Delivery state and attempts per event and endpoint, and resending.
   - name: Residents
-    description: What other services ask of a resident who wants to see what is known.
+    description: Internal operations for the export of a resident's data.
 paths:
   /v1/event-types:
     get:
       tags: [Events]
       operationId: listEventTypes
-      summary: List the types of events, and who is told of them
+      summary: List event types and their recipients
       responses:
         '200':
-          description: All of them, by name.
+          description: All event types, sorted by name.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventTypeList'}
@@ -73,10 +76,11 @@ paths:
       operationId: listEvents
       summary: Poll for events, oldest first
       description: >-
-        Events of one party, in the order of their publication; what endpoints are sent, without an endpoint. Nothing is
-        skipped: ask again with `nextCursor`, which is there in every answer, also when there was nothing. With
-        `waitSeconds` an empty answer is held until there is something or the time is over. Events are kept for 30 days;
-        a cursor from before what is kept is refused (410), because events may have been missed.
+        Returns one party's events in publication order. These are the events that webhooks deliver, but polling needs
+        no endpoint. To continue without missing an event, send the `nextCursor` of the last response. Every response
+        has one, even an empty response. With `waitSeconds` (long polling), the request waits until an event arrives or
+        the time is up. Events are retained for 30 days. An older cursor is rejected with 410, because events may have
+        been missed.
       parameters:
         - {$ref: '#/components/parameters/Party'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
@@ -86,16 +90,16 @@ paths:
         - name: from
           in: query
           required: false
-          description: Without a cursor, start with what happened then or later.
+          description: Without a cursor, start with events that occurred at or after this time.
           schema: {type: string, format: date-time}
         - name: waitSeconds
           in: query
           required: false
-          description: How long to hold an empty answer.
+          description: 'Long polling: maximum time to wait for an event, in seconds. Default: 0.'
           schema: {type: integer, format: int32, minimum: 0, maximum: 25, default: 0}
       responses:
         '200':
-          description: A page. It may be empty although more follows, if the filter lets little through.
+          description: One page of events. With a narrow filter, a page can be empty although more events follow.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventPage'}
@@ -115,12 +119,12 @@ paths:
     get:
       tags: [Events]
       operationId: getEvent
-      summary: Read an event
+      summary: Get an event
       parameters:
         - {$ref: '#/components/parameters/Party'}
       responses:
         '200':
-          description: The event, as this party is told it.
+          description: The event, with the fields that this party may see.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Event'}
@@ -137,10 +141,10 @@ paths:
     post:
       tags: [Endpoints]
       operationId: createEndpoint
-      summary: Create an endpoint
+      summary: Create a webhook endpoint
       description: >-
-        Its secret is in this answer only (and in its repetition under the same idempotency key). It receives what is
-        published from now on.
+        The secret is returned only in this response, and when the request is repeated with the same idempotency key.
+        The endpoint receives events published from now on.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -150,16 +154,16 @@ paths:
             schema: {$ref: '#/components/schemas/NewEndpoint'}
             examples:
               orders:
-                summary: Everything about orders and their deliveries
+                summary: All order and delivery events
                 value: {url: 'https://hooks.example.com/yike', types: [order.*, delivery.*], description: Order desk}
               oneOfMany:
-                summary: One store of a caller that acts for several
+                summary: One store of a caller that acts for several stores
                 value: {party: 'store:01937f3c-0000-7000-8000-000000000002', url: 'https://till.example.com/offers', types: [store.offer_made.v1]}
       responses:
         '201':
-          description: Created; active.
+          description: The new endpoint, which is active.
           headers:
-            Location: {description: Where the endpoint can be read., schema: {type: string}}
+            Location: {description: URL of the created endpoint., schema: {type: string}}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -179,20 +183,20 @@ paths:
     get:
       tags: [Endpoints]
       operationId: listEndpoints
-      summary: List endpoints, newest first
-      description: Those of the caller's parties; an operator all.
+      summary: List webhook endpoints, newest first
+      description: Returns the endpoints of the caller's parties. An operator sees all.
       parameters:
         - {$ref: '#/components/parameters/Party'}
         - name: state
           in: query
           required: false
-          description: Only in this state.
+          description: 'Return only results in this state. Default: all states.'
           schema: {$ref: '#/components/schemas/EndpointState'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EndpointPage'}
@@ -211,10 +215,10 @@ paths:
     get:
       tags: [Endpoints]
       operationId: getEndpoint
-      summary: Read an endpoint
+      summary: Get a webhook endpoint
       responses:
         '200':
-          description: The endpoint; never its secret.
+          description: The endpoint, without its secret.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -231,10 +235,10 @@ paths:
     put:
       tags: [Endpoints]
       operationId: editEndpoint
-      summary: Edit an endpoint
+      summary: Update a webhook endpoint
       description: >-
-        Replaces URL, types and description. What waits for the endpoint goes to the new URL. Its state stays: a disabled
-        endpoint is resumed by a call of its own.
+        Replaces the URL, types and description. Pending deliveries go to the new URL. The state does not change: use
+        `resumeEndpoint` to resume a disabled endpoint.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -245,7 +249,7 @@ paths:
             example: {url: 'https://hooks.example.com/yike/v2', types: [order.*], description: Order desk}
       responses:
         '200':
-          description: Edited.
+          description: The updated resource.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -266,11 +270,12 @@ paths:
     delete:
       tags: [Endpoints]
       operationId: deleteEndpoint
-      summary: Delete an endpoint
-      description: Nothing is sent to it any more, also what waits for it. Deleted already, the answer is 404.
+      summary: Delete a webhook endpoint
+      description: >-
+        No more events are sent to the endpoint, including pending deliveries. Repeating the request returns 404.
       responses:
         '204':
-          description: Deleted.
+          description: The endpoint is deleted.
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -283,11 +288,11 @@ paths:
     post:
       tags: [Endpoints]
       operationId: pauseEndpoint
-      summary: Pause an endpoint
-      description: Nothing is sent until it is resumed; what happens meanwhile waits. Paused already, the answer is the same again.
+      summary: Pause a webhook endpoint
+      description: Events are queued until the endpoint is resumed. Repeating the request returns the same response.
       responses:
         '200':
-          description: Paused.
+          description: The paused endpoint.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -308,13 +313,13 @@ paths:
     post:
       tags: [Endpoints]
       operationId: resumeEndpoint
-      summary: Resume an endpoint that is paused or disabled
+      summary: Resume a paused or disabled webhook endpoint
       description: >-
-        What waits for it is sent. What happened while it was disabled does not wait: it can be sent again by its time. Active
-        already, the answer is the same again.
+        Pending deliveries are sent. Events published while the endpoint was disabled are not queued: resend them by
+        time range with `resendEvents`. Repeating the request returns the same response.
       responses:
         '200':
-          description: Active.
+          description: The active endpoint.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -334,10 +339,11 @@ paths:
     post:
       tags: [Endpoints]
       operationId: rotateSecret
-      summary: Give an endpoint a new secret
+      summary: Rotate a webhook endpoint's secret
       description: >-
-        The new secret is in this answer only (and in its repetition under the same idempotency key). Until the overlap is
-        over, everything is signed with the new and with the former secrets; with an overlap of 0 the former end at once.
+        The new secret is returned only in this response, and when the request is repeated with the same idempotency
+        key. During the overlap, every delivery is signed with both the new and the previous secrets. With an overlap of
+        0, the previous secrets expire immediately.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -369,15 +375,16 @@ paths:
     post:
       tags: [Endpoints]
       operationId: testEndpoint
-      summary: Send a test event to an endpoint
+      summary: Send a test event to a webhook endpoint
       description: >-
-        The event `webhook.endpoint_tested.v1`, signed like every other, to this endpoint alone, whatever types it takes. What became of it is in
-        `GET /v1/webhook-deliveries?subject=` with the endpoint's id. A paused endpoint gets it when it is resumed.
+        Sends a signed `webhook.endpoint_tested.v1` event to this endpoint only, regardless of its event types. To see
+        the result, call `GET /v1/webhook-deliveries?subject=` with the endpoint's ID. A paused endpoint receives the
+        event when it is resumed.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       responses:
         '202':
-          description: It is on its way.
+          description: The event is queued for delivery.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EndpointTest'}
@@ -396,11 +403,12 @@ paths:
     post:
       tags: [Deliveries]
       operationId: resendEvents
-      summary: Send events of a time span again
+      summary: Resend the events of a time range
       description: >-
-        Events that happened from `from` until before `until`, of types that the endpoint takes: those that it has not taken
-        (`undelivered`: failed, or never sent because it was disabled or did not exist yet), or `all`. What is under way already
-        is not doubled. They leave one after the other, 20 a second, oldest first.
+        Resends events of the endpoint's types that occurred from `from` (inclusive) to `until` (exclusive).
+        `undelivered` selects events that failed, or were never sent because the endpoint was disabled or did not exist
+        yet. `all` selects every event. Pending deliveries are not duplicated. Events are sent oldest first, at 20 per
+        second.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -415,7 +423,7 @@ paths:
                 value: {from: '2026-11-23T10:00:00Z', until: '2026-11-23T12:00:00Z', types: [order.accepted.v1], subject: 01937f3c-0000-7000-8000-000000000001, include: all}
       responses:
         '202':
-          description: Queued.
+          description: The events are queued.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Resend'}
@@ -434,37 +442,39 @@ paths:
     get:
       tags: [Deliveries]
       operationId: listDeliveryRecords
-      summary: List deliveries, newest first
-      description: Of the caller's endpoints; an operator all. A delivery is one event to one endpoint. Kept for 30 days.
+      summary: List webhook deliveries, newest first
+      description: >-
+        Returns deliveries to the caller's endpoints. An operator sees all. A delivery is one event sent to one
+        endpoint. Deliveries are retained for 30 days.
       parameters:
         - {$ref: '#/components/parameters/Party'}
         - name: endpointId
           in: query
           required: false
-          description: Only to this endpoint.
+          description: Return only deliveries to this endpoint.
           schema: {type: string, format: uuid}
         - {$ref: '#/components/parameters/Types'}
         - {$ref: '#/components/parameters/Subject'}
         - name: state
           in: query
           required: false
-          description: Only in this state.
+          description: 'Return only results in this state. Default: all states.'
           schema: {$ref: '#/components/schemas/DeliveryRecordState'}
         - name: from
           in: query
           required: false
-          description: Made then or later.
+          description: Return only deliveries created at or after this time.
           schema: {type: string, format: date-time}
         - name: until
           in: query
           required: false
-          description: Made before then.
+          description: Return only deliveries created before this time.
           schema: {type: string, format: date-time}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeliveryRecordPage'}
@@ -483,10 +493,10 @@ paths:
     get:
       tags: [Deliveries]
       operationId: getDeliveryRecord
-      summary: Read a delivery with its attempts
+      summary: Get a webhook delivery with its attempts
       responses:
         '200':
-          description: The delivery; the attempts newest first, the last 100 at most.
+          description: The delivery, with at most its last 100 attempts, newest first.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeliveryRecordWithAttempts'}
@@ -504,13 +514,15 @@ paths:
     post:
       tags: [Deliveries]
       operationId: resendDelivery
-      summary: Send one event again
-      description: Also if the endpoint has taken it. Under way already, the answer is the same again.
+      summary: Resend a webhook delivery
+      description: >-
+        Also resends an event that was delivered successfully. If the delivery is already pending, the request returns
+        the same response.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       responses:
         '202':
-          description: Queued.
+          description: The delivery is queued.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeliveryRecord'}
@@ -529,13 +541,13 @@ paths:
     get:
       tags: [Residents]
       operationId: getResidentRecord
-      summary: Read all that is known of a resident
+      summary: Export a resident's data
       description: >-
-        Internal, role `service`; the gateway does not route it. In plain words, for the file that residents get of themselves: their
-        endpoints, and the events of the last 30 days that they were told, as they were told them.
+        Internal, role `service`; the gateway does not route it. Returns, in plain language for the resident's personal
+        data export, their endpoints and their events of the last 30 days as they could see them.
       responses:
         '200':
-          description: What is known; empty sections of somebody who was never told anything.
+          description: The resident's data. The sections are empty if the resident has never had an event.
           content:
             application/json:
               schema: {type: object, additionalProperties: true}
@@ -575,23 +587,27 @@ components:
       name: party
       in: query
       required: false
-      description: One of the parties that the caller acts for (an operator, anyone); another's is answered with 404.
+      description: A party that the caller acts for. An operator can name any party. Any other party returns 404.
       schema: {$ref: '#/components/schemas/Party'}
     Types:
       name: types
       in: query
       required: false
-      description: 'Only these types: a type, all of a family (`order.*`), or everything (`*`).'
+      description: >-
+        Return only these event types. Each value is a type, a family (`order.*`) or all types (`*`). Default: all
+        types.
       schema: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/TypePattern'}}
     Subject:
       name: subject
       in: query
       required: false
-      description: Only about this order, delivery or endpoint.
+      description: Return only results about this order, delivery or endpoint.
       schema: {type: string, format: uuid}
   responses:
     BadFilter:
-      description: Malformed (`malformed_request`, `validation_failed`), a type that does not exist (`unknown_event_type`), or a cursor that is not ours (`invalid_cursor`).
+      description: >-
+        The request is malformed (`malformed_request`, `validation_failed`), an event type does not exist
+        (`unknown_event_type`), or the cursor is invalid (`invalid_cursor`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -601,49 +617,55 @@ components:
             invalid_cursor:
               value: {type: 'urn:yike:problem:invalid_cursor', title: The cursor is not one of ours, status: 400, code: invalid_cursor}
     PartyRequired:
-      description: '`party_required`: the caller acts for several parties, and names none.'
+      description: '`party_required`: the caller acts for several parties, and the request names none.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:party_required', title: It is not clear for which party, status: 422, code: party_required, fields: [{field: party, code: party_required}]}
     CursorExpired:
-      description: '`cursor_expired`: it is from before the events that are kept. Start without a cursor, and ask the services themselves for what happened earlier.'
+      description: >-
+        `cursor_expired`: the cursor is older than the retention period. Start again without a cursor, and read earlier
+        changes from the APIs of the services.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:cursor_expired', title: The cursor is from before the events that are kept, status: 410, code: cursor_expired}
     Stale:
-      description: The representation was edited meanwhile (`stale`); read it again.
+      description: The resource has changed since it was read (`stale`). Read it again.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:stale', title: It was edited meanwhile, status: 412, code: stale}
     KeyReused:
-      description: The key was used for another request (`idempotency_key_reused`).
+      description: The idempotency key was already used for a different request (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used for another request, status: 422, code: idempotency_key_reused}
     TooManyEndpoints:
-      description: '`too_many_endpoints`: the party has as many as it may have. `idempotency_key_in_progress`.'
+      description: '`too_many_endpoints`: the party has the maximum number of endpoints. `idempotency_key_in_progress`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:too_many_endpoints', title: The party has as many endpoints as it may have, status: 409, code: too_many_endpoints}
     TooManySecrets:
-      description: '`too_many_secrets`: five are valid now; wait until one ends, or end them with an overlap of 0. `idempotency_key_in_progress`.'
+      description: >-
+        `too_many_secrets`: five secrets are already valid. Wait until one expires, or rotate with an overlap of 0.
+        `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:too_many_secrets', title: Too many secrets are valid now, status: 409, code: too_many_secrets}
     EndpointDisabled:
-      description: '`endpoint_disabled`: it must be resumed first.'
+      description: '`endpoint_disabled`: resume the endpoint first.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:endpoint_disabled', title: The endpoint is disabled, status: 409, code: endpoint_disabled}
     ResendConflict:
-      description: '`endpoint_disabled`: it must be resumed first. `too_many_resends`: more than an hour of events is queued to be sent again. `idempotency_key_in_progress`.'
+      description: >-
+        `endpoint_disabled`: resume the endpoint first. `too_many_resends`: the queued resends already take more than an
+        hour to send. `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -654,8 +676,8 @@ components:
               value: {type: 'urn:yike:problem:too_many_resends', title: Too much is queued to be sent again, status: 409, code: too_many_resends}
     ResendRefused:
       description: >-
-        `range_empty`: it ends before it begins. `range_too_large`: more than 10,000 events; make it shorter.
-        `unknown_event_type`. `idempotency_key_reused`.
+        `range_empty`: the time range ends before it starts. `range_too_large`: the time range has more than 10,000
+        events, so shorten it. `unknown_event_type`. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -666,10 +688,11 @@ components:
               value: {type: 'urn:yike:problem:range_too_large', title: Too many events at once, status: 422, code: range_too_large, fields: [{field: until, code: range_too_large}]}
     EndpointRefused:
       description: >-
-        The party: `party_required`, `party_unknown`. The types: `unknown_event_type`. The URL: `url_malformed`,
-        `url_scheme_not_allowed` (https only), `url_user_info_not_allowed`, `url_fragment_not_allowed`, `url_port_not_allowed`,
-        `url_host_not_allowed` (a name for this machine, or an IPv4 address not written as four decimal numbers),
-        `url_address_not_allowed` (an address that is private, or leads nowhere outside). The key: `idempotency_key_reused`.
+        Invalid party: `party_required`, `party_unknown`. Invalid types: `unknown_event_type`. Invalid URL:
+        `url_malformed`, `url_scheme_not_allowed` (https only), `url_user_info_not_allowed`, `url_fragment_not_allowed`,
+        `url_port_not_allowed`, `url_host_not_allowed` (a name for the local host, or an IPv4 address not in dotted
+        decimal notation), `url_address_not_allowed` (a private or non-routable address). Invalid idempotency key:
+        `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -682,8 +705,9 @@ components:
               value: {type: 'urn:yike:problem:party_unknown', title: The caller does not act for this party, status: 422, code: party_unknown, fields: [{field: party, code: party_unknown}]}
     EditRefused:
       description: >-
-        The types: `unknown_event_type`. The URL: `url_malformed`, `url_scheme_not_allowed`, `url_user_info_not_allowed`,
-        `url_fragment_not_allowed`, `url_port_not_allowed`, `url_host_not_allowed`, `url_address_not_allowed`.
+        Invalid types: `unknown_event_type`. Invalid URL: `url_malformed`, `url_scheme_not_allowed`,
+        `url_user_info_not_allowed`, `url_fragment_not_allowed`, `url_port_not_allowed`, `url_host_not_allowed`,
+        `url_address_not_allowed`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -759,14 +783,14 @@ components:
       minLength: 3
       maxLength: 80
       pattern: '^[a-z_]{1,20}:[A-Za-z0-9._-]{1,59}$'
-      description: 'A kind and an id. The city itself, for which operators act, is `city:office`.'
+      description: A party, written as its kind and ID. Operators act for the city, which is `city:office`.
       example: 'platform:01937f3c-0000-7000-8000-0000000000aa'
     TypePattern:
       type: string
       minLength: 1
       maxLength: 80
       pattern: '^(\*|[a-z]+\.\*|[a-z]+\.[a-z_]+\.v[1-9][0-9]*)$'
-      description: 'A type, all of a family (`order.*`), or everything (`*`), also what will be added later.'
+      description: An event type, a family (`order.*`) or all types (`*`). Wildcards also match types added later.
       example: order.*
     EventType:
       type: object
@@ -775,7 +799,7 @@ components:
         type: {type: string}
         toldTo:
           type: array
-          description: Kinds of parties that may be told of it, if it concerns them.
+          description: Kinds of parties that can receive the event when it concerns them.
           items: {type: string}
     EventTypeList:
       type: object
@@ -786,19 +810,19 @@ components:
           items: {$ref: '#/components/schemas/EventType'}
     Event:
       type: object
-      description: A CloudEvent as the party is told it, less what is not the party's to know.
+      description: A CloudEvent, without the fields that the receiving party may not see.
       required: [specversion, id, type, source, subject, sequence, time, datacontenttype, data]
       properties:
         specversion: {type: string, enum: ['1.0']}
-        id: {type: string, format: uuid, description: The same in every delivery.}
-        type: {type: string}
-        source: {type: string, description: The service that told it.}
-        subject: {type: string, format: uuid, description: 'The order, delivery or endpoint it is about.'}
-        sequence: {type: integer, format: int64, minimum: 1, description: Counts per source and subject. Events may come in any order; this is their order.}
+        id: {type: string, format: uuid, description: 'Event ID, identical in every delivery. Use it to detect duplicates.'}
+        type: {type: string, description: 'Event type, such as `order.accepted.v1`.'}
+        source: {type: string, description: The service that published the event.}
+        subject: {type: string, format: uuid, description: 'ID of the order, delivery or endpoint that the event is about.'}
+        sequence: {type: integer, format: int64, minimum: 1, description: 'Sequence number per source and subject. Events may arrive in any order, so use it to order them.'}
         time: {type: string, format: date-time}
         datacontenttype: {type: string, enum: [application/json]}
-        dataschema: {type: string, format: uri, description: 'Where the JSON Schema of `data` is read, without a login.'}
-        data: {type: object, additionalProperties: true}
+        dataschema: {type: string, format: uri, description: URL of the JSON Schema of `data`. It needs no authentication.}
+        data: {type: object, additionalProperties: true, description: 'The event payload, in the schema of its type.'}
     EventPage:
       type: object
       required: [items, nextCursor, more]
@@ -806,21 +830,24 @@ components:
         items:
           type: array
           items: {$ref: '#/components/schemas/Event'}
-        nextCursor: {type: string, description: 'Where to go on, now or later.'}
-        more: {type: boolean, description: Whether there may be more already.}
+        nextCursor: {type: string, description: 'Cursor for the next request, which can be sent now or later.'}
+        more: {type: boolean, description: More events may already be available.}
     EndpointState:
       type: string
-      description: '`disabled`: it answered 410, or did nothing but fail for four days. It must be resumed.'
+      description: >-
+        State of an endpoint. It becomes `disabled` when it responds with 410 or fails continuously for four days, and
+        must then be resumed.
       enum: [active, paused, disabled]
     NewEndpoint:
       type: object
       additionalProperties: false
       required: [url, types]
       properties:
-        party: {$ref: '#/components/schemas/Party', description: 'Whose events; needed if the caller acts for several parties.'}
-        url: {type: string, minLength: 1, maxLength: 2048, description: 'Where to; https.'}
+        party: {$ref: '#/components/schemas/Party', description: The party whose events the endpoint receives. Required if the caller acts for several parties.}
+        url: {type: string, minLength: 1, maxLength: 2048, description: The HTTPS URL that receives the events.}
         types:
           type: array
+          description: Event types that the endpoint receives.
           minItems: 1
           maxItems: 50
           items: {$ref: '#/components/schemas/TypePattern'}
@@ -830,9 +857,10 @@ components:
       additionalProperties: false
       required: [url, types]
       properties:
-        url: {type: string, minLength: 1, maxLength: 2048}
+        url: {type: string, minLength: 1, maxLength: 2048, description: The HTTPS URL that receives the events.}
         types:
           type: array
+          description: Event types that the endpoint receives.
           minItems: 1
           maxItems: 50
           items: {$ref: '#/components/schemas/TypePattern'}
@@ -843,39 +871,40 @@ components:
       properties:
         endpointId: {type: string, format: uuid}
         party: {$ref: '#/components/schemas/Party'}
-        url: {type: string, description: As given; a host in other than Latin letters as it stands in the DNS.}
+        url: {type: string, description: The URL as submitted. An internationalised host name is in its ASCII (Punycode) form.}
         types:
           type: array
+          description: Event types that the endpoint receives.
           items: {$ref: '#/components/schemas/TypePattern'}
         description: {type: string}
         state: {$ref: '#/components/schemas/EndpointState'}
         disabled: {$ref: '#/components/schemas/Disabled'}
-        failingSince: {type: string, format: date-time, description: Every attempt has failed since then.}
+        failingSince: {type: string, format: date-time, description: Time since which every attempt has failed.}
         createdAt: {type: string, format: date-time}
         changedAt: {type: string, format: date-time}
         secrets:
           type: array
-          description: Those that sign now, never the secrets themselves.
+          description: Metadata of the currently valid signing secrets, without their values.
           items: {$ref: '#/components/schemas/SecretState'}
     Disabled:
       type: object
       required: [reason, at]
       properties:
-        reason: {type: string, enum: [gone, failing], description: '`gone`: it answered 410.'}
+        reason: {type: string, enum: [gone, failing], description: Why the endpoint was disabled. `gone` means that it responded with 410.}
         at: {type: string, format: date-time}
     SecretState:
       type: object
       required: [number, createdAt]
       properties:
-        number: {type: integer, format: int32, minimum: 1}
+        number: {type: integer, format: int32, minimum: 1, description: Serial number of the secret for this endpoint.}
         createdAt: {type: string, format: date-time}
-        endsAt: {type: string, format: date-time, description: Of one that has been replaced.}
+        endsAt: {type: string, format: date-time, description: Expiry time of a replaced secret. Absent for the current secret.}
     EndpointWithSecret:
       type: object
       required: [endpoint, secret]
       properties:
         endpoint: {$ref: '#/components/schemas/Endpoint'}
-        secret: {type: string, description: 'As Standard Webhooks write it: `whsec_` and base64.'}
+        secret: {type: string, description: 'The signing secret in Standard Webhooks format: `whsec_` followed by base64.'}
     EndpointPage:
       type: object
       required: [items]
@@ -883,77 +912,80 @@ components:
         items:
           type: array
           items: {$ref: '#/components/schemas/Endpoint'}
-        nextCursor: {type: string, description: Absent on the last page.}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     Rotation:
       type: object
       additionalProperties: false
       properties:
-        overlapSeconds: {type: integer, format: int32, minimum: 0, maximum: 604800, default: 86400, description: How long the former secrets sign as well.}
+        overlapSeconds: {type: integer, format: int32, minimum: 0, maximum: 604800, default: 86400, description: 'Time for which deliveries are also signed with the previous secrets, in seconds. Default: 86400 (24 hours).'}
     RotatedSecret:
       type: object
       required: [endpointId, number, secret, formerEndAt]
       properties:
         endpointId: {type: string, format: uuid}
-        number: {type: integer, format: int32, minimum: 1}
-        secret: {type: string}
-        formerEndAt: {type: string, format: date-time}
+        number: {type: integer, format: int32, minimum: 1, description: Serial number of the secret for this endpoint.}
+        secret: {type: string, description: 'The new signing secret in Standard Webhooks format: `whsec_` followed by base64.'}
+        formerEndAt: {type: string, format: date-time, description: Time at which the previous secrets expire.}
     EndpointTest:
       type: object
       required: [endpointId, eventId]
       properties:
         endpointId: {type: string, format: uuid}
-        eventId: {type: string, format: uuid, description: Also the `webhook-id`.}
+        eventId: {type: string, format: uuid, description: 'ID of the test event, also sent as the `webhook-id` header.'}
     ResendRequest:
       type: object
       additionalProperties: false
       required: [from, until]
       properties:
-        from: {type: string, format: date-time}
-        until: {type: string, format: date-time}
+        from: {type: string, format: date-time, description: 'Start of the time range, inclusive.'}
+        until: {type: string, format: date-time, description: 'End of the time range, exclusive.'}
         types:
           type: array
-          description: Only these; all that the endpoint takes if there are none.
+          description: 'Resend only these event types. Default: all of the endpoint''s types.'
           maxItems: 50
           items: {$ref: '#/components/schemas/TypePattern'}
-        subject: {type: string, format: uuid}
-        include: {type: string, enum: [undelivered, all], default: undelivered}
+        subject: {type: string, format: uuid, description: 'Resend only events with this subject. Default: all subjects.'}
+        include: {type: string, enum: [undelivered, all], default: undelivered, description: '`undelivered` resends only events that the endpoint has not acknowledged, and `all` every event. Default: `undelivered`.'}
     Resend:
       type: object
       required: [endpointId, queued]
       properties:
         endpointId: {type: string, format: uuid}
-        queued: {type: integer, format: int32, minimum: 0}
-        lastAt: {type: string, format: date-time, description: When the last of them leaves; absent if there are none.}
+        queued: {type: integer, format: int32, minimum: 0, description: Number of events queued.}
+        lastAt: {type: string, format: date-time, description: Time at which the last queued event will be sent. Absent if no events were queued.}
     DeliveryRecordState:
       type: string
-      description: '`pending`: to be sent, first or again; `failed`: given up after 72 hours.'
+      description: >-
+        State of a delivery. `pending`: waiting for its first attempt or a retry. `failed`: retries stopped after 72
+        hours.
       enum: [pending, delivered, failed]
     EventHead:
       type: object
       required: [id, type, subject, sequence, time]
       properties:
-        id: {type: string, format: uuid, description: Also the `webhook-id`.}
+        id: {type: string, format: uuid, description: 'Event ID, also sent as the `webhook-id` header.'}
         type: {type: string}
         subject: {type: string, format: uuid}
-        sequence: {type: integer, format: int64, minimum: 1}
+        sequence: {type: integer, format: int64, minimum: 1, description: Sequence number per source and subject.}
         time: {type: string, format: date-time}
     Attempt:
       type: object
-      description: One call of the endpoint. What stood in the answer's body is not kept.
+      description: One HTTP request to the endpoint. The response body is not stored.
       required: [number, at, outcome, latencyMillis]
       properties:
         number: {type: integer, format: int32, minimum: 1}
         at: {type: string, format: date-time}
         outcome: {$ref: '#/components/schemas/AttemptOutcome'}
-        status: {type: integer, format: int32, minimum: 100, maximum: 999, description: 'The HTTP status, if there was an answer.'}
-        latencyMillis: {type: integer, format: int32, minimum: 0}
+        status: {type: integer, format: int32, minimum: 100, maximum: 999, description: HTTP status of the response. Absent if there was no response.}
+        latencyMillis: {type: integer, format: int32, minimum: 0, description: 'Duration of the attempt, in milliseconds.'}
     AttemptOutcome:
       type: string
       description: >-
-        `delivered`: 2xx. `gone`: 410. `throttled`: 429 or 503. `redirect`: 3xx, which is not followed. `status`: any other.
-        `unknown_host`: the name has no address. `address_not_allowed`: the name leads to a private address.
-        `connect_failed`, `connect_timeout`, `tls_failed`: no connection. `timeout`: no answer in time.
-        `connection_lost`: it broke off. `protocol_error`: what came is not HTTP.
+        Result of an attempt. `delivered`: 2xx. `gone`: 410. `throttled`: 429 or 503. `redirect`: 3xx, which is not
+        followed. `status`: any other status. `unknown_host`: the host name does not resolve. `address_not_allowed`: the
+        host name resolves to a private address. `connect_failed`, `connect_timeout`, `tls_failed`: no connection was
+        established. `timeout`: the response timed out. `connection_lost`: the connection was interrupted.
+        `protocol_error`: the response is not valid HTTP.
       enum: [delivered, gone, throttled, redirect, status, unknown_host, address_not_allowed, connect_failed, connect_timeout, tls_failed, timeout, connection_lost, protocol_error]
     DeliveryRecord:
       type: object
@@ -964,10 +996,10 @@ components:
         party: {$ref: '#/components/schemas/Party'}
         event: {$ref: '#/components/schemas/EventHead'}
         state: {$ref: '#/components/schemas/DeliveryRecordState'}
-        attempts: {type: integer, format: int32, minimum: 0}
+        attempts: {type: integer, format: int32, minimum: 0, description: Number of attempts so far.}
         createdAt: {type: string, format: date-time}
-        nextAttemptAt: {type: string, format: date-time, description: While pending; it also waits while the endpoint is paused or disabled.}
-        endedAt: {type: string, format: date-time, description: When it was delivered or given up.}
+        nextAttemptAt: {type: string, format: date-time, description: Time of the next attempt of a pending delivery. No attempt is made while the endpoint is paused or disabled.}
+        endedAt: {type: string, format: date-time, description: Time at which the delivery succeeded or failed permanently.}
         lastAttempt: {$ref: '#/components/schemas/Attempt'}
     DeliveryRecordWithAttempts:
       type: object
@@ -978,13 +1010,14 @@ components:
         party: {$ref: '#/components/schemas/Party'}
         event: {$ref: '#/components/schemas/EventHead'}
         state: {$ref: '#/components/schemas/DeliveryRecordState'}
-        attempts: {type: integer, format: int32, minimum: 0}
+        attempts: {type: integer, format: int32, minimum: 0, description: Number of attempts so far.}
         createdAt: {type: string, format: date-time}
-        nextAttemptAt: {type: string, format: date-time}
-        endedAt: {type: string, format: date-time}
+        nextAttemptAt: {type: string, format: date-time, description: Time of the next attempt of a pending delivery. No attempt is made while the endpoint is paused or disabled.}
+        endedAt: {type: string, format: date-time, description: Time at which the delivery succeeded or failed permanently.}
         lastAttempt: {$ref: '#/components/schemas/Attempt'}
         attemptLog:
           type: array
+          description: At most the last 100 attempts, newest first.
           items: {$ref: '#/components/schemas/Attempt'}
     DeliveryRecordPage:
       type: object
@@ -993,7 +1026,7 @@ components:
         items:
           type: array
           items: {$ref: '#/components/schemas/DeliveryRecord'}
-        nextCursor: {type: string, description: Absent on the last page.}
+        nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
     Problem: {$ref: 'common.yaml#/components/schemas/Problem'}
     FieldProblem: {$ref: 'common.yaml#/components/schemas/FieldProblem'}
   securitySchemes:
