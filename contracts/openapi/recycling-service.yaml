@@ -2089,7 +2089,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:plant_in_use', title: 'Crews unload there', status: 409, code: plant_in_use}
+          example: {type: 'urn:yike:problem:plant_in_use', title: Crews still unload at the plant, status: 409, code: plant_in_use}
     CrewAtWork:
       description: '`shift_under_way`: the crew''s shift is in progress; `crew_loaded`: the crew has not unloaded.'
       content:
@@ -2114,13 +2114,13 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:pickup_not_collected', title: 'The pickup is not collected', status: 409, code: pickup_not_collected}
+          example: {type: 'urn:yike:problem:pickup_not_collected', title: The pickup has not been collected, status: 409, code: pickup_not_collected}
     HandOverConflict:
       description: '`stock_insufficient`: the giver has too little stock; `idempotency_key_in_progress`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:stock_insufficient', title: 'The giver has less than that', status: 409, code: stock_insufficient}
+          example: {type: 'urn:yike:problem:stock_insufficient', title: The giver has too little stock, status: 409, code: stock_insufficient}
     UnloadRefused:
       description: >-
         `more_than_loaded`: the refused weight exceeds the load; `stream_twice`; `happened_at_invalid`;
@@ -2128,7 +2128,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:more_than_loaded', title: 'More was refused than was loaded', status: 422, code: more_than_loaded, fields: [{field: 'refused[0].weightGrams', code: more_than_loaded}]}
+          example: {type: 'urn:yike:problem:more_than_loaded', title: The refused weight exceeds the load, status: 422, code: more_than_loaded, fields: [{field: 'refused[0].weightGrams', code: more_than_loaded}]}
     HandOverRefused:
       description: >-
         `reason_required`: a refusal needs a reason; `nothing_handed_over`; `giver_unknown`; `taker_unknown`;
@@ -2172,7 +2172,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:planning_under_way', title: 'Somebody plans right now', status: 409, code: planning_under_way}
+          example: {type: 'urn:yike:problem:planning_under_way', title: Route planning is already in progress, status: 409, code: planning_under_way}
     StopConflict:
       description: >-
         `stop_finished`: the stop was finished with another outcome, or was removed from the crew's route and needs no
@@ -2181,7 +2181,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:stop_finished', title: 'The stop is finished', status: 409, code: stop_finished}
+          example: {type: 'urn:yike:problem:stop_finished', title: The stop is already finished, status: 409, code: stop_finished}
     FinishRefused:
       description: >-
         `weight_required`: the weight collected at a point is missing; `reason_required` and `photo_required`: an
@@ -2191,7 +2191,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:weight_required', title: 'How much was collected?', status: 422, code: weight_required, fields: [{field: 'weightGrams', code: weight_required}]}
+          example: {type: 'urn:yike:problem:weight_required', title: The collected weight is required, status: 422, code: weight_required, fields: [{field: 'weightGrams', code: weight_required}]}
     ItemRefused:
       description: >-
         `terms_twice`: a condition has two sets of terms; `price_and_credit`: an item can have a price or a credit, but
@@ -2199,7 +2199,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:price_and_credit', title: 'An item costs or brings something', status: 422, code: price_and_credit, fields: [{field: 'terms[0].credit', code: price_and_credit}]}
+          example: {type: 'urn:yike:problem:price_and_credit', title: An item cannot have both a price and a credit, status: 422, code: price_and_credit, fields: [{field: 'terms[0].credit', code: price_and_credit}]}
     SlotRefused:
       description: >-
         `slot_in_past`; `slot_too_short`: the slot ends before it starts, or lasts less than 30 minutes or more than 24
@@ -2207,21 +2207,21 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:slot_in_past', title: 'A slot begins in the future', status: 422, code: slot_in_past, fields: [{field: 'window.start', code: slot_in_past}]}
+          example: {type: 'urn:yike:problem:slot_in_past', title: The slot must start in the future, status: 422, code: slot_in_past, fields: [{field: 'window.start', code: slot_in_past}]}
     WeeklySlotsRefused:
       description: >-
         `slot_too_short`: a slot lasts less than 30 minutes; `slot_too_far`: the last slot is further ahead than the city allows (90 days by default). No slot is opened.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:slot_too_short', title: 'A slot lasts 30 minutes to 24 hours', status: 422, code: slot_too_short, fields: [{field: 'end', code: slot_too_short}]}
+          example: {type: 'urn:yike:problem:slot_too_short', title: The slot must last 30 minutes to 24 hours, status: 422, code: slot_too_short, fields: [{field: 'end', code: slot_too_short}]}
     SlotEditConflict:
       description: >-
         `capacity_below_booked`: the slot has more pickups than the new capacity.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:capacity_below_booked', title: 'The slot has more pickups than that', status: 409, code: capacity_below_booked}
+          example: {type: 'urn:yike:problem:capacity_below_booked', title: The slot has more pickups than the new capacity, status: 409, code: capacity_below_booked}
     PickupRefused:
       description: >-
         `item_unknown`: the catalogue does not have the item, or not in this condition; `too_many_items`: the pickup has
@@ -2248,7 +2248,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:token_required', title: 'There is nothing to pay with', status: 422, code: token_required, fields: [{field: token, code: token_required}]}
+          example: {type: 'urn:yike:problem:token_required', title: A payment token is required, status: 422, code: token_required, fields: [{field: token, code: token_required}]}
     ConfirmConflict:
       description: >-
         `hold_expired`: the slot hold has expired; `slot_closed`; `slot_too_soon`; `credit_insufficient`: the resident's
@@ -2257,7 +2257,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:hold_expired', title: 'The slot is held no more', status: 409, code: hold_expired}
+          example: {type: 'urn:yike:problem:hold_expired', title: The slot hold has expired, status: 409, code: hold_expired}
     AmendConflict:
       description: >-
         `amend_too_late`: the slot starts within 24 hours; `price_rises`: the price would rise, so cancel and book
@@ -2273,7 +2273,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:terms_changed', title: 'The terms have changed', status: 409, code: terms_changed}
+          example: {type: 'urn:yike:problem:terms_changed', title: The cancellation terms have changed, status: 409, code: terms_changed}
     MissedConflict:
       description: >-
         `slot_not_over`; `report_too_late`: the slot ended more than 48 hours ago; `crew_was_there`: the crew has
@@ -2289,7 +2289,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:pickup_not_booked', title: 'The pickup is not booked', status: 409, code: pickup_not_booked}
+          example: {type: 'urn:yike:problem:pickup_not_booked', title: The pickup is not booked or has already ended, status: 409, code: pickup_not_booked}
     OutcomeRefused:
       description: >-
         `reason_required`: an incomplete or failed collection needs a reason; `line_unknown`; `lines_required`: the
@@ -2298,19 +2298,19 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:reason_required', title: 'Why was it not, or not all?', status: 422, code: reason_required, fields: [{field: 'reason', code: reason_required}]}
+          example: {type: 'urn:yike:problem:reason_required', title: A reason is required, status: 422, code: reason_required, fields: [{field: 'reason', code: reason_required}]}
     KeyInProgress:
       description: The first request with this idempotency key is still in progress (`idempotency_key_in_progress`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first call with this key is in progress, status: 409, code: idempotency_key_in_progress}
+          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
       description: The idempotency key was already used for a different request (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another body, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused}
     PointRefused:
       description: >-
         `material_twice`: a point can have only one bin per material; `hours_overlap`: two opening periods of a day
@@ -2318,19 +2318,19 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:material_twice', title: A material stands there twice, status: 422, code: material_twice, fields: [{field: 'streams[1].material', code: material_twice}]}
+          example: {type: 'urn:yike:problem:material_twice', title: A material is listed twice, status: 422, code: material_twice, fields: [{field: 'streams[1].material', code: material_twice}]}
     DeviceRefused:
       description: '`material_unknown`: the point has no bin for the material; `idempotency_key_reused`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:material_unknown', title: The point does not take this material, status: 422, code: material_unknown, fields: [{field: 'material', code: material_unknown}]}
+          example: {type: 'urn:yike:problem:material_unknown', title: The point does not accept this material, status: 422, code: material_unknown, fields: [{field: 'material', code: material_unknown}]}
     DeviceRetired:
       description: '`device_retired`: the device was retired or replaced.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:device_retired', title: Another device is in the bin now, status: 409, code: device_retired}
+          example: {type: 'urn:yike:problem:device_retired', title: The device is retired, status: 409, code: device_retired}
     ReadingsRefused:
       description: >-
         All readings were rejected (`readings_refused`). Each field has its own code: `fill_out_of_range` (0 to 100),
@@ -2339,7 +2339,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:readings_refused', title: None of the readings can be kept, status: 422, code: readings_refused}
+          example: {type: 'urn:yike:problem:readings_refused', title: All readings were rejected, status: 422, code: readings_refused}
     DropOffConflict:
       description: >-
         `drop_off_under_way`: the resident has another drop-off in progress; `point_closed`: the point is outside its
@@ -2369,7 +2369,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:wrong_code', title: The code opens nothing here, status: 422, code: wrong_code, fields: [{field: 'code', code: wrong_code}]}
+          example: {type: 'urn:yike:problem:wrong_code', title: The code is not valid for this bin, status: 422, code: wrong_code, fields: [{field: 'code', code: wrong_code}]}
     WeighInConflict:
       description: >-
         `drop_off_not_opened`: no code was entered; `drop_off_weighed`: the drop-off already has a weigh-in;
@@ -2385,7 +2385,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:weighed_in_future', title: Weighed in the future, status: 422, code: weighed_in_future, fields: [{field: 'weighedAt', code: weighed_in_future}]}
+          example: {type: 'urn:yike:problem:weighed_in_future', title: The weigh-in time is in the future, status: 422, code: weighed_in_future, fields: [{field: 'weighedAt', code: weighed_in_future}]}
     CorrectionConflict:
       description: >-
         `weigh_in_held`: review the weigh-in first; `weigh_in_refused`: nothing was credited; `credit_spent`: the credit
@@ -2409,7 +2409,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:valid_from_past', title: A price begins in the future, status: 422, code: valid_from_past, fields: [{field: 'validFrom', code: valid_from_past}]}
+          example: {type: 'urn:yike:problem:valid_from_past', title: The price must start in the future, status: 422, code: valid_from_past, fields: [{field: 'validFrom', code: valid_from_past}]}
   examples:
     Certificate: {value: {pickupId: 01937f3c-0000-7000-8000-00000000bb02, residentId: 01937f3c-0000-7000-8000-00000000b501, atPlant: true, entries: [{entryId: 01937f3c-0000-7000-8000-00000000bd01, giver: 'resident:01937f3c-0000-7000-8000-00000000b501', taker: 'crew:01937f3c-0000-7000-8000-00000000bc01', stream: appliance, item: 1 × Refrigerator, pickupId: 01937f3c-0000-7000-8000-00000000bb02, acceptedGrams: 65000, refusedGrams: 0, place: {lat: 31.25, lng: 121.48, datum: wgs84}, at: '2026-11-26T03:00:00Z', parents: [], hash: 5f70bf18a086007016e948b04aed3b82103a36bea41755b6cddfaf10ace3c6ef}, {entryId: 01937f3c-0000-7000-8000-00000000bd02, giver: 'crew:01937f3c-0000-7000-8000-00000000bc01', taker: 'plant:01937f3c-0000-7000-8000-00000000bc04', stream: appliance, acceptedGrams: 65000, refusedGrams: 0, place: {lat: 31.25, lng: 121.48, datum: wgs84}, at: '2026-11-26T06:00:00Z', parents: [{entryId: 01937f3c-0000-7000-8000-00000000bd01, hash: 5f70bf18a086007016e948b04aed3b82103a36bea41755b6cddfaf10ace3c6ef}], hash: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}]}}
     CustodyEntry: {value: {entryId: 01937f3c-0000-7000-8000-00000000bd02, giver: 'crew:01937f3c-0000-7000-8000-00000000bc01', taker: 'plant:01937f3c-0000-7000-8000-00000000bc04', stream: appliance, acceptedGrams: 65000, refusedGrams: 0, place: {lat: 31.25, lng: 121.48, datum: wgs84}, at: '2026-11-26T06:00:00Z', parents: [{entryId: 01937f3c-0000-7000-8000-00000000bd01, hash: 5f70bf18a086007016e948b04aed3b82103a36bea41755b6cddfaf10ace3c6ef}], hash: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}}

@@ -613,7 +613,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             unknown_event_type:
-              value: {type: 'urn:yike:problem:unknown_event_type', title: There is no such type of event, status: 400, code: unknown_event_type, fields: [{field: 'types[1]', code: unknown_event_type}]}
+              value: {type: 'urn:yike:problem:unknown_event_type', title: Unknown event type, status: 400, code: unknown_event_type, fields: [{field: 'types[1]', code: unknown_event_type}]}
             invalid_cursor:
               value: {type: 'urn:yike:problem:invalid_cursor', title: The cursor is not one of ours, status: 400, code: invalid_cursor}
     PartyRequired:
@@ -621,7 +621,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:party_required', title: It is not clear for which party, status: 422, code: party_required, fields: [{field: party, code: party_required}]}
+          example: {type: 'urn:yike:problem:party_required', title: The request must name a party, status: 422, code: party_required, fields: [{field: party, code: party_required}]}
     CursorExpired:
       description: >-
         `cursor_expired`: the cursor is older than the retention period. Start again without a cursor, and read earlier
@@ -629,7 +629,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:cursor_expired', title: The cursor is from before the events that are kept, status: 410, code: cursor_expired}
+          example: {type: 'urn:yike:problem:cursor_expired', title: The cursor is older than the retention period, status: 410, code: cursor_expired}
     Stale:
       description: The resource has changed since it was read (`stale`). Read it again.
       content:
@@ -641,13 +641,13 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used for another request, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused}
     TooManyEndpoints:
       description: '`too_many_endpoints`: the party has the maximum number of endpoints. `idempotency_key_in_progress`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:too_many_endpoints', title: The party has as many endpoints as it may have, status: 409, code: too_many_endpoints}
+          example: {type: 'urn:yike:problem:too_many_endpoints', title: The party has the maximum number of endpoints, status: 409, code: too_many_endpoints}
     TooManySecrets:
       description: >-
         `too_many_secrets`: five secrets are already valid. Wait until one expires, or rotate with an overlap of 0.
@@ -655,7 +655,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:too_many_secrets', title: Too many secrets are valid now, status: 409, code: too_many_secrets}
+          example: {type: 'urn:yike:problem:too_many_secrets', title: The endpoint has too many valid secrets, status: 409, code: too_many_secrets}
     EndpointDisabled:
       description: '`endpoint_disabled`: resume the endpoint first.'
       content:
@@ -673,7 +673,7 @@ components:
             endpoint_disabled:
               value: {type: 'urn:yike:problem:endpoint_disabled', title: The endpoint is disabled, status: 409, code: endpoint_disabled}
             too_many_resends:
-              value: {type: 'urn:yike:problem:too_many_resends', title: Too much is queued to be sent again, status: 409, code: too_many_resends}
+              value: {type: 'urn:yike:problem:too_many_resends', title: Too many resends are queued, status: 409, code: too_many_resends}
     ResendRefused:
       description: >-
         `range_empty`: the time range ends before it starts. `range_too_large`: the time range has more than 10,000
@@ -685,7 +685,7 @@ components:
             range_empty:
               value: {type: 'urn:yike:problem:range_empty', title: The span ends before it begins, status: 422, code: range_empty, fields: [{field: until, code: range_empty}]}
             range_too_large:
-              value: {type: 'urn:yike:problem:range_too_large', title: Too many events at once, status: 422, code: range_too_large, fields: [{field: until, code: range_too_large}]}
+              value: {type: 'urn:yike:problem:range_too_large', title: The time range has too many events, status: 422, code: range_too_large, fields: [{field: until, code: range_too_large}]}
     EndpointRefused:
       description: >-
         Invalid party: `party_required`, `party_unknown`. Invalid types: `unknown_event_type`. Invalid URL:
@@ -698,9 +698,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             url_address_not_allowed:
-              value: {type: 'urn:yike:problem:url_address_not_allowed', title: The address is not reachable from outside, status: 422, code: url_address_not_allowed, fields: [{field: url, code: url_address_not_allowed}]}
+              value: {type: 'urn:yike:problem:url_address_not_allowed', title: The URL's address is not public, status: 422, code: url_address_not_allowed, fields: [{field: url, code: url_address_not_allowed}]}
             unknown_event_type:
-              value: {type: 'urn:yike:problem:unknown_event_type', title: There is no such type of event, status: 422, code: unknown_event_type, fields: [{field: 'types[0]', code: unknown_event_type}]}
+              value: {type: 'urn:yike:problem:unknown_event_type', title: Unknown event type, status: 422, code: unknown_event_type, fields: [{field: 'types[0]', code: unknown_event_type}]}
             party_unknown:
               value: {type: 'urn:yike:problem:party_unknown', title: The caller does not act for this party, status: 422, code: party_unknown, fields: [{field: party, code: party_unknown}]}
     EditRefused:
@@ -713,7 +713,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             url_scheme_not_allowed:
-              value: {type: 'urn:yike:problem:url_scheme_not_allowed', title: Only https is spoken, status: 422, code: url_scheme_not_allowed, fields: [{field: url, code: url_scheme_not_allowed}]}
+              value: {type: 'urn:yike:problem:url_scheme_not_allowed', title: The URL must use https, status: 422, code: url_scheme_not_allowed, fields: [{field: url, code: url_scheme_not_allowed}]}
   examples:
     Event:
       value:

@@ -21,7 +21,7 @@ class Housekeeping {
         return Deadlines.every(
                 Duration.ofMinutes(5),
                 "forget-published-events",
-                _ -> log.debug("Forgot {} events", forgetEvents.forget()));
+                _ -> log.debug("Deleted {} expired events", forgetEvents.forget()));
     }
 
     /// A deleted endpoint stays as long as the log keeps its last deliveries.
@@ -30,6 +30,7 @@ class Housekeeping {
         return Deadlines.every(
                 Duration.ofHours(1),
                 "forget-deleted-endpoints",
-                now -> log.debug("Forgot {} endpoints", endpoints.forgetDeleted(now.minus(settings.keepFor()))));
+                now ->
+                    log.debug("Purged {} deleted endpoints", endpoints.forgetDeleted(now.minus(settings.keepFor()))));
     }
 }

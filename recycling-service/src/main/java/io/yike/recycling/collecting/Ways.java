@@ -35,13 +35,13 @@ public final class Ways implements TravelTimes {
 
     /// Its row, and its column, in the tables.
     int index(Coordinate place) {
-        return Objects.requireNonNull(indexOf.get(place), "a place that was not asked for");
+        return Objects.requireNonNull(indexOf.get(place), "The place is not in the travel time matrix");
     }
 
     @Override
     public TravelTime between(Coordinate from, Coordinate to, Mode mode) {
         if (mode != Mode.DRIVING) {
-            throw new IllegalArgumentException("crews drive");
+            throw new IllegalArgumentException("Crews support only the travel mode DRIVING");
         }
         return table.get(index(from)).get(index(to));
     }

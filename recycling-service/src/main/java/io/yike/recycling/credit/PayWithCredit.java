@@ -58,7 +58,7 @@ public class PayWithCredit {
             case SPEND -> before.spend(step.amount());
             case RELEASE -> before.release();
             case REFUND -> before.refund(step.amount());
-            case HOLD -> throw new IllegalStateException("is held already");
+            case HOLD -> throw new IllegalStateException("The credit is already reserved");
         };
         return switch (decision) {
             case Decision.Denied(Obstacle why) -> why;
@@ -85,7 +85,7 @@ public class PayWithCredit {
 
     private void book(CreditStep step, OrderCredit before) {
         switch (step.kind()) {
-            case HOLD -> throw new IllegalStateException("was booked when it was held");
+            case HOLD -> throw new IllegalStateException("A hold is posted to the ledger when it is created");
             case SPEND -> books.spend(step.id(), step.residentId(), before.held(), step.amount());
             case RELEASE -> books.free(step.id(), step.residentId(), before.held());
             case REFUND -> books.giveBack(step.id(), step.residentId(), step.amount());

@@ -162,7 +162,7 @@ public class DropOffs implements OpenDoors {
             case "opened" -> new DropOffState.Opened(row.instant("opened_at"));
             case "closed" -> new DropOffState.Closed(row.instant("opened_at"));
             case "weighed" -> new DropOffState.Weighed(row.instant("opened_at"));
-            default -> throw new IllegalStateException("a drop-off is never " + state);
+            default -> throw new IllegalStateException("Unknown drop-off state: " + state);
         };
     }
 }

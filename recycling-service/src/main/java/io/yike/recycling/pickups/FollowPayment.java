@@ -39,7 +39,7 @@ class FollowPayment implements PaymentOutcomes<ProviderPayment> {
     @Override
     public void lock(UUID pickupId) {
         if (pickups.findLocked(pickupId).isEmpty()) {
-            throw new IllegalStateException("A payment of no pickup: " + pickupId);
+            throw new IllegalStateException("No pickup found for payment " + pickupId);
         }
     }
 

@@ -356,7 +356,7 @@ public class Pickups {
                                 .orElse(PickupState.Cancellation.ASKED),
                         row.instant("ended_at"));
             case "expired" -> new PickupState.Expired(row.instant("ended_at"));
-            case String other -> throw new IllegalStateException("a pickup in state " + other);
+            case String other -> throw new IllegalStateException("Unknown pickup state: " + other);
         };
     }
 }

@@ -95,7 +95,8 @@ public class RecordPickupOutcome {
                     PickupState.Booked _,
                     PickupState.Missed _,
                     PickupState.Cancelled _,
-                    PickupState.Expired _ -> throw new IllegalStateException("it has not ended by a crew");
+                    PickupState.Expired _ ->
+                        throw new IllegalStateException("The pickup's state is not the result of a crew outcome");
         }
         deadlines.clear(PickupTimesOut.KIND, ended.id().toString());
         deadlines.clear(PickupIsNear.KIND, ended.id().toString());

@@ -178,7 +178,7 @@ public class TakeBackOldOnes {
                         yield pickup;
                     }
                     case Pickup.Decision.Ignored _, Pickup.Decision.Denied _ ->
-                        throw new IllegalStateException("what was held just now can be booked");
+                        throw new IllegalStateException("The pickup that was just held could not be booked");
                 };
             }
             case QuotePickup.Answer.NotQuoted _ -> null;

@@ -13,7 +13,7 @@ public record Job(
 
     public Job {
         if (serviceSeconds < 0 || grams < 0 || litres < 0 || urgency < 1) {
-            throw new IllegalArgumentException("a job takes no less than nothing");
+            throw new IllegalArgumentException("A job needs a non-negative time, weight and volume, and urgency >= 1");
         }
     }
 

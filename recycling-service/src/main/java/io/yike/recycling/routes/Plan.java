@@ -24,7 +24,7 @@ public record Plan(List<Route> routes, List<Unplanned> unplanned, long metres) {
         public Route {
             jobs = List.copyOf(jobs);
             if (fixed < 0 || fixed > jobs.size()) {
-                throw new IllegalArgumentException("fixed is more than there is");
+                throw new IllegalArgumentException("The number of fixed jobs is out of range");
             }
         }
     }

@@ -13,7 +13,7 @@ public record RoutingProblem(int[][] seconds, int[][] metres, List<Job> jobs, Li
         jobs = List.copyOf(jobs);
         vehicles = List.copyOf(vehicles);
         if (seconds.length != metres.length) {
-            throw new IllegalArgumentException("the tables are of different places");
+            throw new IllegalArgumentException("The distance and time matrices differ in size");
         }
     }
 }

@@ -63,7 +63,7 @@ final class Savings {
     private long[] pairs() {
         int count = visits.size();
         if (count > 0xFFFF) {
-            throw new IllegalArgumentException("there are more visits than a city has");
+            throw new IllegalArgumentException("At most 65,535 visits are supported");
         }
         int near = Math.min(NEAR, Math.max(0, count - 1));
         long[] pairs = new long[count * near];

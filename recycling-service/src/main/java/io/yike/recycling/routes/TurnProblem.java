@@ -31,7 +31,7 @@ public record TurnProblem(
         depots = List.copyOf(depots);
         plants = List.copyOf(plants);
         if (depots.isEmpty() || plants.isEmpty()) {
-            throw new IllegalArgumentException("there is no depot, or no plant");
+            throw new IllegalArgumentException("A depot and a plant are required");
         }
     }
 

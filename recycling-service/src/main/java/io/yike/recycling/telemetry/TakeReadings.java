@@ -108,7 +108,7 @@ public class TakeReadings {
 
         UUID binId() {
             if (device == null) {
-                throw new IllegalStateException("Nothing is possible of an unknown device");
+                throw new IllegalStateException("An unknown device has no bin");
             }
             return device.binId();
         }

@@ -435,7 +435,7 @@ public class Deliveries {
             case "pending" -> new DeliveryState.Pending(row.instant("next_at"));
             case "delivered" -> new DeliveryState.Delivered(row.instant("ended_at"));
             case "failed" -> new DeliveryState.Failed(row.instant("ended_at"));
-            default -> throw new IllegalStateException("a delivery in a state of no kind");
+            default -> throw new IllegalStateException("Unknown delivery state");
         };
     }
 

@@ -115,7 +115,7 @@ class DeliveriesController implements DeliveriesApi {
             ResendAnswer.Queued queued = queued(resendEvents.resend(entry.endpointId(), deliveryId));
             return records.find(deliveryId)
                     .map(again -> ResponseEntity.accepted().body(wire(again)))
-                    .orElseThrow(() -> new IllegalStateException("no longer there: " + queued));
+                    .orElseThrow(() -> new IllegalStateException("Delivery not found after queueing: " + queued));
         });
     }
 
@@ -144,7 +144,7 @@ class DeliveriesController implements DeliveriesApi {
         List<String> patterns = request.getTypes();
         Types types = patterns == null || patterns.isEmpty() ? Types.ALL : new Types(patterns);
         types.findUnknown().ifPresent(place -> {
-            throw Parties.refused("unknown_event_type", "There is no such type of event", "types[" + place + "]");
+            throw Parties.refused("unknown_event_type", "Unknown event type", "types[" + place + "]");
         });
         return new Range(
                 Words.instant("from", request.getFrom()),
@@ -163,8 +163,9 @@ class DeliveriesController implements DeliveriesApi {
                         new ProblemException(Problem.conflict("endpoint_disabled", "The endpoint is disabled"));
                     case TOO_MANY_RESENDS ->
                         new ProblemException(
-                                Problem.conflict("too_many_resends", "Too much is queued to be sent again"));
-                    case RANGE_TOO_LARGE -> Parties.refused("range_too_large", "Too many events at once", "until");
+                                Problem.conflict("too_many_resends", "Too many resends are queued"));
+                    case RANGE_TOO_LARGE ->
+                        Parties.refused("range_too_large", "The time range has too many events", "until");
                 };
         };
     }

@@ -25,11 +25,11 @@ class DeliveryGauges extends Loop {
         this.deliveries = deliveries;
         this.clock = clock;
         Gauge.builder("yike.webhook.due.age", this, DeliveryGauges::secondsLate)
-                .description("How late the delivery is that has been due for longest")
+                .description("Age of the oldest due delivery")
                 .baseUnit("seconds")
                 .register(meters);
         Gauge.builder("yike.webhook.endpoints.disabled", this, it -> it.overview.disabled())
-                .description("Endpoints that are sent nothing until their owners resume them")
+                .description("Number of disabled endpoints")
                 .register(meters);
     }
 

@@ -65,7 +65,7 @@ class DeliverySteps {
 
     private Timer calls(Answer.CallOutcome outcome) {
         return Timer.builder("yike.webhook.calls")
-                .description("Calls of endpoints")
+                .description("HTTP requests to webhook endpoints")
                 .tag("outcome", Words.word(outcome))
                 .register(meters);
     }

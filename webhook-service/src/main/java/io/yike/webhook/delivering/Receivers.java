@@ -72,10 +72,10 @@ class Receivers {
         } catch (TimeoutException late) {
             return Answer.none(CallOutcome.TIMEOUT, since(begun));
         } catch (ExecutionException | CancellationException unforeseen) {
-            throw new IllegalStateException("A call ended as none does", unforeseen);
+            throw new IllegalStateException("A webhook request failed unexpectedly", unforeseen);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("stopped while calling", stopping);
+            throw new IllegalStateException("Interrupted during a webhook request", stopping);
         } finally {
             giveUpAfter(status.isDone() ? REST_WITHIN : Duration.ZERO, post);
         }
@@ -104,9 +104,9 @@ class Receivers {
                     since(begun)));
             passOver(response.getEntity(), post);
         } catch (IOException | RuntimeException failed) {
-            log.debug("A call of endpoint {} failed", endpointId, failed);
+            log.debug("Request to endpoint {} failed", endpointId, failed);
             if (!answer.complete(Answer.none(outcome(failed), since(begun)))) {
-                log.trace("It had answered before");
+                log.trace("The request already had a result");
             }
         }
     }

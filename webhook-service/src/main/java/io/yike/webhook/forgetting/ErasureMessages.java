@@ -19,6 +19,6 @@ class ErasureMessages {
                 event -> forgetResident.forget(
                                 event.data().residentId(), event.data().erasureId())
                         ? EventOutcome.applied()
-                        : EventOutcome.early("an event of the resident's is being published"));
+                        : EventOutcome.early("an event of the resident is being published"));
     }
 }

@@ -90,7 +90,7 @@ class EventMessages {
                                     told.sequence(),
                                     event.time(),
                                     EventData.read(told.data())))))
-                    .orElseGet(() -> EventOutcome.ignored("no such type"));
+                    .orElseGet(() -> EventOutcome.ignored("unknown event type"));
         });
     }
 

@@ -98,7 +98,7 @@ class EventsController implements EventsApi {
             throw new ProblemException(new Problem(
                     410,
                     "cursor_expired",
-                    "The cursor is from before the events that are kept",
+                    "The cursor is older than the retention period",
                     null,
                     List.of(),
                     null));

@@ -47,7 +47,7 @@ public class RecordEvent {
             case ORDER -> aboutOrder(type, event, null);
             case CELL -> add(event, Audience.ofCell(find(event, "platformId"), null, find(event, "fleetId")));
             case BOOKING -> add(event, Audience.ofBooking(null, named(event, "facilityId")));
-            case RESIDENT -> new Recording.Ignored("its resident was forgotten");
+            case RESIDENT -> new Recording.Ignored("the resident was erased");
             case COUNTER, DELIVERY, CREW, CITY, OUTLET, NOBODY, OWNER -> about(type, event);
         };
     }
@@ -58,7 +58,7 @@ public class RecordEvent {
             case COUNTER -> add(event, Audience.ofCounter(named(event, "storeId")));
             case DELIVERY -> aboutDelivery(type, event);
             case RESIDENT -> add(event, Audience.ofResident(named(event, "residentId")));
-            case NOBODY -> new Recording.Ignored("it concerns nobody outside");
+            case NOBODY -> new Recording.Ignored("the event has no external recipient");
             case BOOKING -> add(event, Audience.ofBooking(named(event, "residentId"), named(event, "facilityId")));
             case CREW -> add(event, Audience.ofCrew(named(event, "crewId")));
             case CITY -> add(event, Audience.ofCity(null));
@@ -78,7 +78,7 @@ public class RecordEvent {
         Optional<KnownOrder> order = learn(type, event, residentId);
         return order.isPresent()
                 ? add(event, Audience.ofOrder(order.get(), find(event, "storeId")))
-                : new Recording.Early("whose order it is");
+                : new Recording.Early("the owner of the order");
     }
 
     /// All that is known of the order, with what this event says of it.
@@ -102,14 +102,14 @@ public class RecordEvent {
         Optional<AtDelivery> at = known.findLocked(orderId, named(event, "deliveryId"))
                 .filter(it -> it.order().storeId() != null);
         if (at.isEmpty()) {
-            return new Recording.Early("which store fills the order");
+            return new Recording.Early("the store that fulfils the order");
         }
         KnownDelivery before = at.get().delivery();
         if (event.sequence() <= before.sequence()) {
-            return new Recording.Ignored("an event of this sequence has been taken in");
+            return new Recording.Ignored("an event with this sequence number was already processed");
         }
         if (event.sequence() != before.sequence() + 1) {
-            return new Recording.Early("who is at the delivery");
+            return new Recording.Early("the courier assigned to the delivery");
         }
         KnownDelivery present = carrier(type, event, before.passed(event.sequence()));
         known.save(type == EventType.DELIVERY_UNASSIGNED ? present.left() : present, clock.instant());
@@ -125,11 +125,11 @@ public class RecordEvent {
 
     private Recording add(PublicEvent event, List<Told> audience) {
         if (audience.isEmpty()) {
-            return new Recording.Ignored("it concerns nobody outside");
+            return new Recording.Ignored("the event has no external recipient");
         }
         return log.add(event, audience, clock.instant())
                 ? new Recording.Recorded()
-                : new Recording.Ignored("it stands in the log");
+                : new Recording.Ignored("the event is already in the log");
     }
 
     private static UUID named(PublicEvent event, String field) {

@@ -275,7 +275,7 @@ public class Endpoints {
                 new EndpointState.Disabled(
                         Words.constant(EndpointState.EndpointFault.class, row.text("disabled_why")),
                         row.instant("disabled_at"));
-            default -> throw new IllegalStateException("an endpoint in a state of no kind");
+            default -> throw new IllegalStateException("Unknown endpoint state");
         };
     }
 

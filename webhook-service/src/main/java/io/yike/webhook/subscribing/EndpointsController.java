@@ -204,14 +204,14 @@ class EndpointsController implements EndpointsApi {
                 Words.word(refusal),
                 switch (refusal) {
                     case ENDPOINT_DISABLED -> "The endpoint is disabled";
-                    case TOO_MANY_SECRETS -> "Too many secrets are valid now";
+                    case TOO_MANY_SECRETS -> "The endpoint has too many valid secrets";
                 }));
     }
 
     private Target target(String url, List<String> patterns, @Nullable String description) {
         Types types = new Types(patterns);
         types.findUnknown().ifPresent(place -> {
-            throw Parties.refused("unknown_event_type", "There is no such type of event", "types[" + place + "]");
+            throw Parties.refused("unknown_event_type", "Unknown event type", "types[" + place + "]");
         });
         return new Target(
                 switch (EndpointUrl.parse(url, rules)) {
@@ -225,13 +225,13 @@ class EndpointsController implements EndpointsApi {
 
     private static String title(EndpointUrl.UrlFault why) {
         return switch (why) {
-            case URL_MALFORMED -> "It is no URL";
-            case URL_SCHEME_NOT_ALLOWED -> "Only https is spoken";
-            case URL_USER_INFO_NOT_ALLOWED -> "A URL with a user or password is not called";
-            case URL_FRAGMENT_NOT_ALLOWED -> "A fragment is never sent";
-            case URL_PORT_NOT_ALLOWED -> "There is no such port";
-            case URL_HOST_NOT_ALLOWED -> "The host is not called";
-            case URL_ADDRESS_NOT_ALLOWED -> "The address is not reachable from outside";
+            case URL_MALFORMED -> "The URL is malformed";
+            case URL_SCHEME_NOT_ALLOWED -> "The URL must use https";
+            case URL_USER_INFO_NOT_ALLOWED -> "The URL must not contain a user name or password";
+            case URL_FRAGMENT_NOT_ALLOWED -> "The URL must not contain a fragment";
+            case URL_PORT_NOT_ALLOWED -> "The URL's port is not valid";
+            case URL_HOST_NOT_ALLOWED -> "The URL's host is not allowed";
+            case URL_ADDRESS_NOT_ALLOWED -> "The URL's address is not public";
         };
     }
 
@@ -280,6 +280,6 @@ class EndpointsController implements EndpointsApi {
 
     private static ProblemException tooManyEndpoints() {
         return new ProblemException(
-                Problem.conflict("too_many_endpoints", "The party has as many endpoints as it may have"));
+                Problem.conflict("too_many_endpoints", "The party has the maximum number of endpoints"));
     }
 }

@@ -116,7 +116,7 @@ public final class Parties {
         return new ProblemException(new Problem(
                 400,
                 code,
-                "There is no such type of event",
+                "Unknown event type",
                 null,
                 List.of(new FieldProblem("types[" + place + "]", code, null)),
                 null));
@@ -127,7 +127,7 @@ public final class Parties {
         List<Party> others =
                 own.stream().filter(party -> !party.equals(Party.CITY)).toList();
         if (others.size() > 1 || own.isEmpty()) {
-            throw refused("party_required", "It is not clear for which party", "party");
+            throw refused("party_required", "The request must name a party", "party");
         }
         return others.isEmpty() ? Party.CITY : others.getFirst();
     }

@@ -53,7 +53,7 @@ final class CrewWire {
         String breakStart = request.getBreakStart();
         Integer breakMinutes = request.getBreakMinutes();
         if ((breakStart == null) != (breakMinutes == null)) {
-            throw Wire.rule("break_incomplete", "A break has a start and a length", "breakMinutes");
+            throw Wire.rule("break_incomplete", "A break needs both a start and a length", "breakMinutes");
         }
         return new RegisterCrew.Wanted(
                 Stripped.text(request.getName(), "name"),
@@ -78,7 +78,8 @@ final class CrewWire {
             case CREW_LOADED -> Wire.conflict(Words.word(reason), "The vehicle is loaded");
             case BREAK_OUTSIDE_SHIFT -> Wire.rule(Words.word(reason), "The break is outside the shift", "breakStart");
             case PLANT_UNKNOWN -> Wire.rule(Words.word(reason), "No such plant", "plantId");
-            case NOTHING_LOADED -> Wire.rule(Words.word(reason), "What does the crew load?", "materials");
+            case NOTHING_LOADED ->
+                Wire.rule(Words.word(reason), "The crew needs a material or a pickup skill", "materials");
         };
     }
 
@@ -112,7 +113,7 @@ final class CrewWire {
             case STOP_UNDER_WAY -> Wire.conflict(Words.word(reason), "The crew is at a stop");
             case CREW_LOADED -> Wire.conflict(Words.word(reason), "The vehicle is loaded");
             case NOTHING_LOADED -> Wire.conflict(Words.word(reason), "Nothing is loaded");
-            case CREW_RETIRED -> Wire.conflict(Words.word(reason), "The crew works here no more");
+            case CREW_RETIRED -> Wire.conflict(Words.word(reason), "The crew is retired");
             case HAPPENED_AT_INVALID -> Wire.notThen();
         };
     }
@@ -132,7 +133,7 @@ final class CrewWire {
             var left = new RecordCustody.RefusedGoods(
                     one.getWeightGrams(), Stripped.text(one.getReason(), "refused[" + index + "].reason"));
             if (refused.put(stream, left) != null) {
-                throw Wire.rule("stream_twice", "A stream stands there twice", "refused[" + index + "].stream");
+                throw Wire.rule("stream_twice", "A waste stream is listed twice", "refused[" + index + "].stream");
             }
         }
         return refused;
@@ -166,19 +167,20 @@ final class CrewWire {
     static ProblemException refusal(DriveRoute.StopRefusal reason) {
         String code = Words.word(reason);
         return switch (reason) {
-            case STOP_FINISHED -> Wire.conflict(code, "The stop is finished");
+            case STOP_FINISHED -> Wire.conflict(code, "The stop is already finished");
             case CREW_ELSEWHERE -> Wire.conflict(code, "The crew is at another stop");
             case SHIFT_NOT_STARTED -> Wire.conflict(code, "The shift has not started");
-            case TOO_EARLY -> Wire.conflict(code, "The resident does not expect anybody yet");
+            case TOO_EARLY -> Wire.conflict(code, "It is too early for the pickup's slot");
             case HAPPENED_AT_INVALID -> Wire.notThen();
             case STOP_NOT_ARRIVED -> Wire.conflict(code, "The crew has not arrived");
-            case WEIGHT_REQUIRED -> Wire.rule(code, "How much was collected?", "weightGrams");
-            case REASON_REQUIRED -> Wire.rule(code, "Why was it not, or not all?", "reason");
-            case PHOTO_REQUIRED -> Wire.rule(code, "What did it look like?", "photo");
-            case LINES_REQUIRED -> Wire.rule(code, "Which lines were refused?", "refusedLines");
-            case PICKUP_NOT_BOOKED -> Wire.conflict(code, "The pickup is not booked any more");
+            case WEIGHT_REQUIRED -> Wire.rule(code, "The collected weight is required", "weightGrams");
+            case REASON_REQUIRED -> Wire.rule(code, "A reason is required", "reason");
+            case PHOTO_REQUIRED -> Wire.rule(code, "A photo is required", "photo");
+            case LINES_REQUIRED -> Wire.rule(code, "The refused lines are required", "refusedLines");
+            case PICKUP_NOT_BOOKED -> Wire.conflict(code, "The pickup is no longer booked");
             case LINE_UNKNOWN -> Wire.rule(code, "The pickup has no such line", "refusedLines");
-            case LINES_ALL_REFUSED -> Wire.rule(code, "Then nothing was collected", "refusedLines");
+            case LINES_ALL_REFUSED ->
+                Wire.rule(code, "If all lines are refused, use the outcome refused", "refusedLines");
         };
     }
 

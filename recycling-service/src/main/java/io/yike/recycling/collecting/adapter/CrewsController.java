@@ -159,7 +159,8 @@ class CrewsController implements CrewsApi {
         currentCaller.get().require(Role.OPERATOR);
         UUID known = crews.findPlant(plantId).orElseThrow(Access::notFound).id();
         return read(
-                registerCrew.retirePlant(known).orElseThrow(() -> Wire.conflict("plant_in_use", "Crews unload there")));
+                registerCrew.retirePlant(known).orElseThrow(() ->
+                    Wire.conflict("plant_in_use", "Crews still unload at the plant")));
     }
 
     @Override
@@ -248,7 +249,7 @@ class CrewsController implements CrewsApi {
             case KeepShift.Answer.Done(var crew, var shift) -> ResponseEntity.ok(CrewWire.answer(crew, shift));
             case KeepShift.Answer.Denied(KeepShift.ShiftRefusal reason) -> throw CrewWire.refusal(reason);
             case KeepShift.Answer.Unloaded _, KeepShift.Answer.MoreThanLoaded _ ->
-                throw new IllegalStateException("unloading is no shift");
+                throw new IllegalStateException("A shift change returned an unloading result");
         };
     }
 
@@ -272,10 +273,11 @@ class CrewsController implements CrewsApi {
                     case KeepShift.Answer.MoreThanLoaded(WasteStream stream) ->
                         throw Wire.rule(
                                 "more_than_loaded",
-                                "More was refused than was loaded",
+                                "The refused weight exceeds the load",
                                 "refused[" + CrewWire.indexOf(request, stream) + "].weightGrams");
                     case KeepShift.Answer.Denied(KeepShift.ShiftRefusal reason) -> throw CrewWire.refusal(reason);
-                    case KeepShift.Answer.Done _ -> throw new IllegalStateException("a shift is no unloading");
+                    case KeepShift.Answer.Done _ ->
+                        throw new IllegalStateException("Unloading returned a shift result");
                 });
     }
 
@@ -325,7 +327,7 @@ class CrewsController implements CrewsApi {
         return idempotency.once(
                 "planRoutes", idempotencyKey, Map.of(), RoutePlanJson.class, () -> switch (planRoutes.plan()) {
                     case PlanRoutes.Answer.UnderWay _ ->
-                        throw Wire.conflict("planning_under_way", "Somebody plans right now");
+                        throw Wire.conflict("planning_under_way", "Route planning is already in progress");
                     case PlanRoutes.Answer.Planned(List<UUID> crewIds, var left, var ways) ->
                         ResponseEntity.created(URI.create("/v1/collection-jobs"))
                                 .body(new RoutePlanJson(

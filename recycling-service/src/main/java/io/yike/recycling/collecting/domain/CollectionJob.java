@@ -27,7 +27,7 @@ public record CollectionJob(
     public CollectionJob {
         loads = List.copyOf(loads);
         if ((pointId == null) == (pickupId == null)) {
-            throw new IllegalArgumentException("a job is of a point or of a pickup");
+            throw new IllegalArgumentException("A job needs exactly one of a point and a pickup");
         }
     }
 

@@ -25,7 +25,7 @@ class CreditMessages {
                     new Money(asked.amount().amount(), asked.amount().currency()));
             return payWithCredit.take(step)
                     ? EventOutcome.applied()
-                    : EventOutcome.ignored("this step has been answered");
+                    : EventOutcome.ignored("the step was already processed");
         });
     }
 }

@@ -81,9 +81,9 @@ class PricesController implements PricesApi {
         return switch (outcome) {
             case SetPrice.Answer.Set(Price price) -> answer(price);
             case SetPrice.Answer.ValidFromPast _ ->
-                throw Wire.rule("valid_from_past", "A price begins in the future", "validFrom");
+                throw Wire.rule("valid_from_past", "The price must start in the future", "validFrom");
             case SetPrice.Answer.ValidFromNotLast _ ->
-                throw Wire.rule("valid_from_not_last", "A later price is set already", "validFrom");
+                throw Wire.rule("valid_from_not_last", "A later price is already scheduled", "validFrom");
         };
     }
 
@@ -92,10 +92,10 @@ class PricesController implements PricesApi {
             throw Wire.rule("currency_unknown", "Residents are credited in another currency", field + ".currency");
         }
         if (given.getAmount() < 0) {
-            throw Wire.rule("price_negative", "A price is not negative", field + ".amount");
+            throw Wire.rule("price_negative", "The price must not be negative", field + ".amount");
         }
         if (given.getAmount() > HIGHEST) {
-            throw Wire.rule("price_too_high", "A price is at most 1,000,000 minor units", field + ".amount");
+            throw Wire.rule("price_too_high", "The price must not exceed 1,000,000 minor units", field + ".amount");
         }
         return new Money(given.getAmount(), given.getCurrency());
     }

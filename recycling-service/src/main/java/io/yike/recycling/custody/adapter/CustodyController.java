@@ -91,7 +91,7 @@ class CustodyController implements CustodyApi {
                 .filter(one -> caller.has(Role.OPERATOR) || caller.is(Role.RESIDENT, one.residentId()))
                 .orElseThrow(Access::notFound);
         if (!(pickup.state() instanceof PickupState.Collected)) {
-            throw Wire.conflict("pickup_not_collected", "The pickup is not collected");
+            throw Wire.conflict("pickup_not_collected", "The pickup has not been collected");
         }
         return pickup;
     }
@@ -174,7 +174,7 @@ class CustodyController implements CustodyApi {
             }
             String reason = request.getReason();
             if (request.getRefusedGrams() > 0 && reason == null) {
-                throw Wire.rule("reason_required", "Why was it refused?", "reason");
+                throw Wire.rule("reason_required", "A reason for the refusal is required", "reason");
             }
             if (request.getAcceptedGrams() + request.getRefusedGrams() == 0) {
                 throw Wire.rule("nothing_handed_over", "Nothing is handed over", "acceptedGrams");
@@ -194,7 +194,7 @@ class CustodyController implements CustodyApi {
                                     reason == null ? null : Stripped.text(reason, "reason"),
                                     request.getProof()),
                             Wire.coordinate(request.getPlace()))
-                    .orElseThrow(() -> Wire.conflict("stock_insufficient", "The giver has less than that"));
+                    .orElseThrow(() -> Wire.conflict("stock_insufficient", "The giver has too little stock"));
             return ResponseEntity.created(URI.create("/v1/plants/" + request.getTakerId() + "/custody-entries"))
                     .body(answer(entry));
         });

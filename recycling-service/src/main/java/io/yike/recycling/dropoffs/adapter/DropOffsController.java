@@ -124,24 +124,24 @@ class DropOffsController implements DropOffsApi {
         String code = Words.word(why);
         return switch (why) {
             case POINT_UNKNOWN -> Wire.rule(code, "No such point", "pointId");
-            case MATERIAL_UNKNOWN -> Wire.rule(code, "The point does not take this material", "material");
+            case MATERIAL_UNKNOWN -> Wire.rule(code, "The point does not accept this material", "material");
             case POINT_CLOSED -> Wire.conflict(code, "The point is closed now");
-            case BIN_WITHOUT_DEVICE -> Wire.conflict(code, "Nothing can open or weigh at this bin");
+            case BIN_WITHOUT_DEVICE -> Wire.conflict(code, "The bin has no device");
             case MATERIAL_NOT_PRICED -> Wire.conflict(code, "The material has no price");
             case DROP_OFF_UNDER_WAY -> Wire.conflict(code, "Another drop-off is under way");
             case RESIDENT_FORGOTTEN -> Wire.conflict(code, "The resident was forgotten");
-            case WRONG_CODE -> Wire.rule(code, "The code opens nothing here", "code");
+            case WRONG_CODE -> Wire.rule(code, "The code is not valid for this bin", "code");
             case CODE_LOCKED -> Wire.conflict(code, "Too many wrong codes");
-            case DEVICE_RETIRED -> Wire.conflict(code, "Another device is in the bin now");
+            case DEVICE_RETIRED -> Wire.conflict(code, "The device is retired");
             case DROP_OFF_UNKNOWN -> Wire.rule(code, "No such drop-off at this bin", "dropOffId");
-            case DROP_OFF_NOT_OPENED -> Wire.conflict(code, "No code was entered for it");
+            case DROP_OFF_NOT_OPENED -> Wire.conflict(code, "No code was entered for the drop-off");
             case DROP_OFF_WEIGHED -> Wire.conflict(code, "It was weighed already");
-            case WEIGHED_TOO_EARLY -> Wire.rule(code, "Weighed before the bin was opened", "weighedAt");
-            case WEIGHED_IN_FUTURE -> Wire.rule(code, "Weighed in the future", "weighedAt");
-            case WEIGH_IN_HELD -> Wire.conflict(code, "Review it first");
-            case WEIGH_IN_REFUSED -> Wire.conflict(code, "Nothing was credited");
+            case WEIGHED_TOO_EARLY -> Wire.rule(code, "The weigh-in time is before the bin was opened", "weighedAt");
+            case WEIGHED_IN_FUTURE -> Wire.rule(code, "The weigh-in time is in the future", "weighedAt");
+            case WEIGH_IN_HELD -> Wire.conflict(code, "The weigh-in must be reviewed first");
+            case WEIGH_IN_REFUSED -> Wire.conflict(code, "The weigh-in was refused and has no credit");
             case CREDIT_SPENT -> Wire.conflict(code, "The credit is spent already");
-            case WEIGH_IN_NOT_HELD -> Wire.conflict(code, "It was never held");
+            case WEIGH_IN_NOT_HELD -> Wire.conflict(code, "The weigh-in was never held");
             case WEIGH_IN_REVIEWED -> Wire.conflict(code, "It was decided already");
         };
     }

@@ -34,7 +34,7 @@ public record DropOff(
         return switch (state) {
             case DropOffState.Awaiting _
             when now.isBefore(expiresAt) -> new Decision.Changed(with(new DropOffState.Opened(now), now.plus(openFor)));
-            case DropOffState.Opened _ -> new Decision.Ignored("open already");
+            case DropOffState.Opened _ -> new Decision.Ignored("already open");
             case DropOffState.Awaiting _, DropOffState.Closed _, DropOffState.Expired _, DropOffState.Weighed _ ->
                 new Decision.Denied(DropOffRefusal.WRONG_CODE);
         };
@@ -43,7 +43,7 @@ public record DropOff(
     /// The time that it had is over.
     public Decision timeOut(Instant now) {
         if (now.isBefore(expiresAt)) {
-            return new Decision.Ignored("has more time");
+            return new Decision.Ignored("not expired yet");
         }
         return switch (state) {
             case DropOffState.Awaiting _ -> new Decision.Changed(with(new DropOffState.Expired(), expiresAt));

@@ -13,7 +13,7 @@ public record FraudLimits(long heaviest, int mostPerDay, long mostGramsPerDay) {
 
     public FraudLimits {
         if (heaviest < 1 || mostPerDay < 1 || mostGramsPerDay < 1) {
-            throw new IllegalArgumentException("a limit lets at least one through");
+            throw new IllegalArgumentException("Every fraud limit must be at least 1");
         }
     }
 

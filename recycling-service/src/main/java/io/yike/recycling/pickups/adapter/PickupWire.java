@@ -79,9 +79,9 @@ final class PickupWire {
 
     static ProblemException refusal(OpenSlot.SlotFault reason, String startField, String endField) {
         return switch (reason) {
-            case SLOT_IN_PAST -> Wire.rule(Words.word(reason), "A slot begins in the future", startField);
-            case SLOT_TOO_SHORT -> Wire.rule(Words.word(reason), "A slot lasts 30 minutes to 24 hours", endField);
-            case SLOT_TOO_FAR -> Wire.rule(Words.word(reason), "Slots are opened 90 days ahead", startField);
+            case SLOT_IN_PAST -> Wire.rule(Words.word(reason), "The slot must start in the future", startField);
+            case SLOT_TOO_SHORT -> Wire.rule(Words.word(reason), "The slot must last 30 minutes to 24 hours", endField);
+            case SLOT_TOO_FAR -> Wire.rule(Words.word(reason), "The slot is too far ahead", startField);
         };
     }
 
@@ -143,7 +143,7 @@ final class PickupWire {
             return new CrewOutcome.Everything();
         }
         if (given == null) {
-            throw Wire.rule("reason_required", "Why was it not, or not all?", "reason");
+            throw Wire.rule("reason_required", "A reason is required", "reason");
         }
         String reason = Stripped.text(given, "reason");
         return switch (report.getOutcome()) {
@@ -151,7 +151,7 @@ final class PickupWire {
             case PARTLY -> {
                 List<Integer> refusedLines = report.getRefusedLines();
                 if (refusedLines == null || refusedLines.isEmpty()) {
-                    throw Wire.rule("lines_required", "Which lines were refused?", "refusedLines");
+                    throw Wire.rule("lines_required", "The refused lines are required", "refusedLines");
                 }
                 yield new CrewOutcome.Part(Set.copyOf(refusedLines), reason);
             }
@@ -165,31 +165,32 @@ final class PickupWire {
         String code = Words.word(why);
         return switch (why) {
             case SLOT_UNKNOWN -> Wire.rule(code, "No such slot", "slotId");
-            case SLOT_TOO_SOON -> Wire.rule(code, "The slot begins too soon, or has begun", "slotId");
+            case SLOT_TOO_SOON -> Wire.rule(code, "The slot starts too soon or has started", "slotId");
             case SLOT_CLOSED -> Wire.conflict(code, "The slot is closed");
             case SLOT_FULL -> Wire.conflict(code, "The slot is full");
             case ITEM_UNKNOWN -> Wire.rule(code, "The catalogue has no such item", "items[" + item + "].code");
-            case TOO_MANY_ITEMS -> Wire.rule(code, "More than a pickup takes", "items[" + item + "].quantity");
-            case TOO_MANY_PICKUPS -> Wire.conflict(code, "Other pickups are under way");
+            case TOO_MANY_ITEMS -> Wire.rule(code, "The pickup has too many items", "items[" + item + "].quantity");
+            case TOO_MANY_PICKUPS -> Wire.conflict(code, "The resident has too many pickups in progress");
             case RESIDENT_FORGOTTEN -> Wire.conflict(code, "The resident was forgotten");
-            case HOLD_EXPIRED -> Wire.conflict(code, "The slot is held no more");
+            case HOLD_EXPIRED -> Wire.conflict(code, "The slot hold has expired");
             case PICKUP_ENDED -> Wire.conflict(code, "The pickup has ended");
-            case PICKUP_NOT_BOOKED -> Wire.conflict(code, "The pickup is not booked, or has ended otherwise");
-            case PAYMENT_UNDER_WAY -> Wire.conflict(code, "The provider has been asked to hold the price");
-            case CREDIT_INSUFFICIENT -> Wire.conflict(code, "The resident is owed less than the price");
-            case PAYMENT_METHOD_NOT_OFFERED -> Wire.rule(code, "There is no payment provider here", "payment");
-            case TOKEN_REQUIRED -> Wire.rule(code, "There is nothing to pay with", "token");
-            case NOTHING_TO_CHANGE -> Wire.rule(code, "What is to be otherwise?", "slotId");
+            case PICKUP_NOT_BOOKED -> Wire.conflict(code, "The pickup is not booked or has already ended");
+            case PAYMENT_UNDER_WAY -> Wire.conflict(code, "A payment hold is already in progress");
+            case CREDIT_INSUFFICIENT -> Wire.conflict(code, "The resident's credit is less than the price");
+            case PAYMENT_METHOD_NOT_OFFERED -> Wire.rule(code, "The payment method is not available", "payment");
+            case TOKEN_REQUIRED -> Wire.rule(code, "A payment token is required", "token");
+            case NOTHING_TO_CHANGE -> Wire.rule(code, "The request changes nothing", "slotId");
             case AMEND_TOO_LATE -> Wire.conflict(code, "It is too late to change it");
-            case PRICE_RISES -> Wire.conflict(code, "The price would rise: cancel it and book anew");
-            case PICKUP_NOT_CANCELLABLE -> Wire.conflict(code, "The pickup cannot be cancelled any more");
-            case TERMS_CHANGED -> Wire.conflict(code, "Another amount would come back now");
+            case PRICE_RISES -> Wire.conflict(code, "The price would rise: cancel and book again");
+            case PICKUP_NOT_CANCELLABLE -> Wire.conflict(code, "The pickup can no longer be cancelled");
+            case TERMS_CHANGED -> Wire.conflict(code, "The cancellation terms have changed");
             case SLOT_NOT_OVER -> Wire.conflict(code, "The slot is not over yet");
-            case REPORT_TOO_LATE -> Wire.conflict(code, "It is too late to report it");
-            case CREW_WAS_THERE -> Wire.conflict(code, "The crew has reported what it found");
-            case TOO_EARLY -> Wire.conflict(code, "The slot has not begun");
+            case REPORT_TOO_LATE -> Wire.conflict(code, "It is too late to report a missed pickup");
+            case CREW_WAS_THERE -> Wire.conflict(code, "The crew has already reported an outcome");
+            case TOO_EARLY -> Wire.conflict(code, "The slot has not started");
             case LINE_UNKNOWN -> Wire.rule(code, "The pickup has no such line", "refusedLines");
-            case LINES_ALL_REFUSED -> Wire.rule(code, "Then nothing was collected", "refusedLines");
+            case LINES_ALL_REFUSED ->
+                Wire.rule(code, "If all lines are refused, use the outcome refused", "refusedLines");
         };
     }
 

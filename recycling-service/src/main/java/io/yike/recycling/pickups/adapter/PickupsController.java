@@ -153,10 +153,10 @@ class PickupsController implements PickupsApi {
             Money price = amount(given.getPrice(), field + ".price");
             Money credit = amount(given.getCredit(), field + ".credit");
             if (price.isPositive() && credit.isPositive()) {
-                throw Wire.rule("price_and_credit", "An item costs or brings something", field + ".credit");
+                throw Wire.rule("price_and_credit", "An item cannot have both a price and a credit", field + ".credit");
             }
             if (terms.put(condition, new Terms(price, credit)) != null) {
-                throw Wire.rule("terms_twice", "Two terms for one condition", field + ".condition");
+                throw Wire.rule("terms_twice", "A condition has two sets of terms", field + ".condition");
             }
         }
         CatalogueItem item = new CatalogueItem(
@@ -191,10 +191,10 @@ class PickupsController implements PickupsApi {
 
     private Money amount(MoneyJson given, String field) {
         if (!given.getCurrency().equals(settings.currency())) {
-            throw Wire.rule("currency_unknown", "Residents pay and are paid in another currency", field + ".currency");
+            throw Wire.rule("currency_unknown", "The currency is not the city's currency", field + ".currency");
         }
         if (given.getAmount() < 0) {
-            throw Wire.rule("amount_negative", "An amount is not negative", field + ".amount");
+            throw Wire.rule("amount_negative", "The amount must not be negative", field + ".amount");
         }
         return new Money(given.getAmount(), given.getCurrency());
     }
@@ -259,7 +259,7 @@ class PickupsController implements PickupsApi {
             case OpenSlot.EditAnswer.Edited(Slot slot) -> ResponseEntity.ok(answer(slot));
             case OpenSlot.EditAnswer.NotFound _ -> throw Access.notFound();
             case OpenSlot.EditAnswer.CapacityBelowBooked _ ->
-                throw Wire.conflict("capacity_below_booked", "The slot has more pickups than that");
+                throw Wire.conflict("capacity_below_booked", "The slot has more pickups than the new capacity");
         };
     }
 
@@ -364,7 +364,7 @@ class PickupsController implements PickupsApi {
         // The slot was named before: now it is in the way of a step, not a fault of the request.
         if (confirmed instanceof PickupAnswer.Denied(PickupRefusal why, Integer _)
                 && why == PickupRefusal.SLOT_TOO_SOON) {
-            throw Wire.conflict(Words.word(why), "The slot cannot be had any more");
+            throw Wire.conflict(Words.word(why), "The slot is no longer available");
         }
         return ResponseEntity.ok(answer(granted(confirmed)));
     }

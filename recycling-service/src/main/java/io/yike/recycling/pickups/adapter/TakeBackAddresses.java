@@ -48,7 +48,7 @@ class TakeBackAddresses {
                                 recipient.get().getAddress(), recipient.get().getName(), List.of());
                         PickupAnswer answer =
                                 amendPickup.amend(pickupId, new AmendPickup.Amendment(null, null, null, door, null));
-                        log.debug("The address of a pickup is known: {}", answer instanceof PickupAnswer.Granted);
+                        log.debug("Address added to the take-back pickup: {}", answer instanceof PickupAnswer.Granted);
                     }
                     takeBacks.endAsking(takeBack.id());
                 },
@@ -59,7 +59,7 @@ class TakeBackAddresses {
         try {
             return Optional.ofNullable(orders.getRecipient(orderId).getBody());
         } catch (HttpClientErrorException.NotFound ended) {
-            log.warn("Order {} has ended: the crew has no address, but the place", orderId);
+            log.warn("Order {} has ended; the crew gets the location without an address", orderId);
             return Optional.empty();
         }
     }

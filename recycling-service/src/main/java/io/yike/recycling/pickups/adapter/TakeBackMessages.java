@@ -42,7 +42,7 @@ class TakeBackMessages {
                                     null),
                             asked.earliest()))
                     ? EventOutcome.applied()
-                    : EventOutcome.ignored("this order has been answered");
+                    : EventOutcome.ignored("the take-back was already processed");
         });
     }
 
@@ -54,6 +54,6 @@ class TakeBackMessages {
                 TakebackWithdrawn::takeBackId,
                 event -> takeBackOldOnes.withdraw(event.data().takeBackId())
                         ? EventOutcome.applied()
-                        : EventOutcome.early("the order has not asked yet"));
+                        : EventOutcome.early("the take-back request has not arrived yet"));
     }
 }

@@ -20,7 +20,7 @@ public record PickupRules(
 
     public PickupRules {
         if (lateFeePercent < 0 || lateFeePercent > 100) {
-            throw new IllegalArgumentException("a fee is a part of the price");
+            throw new IllegalArgumentException("The late fee must be 0 to 100 percent");
         }
     }
 }

@@ -7,10 +7,10 @@ public record Terms(Money price, Money credit) {
 
     public Terms {
         if (price.isNegative() || credit.isNegative()) {
-            throw new IllegalArgumentException("neither is below zero");
+            throw new IllegalArgumentException("Price and credit must not be negative");
         }
         if (price.isPositive() && credit.isPositive()) {
-            throw new IllegalArgumentException("a thing costs or brings something");
+            throw new IllegalArgumentException("An item cannot have both a price and a credit");
         }
     }
 }

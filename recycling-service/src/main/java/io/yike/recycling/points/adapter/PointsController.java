@@ -107,7 +107,7 @@ class PointsController implements PointsApi {
                             .body(answer(point, Map.of(), equipment(List.of(point)), _ -> Optional.empty()));
                 case RegisterPoint.Answer.MaterialTwice(int index) ->
                     throw Wire.rule(
-                            "material_twice", "A material stands there twice", "streams[" + index + "].material");
+                            "material_twice", "A material is listed twice", "streams[" + index + "].material");
             };
         });
     }
@@ -191,7 +191,8 @@ class PointsController implements PointsApi {
                     var device = registerDevice
                             .register(point, Wire.material(request.getMaterial()))
                             .orElseThrow(() ->
-                                    Wire.rule("material_unknown", "The point does not take this material", "material"));
+                                    Wire.rule(
+                                            "material_unknown", "The point does not accept this material", "material"));
                     return ResponseEntity.created(URI.create("/v1/devices/" + device.id()))
                             .body(answer(device));
                 });

@@ -75,7 +75,7 @@ class BridgeMessages implements BatchMessageListener, DisposableBean {
         } catch (ImmediateRequeueAmqpException outage) {
             throw outage;
         } catch (RuntimeException failure) {
-            log.warn("{} messages of a bridge failed together and are taken one by one", messages.size(), failure);
+            log.warn("A group of {} bridge messages failed; retrying them one by one", messages.size(), failure);
             throughOutages(() -> take(List.of(), refused));
             inOrder.forEach(this::takeAlone);
         }
@@ -100,7 +100,7 @@ class BridgeMessages implements BatchMessageListener, DisposableBean {
             throw outage;
         } catch (RuntimeException failure) {
             UUID deviceId = one.bridged().deviceId();
-            log.error("A batch of device {} cannot be taken in and is kept aside", deviceId, failure);
+            log.error("Processing a batch of device {} failed; setting it aside", deviceId, failure);
             throughOutages(() -> takeBridged.failed(deviceId, one.message().getBody(), String.valueOf(failure)));
             meters.counter("yike.telemetry.messages", "outcome", "failed").increment();
         }
@@ -145,7 +145,7 @@ class BridgeMessages implements BatchMessageListener, DisposableBean {
         try {
             return keys.signed(deviceId, body, Base64.getUrlDecoder().decode(signature));
         } catch (IllegalArgumentException noBase64) {
-            log.debug("The signature of a message of device {} is no base64url", deviceId, noBase64);
+            log.debug("The signature of a message from device {} is not base64url", deviceId, noBase64);
             return false;
         }
     }
@@ -172,9 +172,9 @@ class BridgeMessages implements BatchMessageListener, DisposableBean {
                     throw failure;
                 }
                 if (tries == PATIENCE || await(pause)) {
-                    throw new ImmediateRequeueAmqpException("Telemetry goes back to its queue", failure);
+                    throw new ImmediateRequeueAmqpException("Requeueing telemetry", failure);
                 }
-                log.warn("Telemetry cannot be kept now and is tried again: {}", failure.getMessage());
+                log.warn("Storing telemetry failed; retrying: {}", failure.getMessage());
                 pause = pause.multipliedBy(2);
             }
         }

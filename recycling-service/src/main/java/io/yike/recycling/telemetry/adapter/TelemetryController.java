@@ -70,12 +70,12 @@ class TelemetryController implements TelemetryApi {
         Access.requireDevice(currentCaller.get(), deviceId);
         return switch (takeReadings.take(deviceId, batch.getSentAt().toInstant(), WireReadings.of(batch))) {
             case Answer.Unknown _ -> throw Access.notFound();
-            case Answer.Retired _ -> throw Wire.conflict("device_retired", "Another device is in the bin now");
+            case Answer.Retired _ -> throw Wire.conflict("device_retired", "The device is retired");
             case Answer.Taken(int kept, int repeated, var refused, var _)
             when kept + repeated == 0 ->
                 throw new ProblemException(Problem.unprocessable(
                         "readings_refused",
-                        "None of the readings can be kept",
+                        "All readings were rejected",
                         refused.stream()
                                 .limit(MOST_NAMED)
                                 .map(one -> new FieldProblem(field(one), Words.word(one.fault()), null))
@@ -107,7 +107,7 @@ class TelemetryController implements TelemetryApi {
         }
         Device device = points.findDevice(deviceId).orElseThrow(Access::notFound);
         if (device.isRetired()) {
-            throw Wire.conflict("device_retired", "Another device is in the bin now");
+            throw Wire.conflict("device_retired", "The device is retired");
         }
         return ResponseEntity.ok()
                 .cacheControl(CacheControl.noStore())

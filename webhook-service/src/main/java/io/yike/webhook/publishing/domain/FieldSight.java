@@ -69,7 +69,7 @@ public final class FieldSight {
     private static void known(Set<Sight> sights, String names) {
         for (String name : names.split(" ", -1)) {
             if (MAY_KNOW.put(name, sights) != null) {
-                throw new IllegalStateException(name + " stands here twice");
+                throw new IllegalStateException(name + " is listed twice");
             }
         }
     }

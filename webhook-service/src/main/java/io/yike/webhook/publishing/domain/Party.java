@@ -13,7 +13,7 @@ public record Party(String kind, String id) {
 
     public Party {
         if (!TEXT.matcher(kind + ":" + id).matches()) {
-            throw new IllegalArgumentException("not a party");
+            throw new IllegalArgumentException("Not a valid party");
         }
     }
 
@@ -51,7 +51,7 @@ public record Party(String kind, String id) {
     public static Party parse(String text) {
         int colon = text.indexOf(':');
         if (colon < 0) {
-            throw new IllegalArgumentException("not a party");
+            throw new IllegalArgumentException("Not a valid party");
         }
         return new Party(text.substring(0, colon), text.substring(colon + 1));
     }

@@ -88,12 +88,12 @@ public final class AddressRules {
         static Network parse(String text) {
             int slash = text.indexOf('/');
             if (slash < 0) {
-                throw new IllegalArgumentException(text + " is no network: an address, a slash and a number of bits");
+                throw new IllegalArgumentException(text + " is not a network in CIDR notation");
             }
             byte[] address = bytes(text.substring(0, slash));
             int bits = Integer.parseInt(text.substring(slash + 1));
             if (bits < 0 || bits > address.length * 8) {
-                throw new IllegalArgumentException(text + " has no such number of bits");
+                throw new IllegalArgumentException(text + " has an invalid prefix length");
             }
             return new Network(address, bits);
         }

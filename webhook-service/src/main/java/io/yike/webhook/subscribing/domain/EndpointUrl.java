@@ -131,7 +131,7 @@ public record EndpointUrl(URI uri) {
             end++;
         }
         if (begin < 3) {
-            throw new IllegalArgumentException("no authority");
+            throw new IllegalArgumentException("The URL has no authority");
         }
         String host = text.substring(begin, end);
         return text.substring(0, begin) + IDN.toASCII(host, IDN.USE_STD3_ASCII_RULES) + text.substring(end);
