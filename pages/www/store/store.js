@@ -1,6 +1,6 @@
 /// The store's page: orders ring, are packed and fetched; stock, hours, and whether the store takes orders.
 import { Away, all, logIn, logOut, who } from '../shared/api.js';
-import { draw, ghost, html, icon, lostNote, nothing, show } from '../shared/draw.js';
+import { draw, ghost, html, icon, lostNote, nothing, setTitle, show } from '../shared/draw.js';
 import { inTurn, later } from '../shared/later.js';
 import { line, onLine, watchLine } from '../shared/line.js';
 import { onScan } from '../shared/scanner.js';
@@ -65,7 +65,7 @@ async function begin() {
   }
   shop.isOperator = person.roles.includes('operator');
   await enter(asked ?? /** @type {string} */ (own[0]), beat);
-  document.title = `${shop.profile?.name} · ${say.yike}`;
+  setTitle(shop.profile?.name ?? '');
   show(page);
   // They will be wanted at once.
   for (const soon of [() => import('./part.js'), () => import('./stock.js'), () => import('./item.js')]) inTurn(/** @type {() => Promise<unknown>} */ (soon)).catch(() => {});

@@ -36,7 +36,7 @@ export default {
   byDrawing: 'Draw on the map',
   radius: 'Radius, m',
   areaMap: 'Map of the store and its delivery area',
-  tapCorners: count => `Tap the corners of the area in order, at least 3. ${many(count, 'corner', 'corners')} so far.`,
+  tapCorners: count => `Tap at least three corners of the area, in order. ${many(count, 'corner', 'corners')} so far.`,
   undoCorner: 'Remove the last corner',
   clearCorners: 'Start again',
   saveArea: 'Save the area',

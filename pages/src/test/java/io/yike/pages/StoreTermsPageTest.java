@@ -90,7 +90,7 @@ class StoreTermsPageTest extends PageTest {
         for (int[] corner : new int[][] {{60, 40}, {240, 40}, {150, 190}}) {
             page.getByRole(AriaRole.APPLICATION).click(new Locator.ClickOptions().setPosition(corner[0], corner[1]));
             corners++;
-            assertThat(page.getByText("3. " + corners + " corner")).isVisible();
+            assertThat(page.getByText(". " + corners + " corner")).isVisible();
         }
         assertAccessible(page);
         press(page, "Save the area");
