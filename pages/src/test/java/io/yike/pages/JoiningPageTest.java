@@ -61,7 +61,14 @@ class JoiningPageTest extends PageTest {
         assertThat(page.getByText("Waiting for review")).isVisible();
         assertThat(sent)
                 .containsExactly(Map.of(
-                        "kind", "store", "name", "Mercearia <Ana>", "address", "Rua das Flores 12", "phone", "+351912345678"));
+                        "kind",
+                        "store",
+                        "name",
+                        "Mercearia <Ana>",
+                        "address",
+                        "Rua das Flores 12",
+                        "phone",
+                        "+351912345678"));
         application.putAll(Map.of("state", "refused", "reason", "The address is outside Porto"));
         page.reload();
         assertThat(page.getByText("The address is outside Porto")).isVisible();
@@ -149,7 +156,8 @@ class JoiningPageTest extends PageTest {
 
         assertThat(page.locator("dialog pre")).containsText("ana.silva");
         assertThat(sent)
-                .containsExactly(Map.of("subjectKind", "user", "subjectId", "9", "role", "resident", "party", "resident:9"));
+                .containsExactly(
+                        Map.of("subjectKind", "user", "subjectId", "9", "role", "resident", "party", "resident:9"));
     }
 
     private Page open(String path, int width) {
