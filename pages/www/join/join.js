@@ -2,7 +2,7 @@
 import { all, insist, logIn, logOut, who } from '../shared/api.js';
 import { city } from '../shared/city.js';
 import { askFor, isUnderWay, once, questionPart } from '../shared/deed.js';
-import { ghost, html, icon, nothing, repeat, show } from '../shared/draw.js';
+import { ghost, html, icon, nothing, repeat, setTitle, show } from '../shared/draw.js';
 import { fresh, keepFresh, one } from '../shared/fresh.js';
 import { languageSwitch } from '../shared/languages.js';
 import { reason, say } from '../shared/words.js';
@@ -77,7 +77,7 @@ const page = (person, content) => html`
     ${city.helpPhone ? html`<p class="soft">${words.help} <a href="tel:${city.helpPhone}">${city.helpPhone}</a></p>` : nothing}</main>
   ${questionPart()}`;
 
-document.title = `${words.title} · ${city.name || say.yike}`;
+setTitle(words.title);
 show(ghost);
 keepFresh();
 who().then(
