@@ -34,12 +34,12 @@ class ImportPageTest extends PageTest {
             boolean isAssigned = query.contains("columns=sku");
             return """
                     {"id": "1", "accepted": %d, "rejected": 0, "errors": [], "priceUnit": "major", "reading": %s}""".formatted(
-                            isAssigned ? 1 : 0,
-                            reading(
-                                    "\"sku\", \"name\", \"price\"",
-                                    """
+                    isAssigned ? 1 : 0,
+                    reading(
+                            "\"sku\", \"name\", \"price\"",
+                            """
                                     {"heading": "Nr", "example": "b1" %s}, {"heading": "IVA", "example": "6"}""".formatted(isAssigned ? ", \"field\": \"sku\"" : ""),
-                                    isAssigned ? "{\"name\": \"Pão de água\", \"sku\": \"b1\", \"price\": \"25\"}" : ""));
+                            isAssigned ? "{\"name\": \"Pão de água\", \"sku\": \"b1\", \"price\": \"25\"}" : ""));
         });
         Locator sheet = page.getByRole(AriaRole.DIALOG);
 
@@ -69,7 +69,8 @@ class ImportPageTest extends PageTest {
                             reading(
                                     "\"people\"",
                                     "{\"heading\": \"habitantes\", \"example\": \"1.250\", \"field\": \"people\"}",
-                                    "{\"people\": \"%s\", \"latitude\": \"41.151\"}".formatted(hasComma ? "1250" : "1.25")));
+                                    "{\"people\": \"%s\", \"latitude\": \"41.151\"}"
+                                            .formatted(hasComma ? "1250" : "1.25")));
         });
         Locator card = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Where people live"));
 
@@ -103,7 +104,8 @@ class ImportPageTest extends PageTest {
     @Test
     void aRegisterShowsItsNamesBeforeTheImport() {
         Page page = outlets("register");
-        respond(page, "/outlet-imports?datum", _ -> """
+        respond(page, "/outlet-imports?datum", _ ->
+                """
                 {"importId": "1", "lines": 1, "taken": 1, "review": 0, "refused": 0, "added": 1, "merged": 0,
                  "unchanged": 0, "reading": %s}""".formatted(reading("", "", "{\"name\": \"Farmácia São João\"}")));
         Locator card = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Import a register"));
