@@ -88,7 +88,7 @@ services:
       retries: 20
 
   rabbitmq:
-    # By its minor version: RabbitMQ goes up one at a time (docs/operations.md, "Upgrades").
+    # By its minor version: RabbitMQ goes up one at a time (docs/operate/backup-and-upgrade.md).
     image: rabbitmq:4.3-management
     restart: unless-stopped
     # Quorum queues find their members by node name: it must not change with the container.

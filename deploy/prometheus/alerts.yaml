@@ -1,4 +1,4 @@
-# Each alert names its entry in docs/operations.md. The metrics asked for are checked to exist by ./yike up --exit.
+# Each alert names its entry in docs/operate/monitoring.md. The metrics asked for are checked to exist by ./yike up --exit.
 groups:
   - name: yike
     rules:
@@ -17,69 +17,69 @@ groups:
             or absent(up{job="yike", service="city-service"})
         for: 1m
         labels: {severity: page}
-        annotations: {summary: '{{ $labels.service }} is down or unreachable', runbook: docs/operations.md#yikeservicedown}
+        annotations: {summary: '{{ $labels.service }} is down or unreachable', runbook: docs/operate/monitoring.md#yikeservicedown}
       - alert: YikeOrdersStuck
         expr: max by (status) (yike_orders_oldest_seconds{status=~"placed|offered"}) > 900
         for: 2m
         labels: {severity: page}
-        annotations: {summary: 'An order has been in status {{ $labels.status }} for more than 15 minutes', runbook: docs/operations.md#yikeordersstuck}
+        annotations: {summary: 'An order has been in status {{ $labels.status }} for more than 15 minutes', runbook: docs/operate/monitoring.md#yikeordersstuck}
       - alert: YikeDeadlinesLate
         expr: max by (service, kind) (yike_deadline_lateness_seconds_max) > 15
         for: 2m
         labels: {severity: page}
-        annotations: {summary: '{{ $labels.service }} runs {{ $labels.kind }} deadlines more than 15 seconds late', runbook: docs/operations.md#yikedeadlineslate}
+        annotations: {summary: '{{ $labels.service }} runs {{ $labels.kind }} deadlines more than 15 seconds late', runbook: docs/operate/monitoring.md#yikedeadlineslate}
       - alert: YikeEventsWait
         expr: max by (service) (yike_outbox_age_seconds) > 60
         for: 1m
         labels: {severity: page}
-        annotations: {summary: '{{ $labels.service }} has outbox events that are unpublished after more than a minute', runbook: docs/operations.md#yikeeventswait}
+        annotations: {summary: '{{ $labels.service }} has outbox events that are unpublished after more than a minute', runbook: docs/operate/monitoring.md#yikeeventswait}
       - alert: YikeOutboxGrows
         expr: max by (service) (yike_outbox_pending) > 10000
         labels: {severity: warn}
-        annotations: {summary: '{{ $value }} unpublished events in the outbox of {{ $labels.service }}', runbook: docs/operations.md#yikeeventswait}
+        annotations: {summary: '{{ $value }} unpublished events in the outbox of {{ $labels.service }}', runbook: docs/operate/monitoring.md#yikeeventswait}
       - alert: YikeEventsParked
         expr: max by (service) (yike_inbox_parked) > 200
         for: 5m
         labels: {severity: warn}
-        annotations: {summary: '{{ $value }} out-of-order events are parked in {{ $labels.service }} until earlier events arrive', runbook: docs/operations.md#yikeeventsparked}
+        annotations: {summary: '{{ $value }} out-of-order events are parked in {{ $labels.service }} until earlier events arrive', runbook: docs/operate/monitoring.md#yikeeventsparked}
       - alert: YikeDeadLetters
         expr: max by (service) (yike_inbox_dead_letters) > 0
         labels: {severity: warn}
-        annotations: {summary: '{{ $value }} dead letters in {{ $labels.service }}', runbook: docs/operations.md#yikedeadletters}
+        annotations: {summary: '{{ $value }} dead letters in {{ $labels.service }}', runbook: docs/operate/monitoring.md#yikedeadletters}
       - alert: YikeDeadLettersGrow
         expr: max by (service) (delta(yike_inbox_dead_letters[10m])) > 5
         labels: {severity: page}
-        annotations: {summary: 'Dead letters in {{ $labels.service }} increased by more than 5 in 10 minutes', runbook: docs/operations.md#yikedeadletters}
+        annotations: {summary: 'Dead letters in {{ $labels.service }} increased by more than 5 in 10 minutes', runbook: docs/operate/monitoring.md#yikedeadletters}
       - alert: YikeBreakerOpen
         expr: max by (service, name) (resilience4j_circuitbreaker_state{state="open"}) == 1
         for: 1m
         labels: {severity: warn}
-        annotations: {summary: 'Circuit breaker {{ $labels.name }} of {{ $labels.service }} is open', runbook: docs/operations.md#yikebreakeropen}
+        annotations: {summary: 'Circuit breaker {{ $labels.name }} of {{ $labels.service }} is open', runbook: docs/operate/monitoring.md#yikebreakeropen}
       - alert: YikeConnectionsShort
         expr: max by (service) (hikaricp_connections_pending) > 5
         for: 1m
         labels: {severity: warn}
-        annotations: {summary: '{{ $value }} threads of {{ $labels.service }} are waiting for a database connection', runbook: docs/operations.md#yikeconnectionsshort}
+        annotations: {summary: '{{ $value }} threads of {{ $labels.service }} are waiting for a database connection', runbook: docs/operate/monitoring.md#yikeconnectionsshort}
       - alert: YikeErrors
         expr: |
           sum by (service) (rate(http_server_requests_seconds_count{status="500"}[5m]))
             / sum by (service) (rate(http_server_requests_seconds_count[5m])) > 0.01
         for: 5m
         labels: {severity: page}
-        annotations: {summary: 'More than 1% of the responses of {{ $labels.service }} have status 500', runbook: docs/operations.md#yikeerrors}
+        annotations: {summary: 'More than 1% of the responses of {{ $labels.service }} have status 500', runbook: docs/operate/monitoring.md#yikeerrors}
       - alert: YikeUnfulfilled
         expr: |
           sum(rate(yike_outbox_events_total{type="order.unfulfilled.v1"}[15m]))
             / sum(rate(yike_outbox_events_total{type="order.placed.v1"}[15m])) > 0.1
         for: 15m
         labels: {severity: warn}
-        annotations: {summary: More than 10% of orders are unfulfilled because no store accepts them, runbook: docs/operations.md#yikeunfulfilled}
+        annotations: {summary: More than 10% of orders are unfulfilled because no store accepts them, runbook: docs/operate/monitoring.md#yikeunfulfilled}
       - alert: YikeWebhooksLate
         expr: max(yike_webhook_due_age_seconds) > 120
         for: 5m
         labels: {severity: warn}
-        annotations: {summary: Webhook deliveries are sent more than two minutes late, runbook: docs/operations.md#yikewebhookslate}
+        annotations: {summary: Webhook deliveries are sent more than two minutes late, runbook: docs/operate/monitoring.md#yikewebhookslate}
       - alert: YikeWebhooksGivenUp
         expr: sum(increase(yike_webhook_deliveries_total{outcome="given_up"}[1h])) > 0
         labels: {severity: warn}
-        annotations: {summary: '{{ $value }} webhook deliveries failed permanently after a day of retries', runbook: docs/operations.md#yikewebhooksgivenup}
+        annotations: {summary: '{{ $value }} webhook deliveries failed permanently after a day of retries', runbook: docs/operate/monitoring.md#yikewebhooksgivenup}

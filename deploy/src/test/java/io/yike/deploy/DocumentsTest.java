@@ -11,76 +11,172 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every path, class and link that the documents name exists.
+/// Every link, anchor, path and type that a Markdown file names exists.
 class DocumentsTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules", ".git", ".yike");
-    /// A backticked word with a slash that starts at the root of the project, without a placeholder in it.
-    private static final Pattern FILE = Pattern.compile("`([a-z.][A-Za-z0-9._-]*(?:/[A-Za-z0-9._-]+)+/?)`");
-    /// A backticked word in the manner of a Java type.
-    private static final Pattern TYPE = Pattern.compile("`([A-Z][a-z0-9]+(?:[A-Z][A-Za-z0-9]*)+)`");
-    private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:|#|mailto:)([^)#\\s]+)");
 
-    private static final Set<String> types = new HashSet<>();
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\\n(.*?)^ *```$");
+    private static final Pattern LINK = Pattern.compile("(?:\\]\\(|src=\")(?!https?:|mailto:)([^)\"\\s]+)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    /// A backticked relative path without placeholders.
+    private static final Pattern PATH = Pattern.compile("`([a-z.][\\w.-]*(?:/[\\w.-]+)+)/?`");
+    /// A backticked type name, alone or followed by a member.
+    private static final Pattern TYPE = Pattern.compile("`([A-Z][a-z0-9]+(?:[A-Z][A-Za-z0-9]*)*)[`.]");
+    /// A type name in a Java example.
+    private static final Pattern JAVA_TYPE = Pattern.compile("\\b([A-Z][a-z]\\w*)\\b");
+
+    private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
+    private static final Pattern JAVA_TEXT = Pattern.compile("\"[^\"\\n]*\"|//.*");
+    /// A type that a source file declares or imports, or a schema from which a type is generated.
+    private static final Pattern DECLARATION = Pattern.compile(
+            "(?m)\\b(?:class|record|interface|enum) ([A-Z]\\w*)|^import [\\w.]+\\.([A-Z]\\w*);|^    ([A-Z]\\w*):");
+
+    /// HTTP headers, media types and files of a running city, which look like types or paths.
+    private static final Set<String> NOT_IN_THE_SOURCES = Set.of(
+            "Host",
+            "Secure",
+            "NaN",
+            "io/yike/contracts/access.yaml",
+            "Dockerfile",
+            "text/event-stream",
+            "map/streets.osm.pbf",
+            "chaos/history.jsonl",
+            "bin/yike");
+
+    private static final List<Path> documents = new ArrayList<>();
+    private static final List<Path> paths = new ArrayList<>();
+    private static final Set<String> types = new HashSet<>(Set.of("String"));
 
     @BeforeAll
-    static void listTheTypes() throws IOException {
+    static void readTheSources() throws IOException {
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                return NOT_SOURCES.contains(nameOf(folder)) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                paths.add(folder);
+                return NOT_SOURCES.contains(String.valueOf(folder.getFileName()))
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
             }
 
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                String name = nameOf(file);
-                if (name.endsWith(".java")) {
-                    types.add(name.substring(0, name.length() - ".java".length()));
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                paths.add(file);
+                String name = file.toString();
+                if (name.endsWith(".md")) {
+                    documents.add(ROOT.relativize(file));
+                } else if (name.endsWith(".java")
+                        || file.startsWith(ROOT.resolve("sdk/typescript/src"))
+                        || file.startsWith(ROOT.resolve("contracts/openapi"))) {
+                    types.addAll(find(DECLARATION, Files.readString(file)));
                 }
                 return FileVisitResult.CONTINUE;
             }
         });
+        types.addAll(find(JAVA_TYPE, Files.readString(ROOT.resolve("sdk/names.txt"))));
+        types.addAll(find(ALERT, Files.readString(ROOT.resolve("deploy/prometheus/alerts.yaml"))));
+    }
+
+    static List<Path> documents() {
+        return documents;
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "docs/security.md"})
-    void nameOnlyWhatExists(String document) throws IOException {
-        String text = Files.readString(ROOT.resolve(document));
+    @MethodSource("documents")
+    void namesOnlyWhatExists(Path document) throws IOException {
+        Path file = ROOT.resolve(document);
+
+        assertThat(missing(file, Files.readString(file))).as("in %s", document).isEmpty();
+    }
+
+    @Test
+    void reportsEachKindOfMistake() throws IOException {
+        String text = """
+                [a](gone.md), [b](CONTRIBUTING.md#gone), [c](CONTRIBUTING.md#build), `docs/gone.md`, `docs/cli.md`,
+                `GoneType`, `Vanished.call()`, `Outbox`
+                ```java
+                Outbox outbox = new GoneOutbox("Some Text");
+                ```
+                """;
+
+        assertThat(missing(ROOT.resolve("README.md"), text))
+                .containsExactly(
+                        "gone.md", "CONTRIBUTING.md#gone", "docs/gone.md", "GoneType", "Vanished", "GoneOutbox");
+    }
+
+    private static List<String> missing(Path file, String text) throws IOException {
+        String prose = withoutCode(text);
         List<String> missing = new ArrayList<>();
+        for (String link : find(LINK, prose)) {
+            if (!linkWorks(file, link)) {
+                missing.add(link);
+            }
+        }
+        find(PATH, prose).stream().filter(path -> !pathExists(path)).forEach(missing::add);
 
-        FILE.matcher(text).results().map(DocumentsTest::word).forEach(path -> {
-            if (!Files.exists(ROOT.resolve(path))) {
-                missing.add(path);
+        List<String> named = new ArrayList<>(find(TYPE, prose));
+        CODE_BLOCK.matcher(text).results().forEach(block -> {
+            if ("java".equals(block.group(1))) {
+                String code = Objects.requireNonNull(block.group(2));
+                named.addAll(find(JAVA_TYPE, JAVA_TEXT.matcher(code).replaceAll("")));
             }
         });
-        LINK.matcher(text).results().map(DocumentsTest::word).forEach(path -> {
-            if (!Files.exists(ROOT.resolve(document).resolveSibling(path))) {
-                missing.add(path);
-            }
-        });
-        TYPE.matcher(text).results().map(DocumentsTest::word).forEach(type -> {
-            if (!types.contains(type)) {
-                missing.add(type);
-            }
-        });
+        named.stream().filter(type -> !types.contains(type)).forEach(missing::add);
 
-        assertThat(missing).isEmpty();
+        missing.removeAll(NOT_IN_THE_SOURCES);
+        return missing;
     }
 
-    private static String nameOf(Path path) {
-        return String.valueOf(path.getFileName());
+    private static boolean linkWorks(Path file, String link) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? file : file.resolveSibling(parts[0]);
+        if (!Files.exists(target)) {
+            return false;
+        }
+        return parts.length == 1
+                || find(HEADING, withoutCode(Files.readString(target))).stream()
+                        .map(DocumentsTest::anchor)
+                        .anyMatch(parts[1]::equals);
     }
 
-    private static String word(MatchResult match) {
-        return Objects.requireNonNull(match.group(1));
+    /// The anchor that GitHub gives a heading.
+    private static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                .replace(' ', '-');
+    }
+
+    /// A path may be relative to any folder. Build output is not checked, because it may not exist yet.
+    private static boolean pathExists(String path) {
+        return ("/" + path).contains("/target/")
+                || paths.stream().anyMatch(each -> each.endsWith(Path.of(path).normalize()));
+    }
+
+    private static String withoutCode(String text) {
+        return CODE_BLOCK.matcher(text).replaceAll("");
+    }
+
+    /// The group that matched, for each match.
+    private static List<String> find(Pattern pattern, String text) {
+        List<String> found = new ArrayList<>();
+        pattern.matcher(text).results().forEach(match -> {
+            for (int group = 1; group <= match.groupCount(); group++) {
+                String value = match.group(group);
+                if (value != null) {
+                    found.add(value);
+                }
+            }
+        });
+        return found;
     }
 }

@@ -81,7 +81,7 @@ class WatchedMetricsTest {
     @Test
     void everyAlertAsksForSomethingAndHasAnEntryInTheRunbook() throws IOException {
         var alerts = Files.readString(DEPLOY.resolve("prometheus/alerts.yaml"));
-        var runbook = Files.readString(Path.of("..", "docs", "operations.md"));
+        var runbook = Files.readString(Path.of("..", "docs", "operate", "monitoring.md"));
 
         assertThat(WatchedMetrics.named(
                         List.of(DEPLOY.resolve("prometheus/alerts.yaml"), DEPLOY.resolve("grafana/yike.json"))))
@@ -90,7 +90,7 @@ class WatchedMetricsTest {
                 .filter(line -> line.startsWith("### "))
                 .map(line -> line.substring(4).toLowerCase(Locale.ROOT))
                 .toList();
-        assertThat(Pattern.compile("runbook: docs/operations\\.md#(\\w+)")
+        assertThat(Pattern.compile("runbook: docs/operate/monitoring\\.md#(\\w+)")
                         .matcher(alerts)
                         .results()
                         .map(found -> found.group(1)))
