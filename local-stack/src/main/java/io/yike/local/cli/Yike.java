@@ -1,5 +1,7 @@
 package io.yike.local.cli;
 
+import io.yike.local.backup.BackupCommand;
+import io.yike.local.backup.RestoreCommand;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.ServiceLoader;
@@ -20,6 +22,8 @@ import picocli.CommandLine.ParameterException;
             UpCommand.class,
             InitCommand.class,
             ServeCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
             DownCommand.class,
             StatusCommand.class,
             LogsCommand.class,

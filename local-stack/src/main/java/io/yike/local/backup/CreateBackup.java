@@ -1,0 +1,116 @@
+package io.yike.local.backup;
+
+import io.yike.local.settings.Settings;
+import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.Databases;
+import io.yike.local.stack.FolderKind;
+import io.yike.local.stack.StartFailed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/// Backs up a city, running or stopped.
+///
+/// @param checkout the checkout or unpacked package
+public record CreateBackup(Path checkout, Map<String, String> environment, Activity activity, Clock clock) {
+
+    private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(5);
+
+    /// Writes the backup and returns its manifest.
+    ///
+    /// @param overwrite whether an existing file may be replaced, once the new one is complete
+    public Manifest create(DataFolder data, Path out, boolean overwrite) throws IOException, SQLException, StartFailed {
+        var target = out.toAbsolutePath().normalize();
+        check(data, target, overwrite);
+        Optional<Settings> settings = Files.exists(data.of(Settings.FILE))
+                ? Optional.of(Settings.read(data.root(), environment))
+                : Optional.empty();
+        settings.flatMap(Settings::streets)
+                .filter(streets -> !CityFiles.includes(data, streets))
+                .ifPresent(streets -> activity.note("warning: " + streets + " is outside map/ and is not backed up"));
+        try (var backup = new BackupWriter(target, activity)) {
+            var files = new CityFiles(data);
+            var written = new TreeMap<String, Manifest.Database>();
+            var time = clock.instant();
+            try (var databases = Databases.open(checkout, data, environment, activity.narrator());
+                    var readers = Sessions.open(databases.byService())) {
+                activity.begin("taking one snapshot of all databases");
+                new PointInTime(databases.byService(), activity, files::markAppendOnlyFiles)
+                        .enter(readers, GIVE_UP_AFTER);
+                time = clock.instant();
+                write(readers, backup, written);
+            }
+            // After the snapshot, so that every photo that a row refers to has been written.
+            activity.begin("copying settings, secrets, map and photos");
+            files.write(backup.entry(CityFiles.ENTRY));
+            var city = settings.map(Settings::city);
+            var manifest = new Manifest(
+                    Manifest.FORMAT,
+                    release(),
+                    time.truncatedTo(ChronoUnit.MILLIS),
+                    city.map(facts -> facts.name())
+                            .orElse(FolderKind.of(data) == FolderKind.DEMO ? "demo city" : "unnamed city"),
+                    city.map(facts -> facts.currency().getCurrencyCode())
+                            .orElse(FolderKind.currency(data).orElse("CNY")),
+                    written,
+                    backup.entries());
+            backup.finish(manifest);
+            return manifest;
+        }
+    }
+
+    private static void check(DataFolder data, Path target, boolean overwrite) throws IOException {
+        RestoreBackup.refuseUnfinished(data);
+        if (Files.notExists(data.of(CityFiles.SECRETS))) {
+            throw new IOException("there is no city in " + data.root() + "; name its folder with --data");
+        }
+        if (Files.isDirectory(target)) {
+            throw new IOException(target + " is a folder; --out needs the name of a file");
+        }
+        if (!Files.isDirectory(target.resolveSibling("")) || !Files.isWritable(target.resolveSibling(""))) {
+            throw new IOException(target.resolveSibling("") + " is not a folder that you can write to");
+        }
+        if (CityFiles.includes(data, target)) {
+            throw new IOException(target + " is among the files that are backed up; choose another place");
+        }
+        if (Files.exists(target) && !overwrite) {
+            throw new IOException(target + " exists; choose another name, or add --overwrite");
+        }
+    }
+
+    private void write(Sessions readers, BackupWriter backup, Map<String, Manifest.Database> written)
+            throws SQLException, IOException {
+        var dumps = new ArrayList<DatabaseDump>();
+        for (var reader : readers.byService().entrySet()) {
+            dumps.add(DatabaseDump.prepare(reader.getKey(), reader.getValue()));
+        }
+        if (dumps.stream().anyMatch(DatabaseDump::lacksPublishedEvents)) {
+            activity.note("warning: this city last ran on a release that kept no published events, so events that"
+                    + " still wait in the broker are not in this backup");
+        }
+        for (var dump : dumps) {
+            activity.begin("copying the database of " + dump.service());
+            written.put(dump.service(), dump.write(backup));
+        }
+    }
+
+    private static String release() throws IOException {
+        var properties = new Properties();
+        try (var in = CreateBackup.class.getResourceAsStream("/META-INF/maven/io.yike/local-stack/pom.properties")) {
+            if (in != null) {
+                properties.load(in);
+            }
+        }
+        return Objects.requireNonNullElse(properties.getProperty("version"), "dev");
+    }
+}

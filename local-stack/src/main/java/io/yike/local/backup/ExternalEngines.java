@@ -1,0 +1,196 @@
+package io.yike.local.backup;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Address;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.yike.local.engine.AmqpAddress;
+import io.yike.local.settings.Setting;
+import io.yike.local.settings.Settings;
+import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.Secrets;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/// The operator's own broker and Redis. What they hold of the city is newer than the backup and must go.
+record ExternalEngines(Optional<AmqpAddress> broker, Optional<URI> redis) {
+
+    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int REDIS_PORT = 6379;
+
+    /// Counts the sessions and couriers' positions, and deletes them if asked. Other programs' keys stay.
+    private static final String SCAN = """
+            local found = 0
+            for _, pattern in ipairs({'session:*', 'session-turn:*', 'sessions-of:*', 'yike:*'}) do
+              local cursor = '0'
+              repeat
+                local page = redis.call('SCAN', cursor, 'MATCH', pattern, 'COUNT', 1000)
+                cursor = page[1]
+                for _, key in ipairs(page[2]) do
+                  found = found + 1
+                  if ARGV[1] == 'true' then redis.call('DEL', key) end
+                end
+              until cursor == '0'
+            end
+            return found
+            """;
+
+    /// Those that a start of this folder would use.
+    static ExternalEngines of(DataFolder data, Map<String, String> environment) throws IOException {
+        if (Files.notExists(data.of(Settings.FILE))) {
+            return new ExternalEngines(
+                    Optional.ofNullable(environment.get("YIKE_AMQP_ADDRESSES"))
+                            .filter(addresses -> !addresses.isBlank())
+                            .map(addresses -> new AmqpAddress(
+                                    addresses,
+                                    environment.getOrDefault("YIKE_AMQP_USER", "guest"),
+                                    environment.getOrDefault("YIKE_AMQP_PASSWORD", "guest"),
+                                    false)),
+                    Optional.empty());
+        }
+        var settings = Settings.read(data.root(), environment);
+        var secrets = Secrets.in(data.of(CityFiles.SECRETS));
+        return new ExternalEngines(
+                settings.find(Setting.RABBITMQ)
+                        .map(addresses -> new AmqpAddress(
+                                addresses,
+                                settings.get(Setting.RABBITMQ_USER),
+                                environment.getOrDefault("YIKE_AMQP_PASSWORD", secrets.get("amqp")),
+                                false)),
+                settings.find(Setting.REDIS).map(URI::create));
+    }
+
+    /// Describes what [#clear] would delete.
+    ///
+    /// @throws IOException if a service is consuming from the broker
+    List<String> contents(Collection<String> services) throws IOException {
+        return visit(services, false);
+    }
+
+    /// Purges the services' queues and deletes the city's keys, and describes what that was.
+    List<String> clear(Collection<String> services) throws IOException {
+        return visit(services, true);
+    }
+
+    private List<String> visit(Collection<String> services, boolean delete) throws IOException {
+        var found = new ArrayList<String>();
+        long events = broker.isPresent() ? visitQueues(broker.get(), services, delete) : 0;
+        if (events > 0) {
+            found.add(events + " queued events in your broker");
+        }
+        long keys = redis.isPresent() ? visitKeys(redis.get(), delete) : 0;
+        if (keys > 0) {
+            found.add(keys + " keys of sessions and positions in your Redis");
+        }
+        return found;
+    }
+
+    private static long visitQueues(AmqpAddress address, Collection<String> services, boolean delete)
+            throws IOException {
+        long events = 0;
+        try (var connection = connect(address)) {
+            for (var service : services) {
+                events += visitQueue(connection, "yike.events." + service, delete);
+                events += visitQueue(connection, "yike.events." + service + ".dlq", delete);
+            }
+        }
+        return events;
+    }
+
+    private static Connection connect(AmqpAddress address) throws IOException {
+        var factory = new ConnectionFactory();
+        factory.setUsername(address.user());
+        factory.setPassword(address.password());
+        factory.setConnectionTimeout(TIMEOUT_MILLIS);
+        factory.setChannelRpcTimeout(TIMEOUT_MILLIS);
+        factory.setAutomaticRecoveryEnabled(false);
+        try {
+            return factory.newConnection(Address.parseAddresses(address.addresses()), "yike-restore");
+        } catch (IOException | TimeoutException e) {
+            throw new IOException("connecting to the broker at " + address.addresses() + " failed: " + e, e);
+        }
+    }
+
+    private static long visitQueue(Connection connection, String name, boolean delete) throws IOException {
+        var channel = connection.createChannel();
+        AMQP.Queue.DeclareOk queue;
+        try {
+            queue = channel.queueDeclarePassive(name);
+        } catch (IOException e) {
+            if (e.getCause() instanceof ShutdownSignalException signal
+                    && signal.getReason() instanceof AMQP.Channel.Close close
+                    && close.getReplyCode() == AMQP.NOT_FOUND) {
+                return 0;
+            }
+            throw e;
+        }
+        if (queue.getConsumerCount() > 0) {
+            throw new IOException("a running city consumes from the queue " + name + "; stop it first");
+        }
+        if (delete) {
+            channel.queuePurge(name);
+        }
+        return queue.getMessageCount();
+    }
+
+    private static long visitKeys(URI uri, boolean delete) throws IOException {
+        int port = uri.getPort() < 0 ? REDIS_PORT : uri.getPort();
+        try (var socket = "rediss".equals(uri.getScheme()) ? tlsSocket() : new Socket()) {
+            socket.connect(new InetSocketAddress(Objects.requireNonNull(uri.getHost()), port), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            var replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            var login = uri.getUserInfo();
+            if (login != null) {
+                var command = new ArrayList<>(List.of("AUTH"));
+                command.addAll(List.of(login.split(":", 2)));
+                command.remove("");
+                call(socket, replies, command);
+            }
+            var path = String.valueOf(uri.getPath());
+            if (path.length() > 1) {
+                call(socket, replies, List.of("SELECT", path.substring(1)));
+            }
+            return Long.parseLong(call(socket, replies, List.of("EVAL", SCAN, "0", Boolean.toString(delete))));
+        } catch (IOException e) {
+            throw new IOException(
+                    "a request to Redis at %s:%d failed: %s".formatted(uri.getHost(), port, e.getMessage()), e);
+        }
+    }
+
+    private static Socket tlsSocket() throws IOException {
+        var socket = (SSLSocket) SSLSocketFactory.getDefault().createSocket();
+        var parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+
+    /// For commands whose reply is a status or an integer.
+    private static String call(Socket socket, BufferedReader replies, List<String> command) throws IOException {
+        var request = new StringBuilder("*" + command.size() + "\r\n");
+        command.forEach(part ->
+                request.append("$%d\r\n%s\r\n".formatted(part.getBytes(StandardCharsets.UTF_8).length, part)));
+        socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.UTF_8));
+        var reply = replies.readLine();
+        if (reply == null || !reply.matches("[+:].*")) {
+            throw new IOException(reply == null ? "the connection was closed" : reply);
+        }
+        return reply.substring(1);
+    }
+}

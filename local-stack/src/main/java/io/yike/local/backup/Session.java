@@ -1,0 +1,97 @@
+package io.yike.local.backup;
+
+import io.yike.local.DatabaseAddress;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
+
+/// A connection to one service's database, without auto-commit. Closing it rolls back.
+final class Session implements AutoCloseable {
+
+    static final String APPLICATION = "yike-backup";
+    static final String HISTORY = "flyway_schema_history";
+
+    /// In a query: the schema in which the service keeps its tables.
+    static final String SCHEMA = "(SELECT oid FROM pg_namespace WHERE nspname = current_schema())";
+
+    private final Connection connection;
+
+    private Session(Connection connection) {
+        this.connection = connection;
+    }
+
+    static Session open(DatabaseAddress address) throws SQLException {
+        var properties = new Properties();
+        properties.setProperty("user", address.user());
+        properties.setProperty("password", address.password());
+        properties.setProperty("ApplicationName", APPLICATION);
+        properties.setProperty("tcpKeepAlive", "true");
+        var session = new Session(DriverManager.getConnection(address.jdbcUrl(), properties));
+        // A server's own limits would end a long backup, and its own formats would not be read everywhere.
+        session.execute("""
+                SET statement_timeout = 0; SET transaction_timeout = 0; SET idle_in_transaction_session_timeout = 0;
+                SET lock_timeout = '1min'; SET IntervalStyle = postgres; SET extra_float_digits = 3; SET row_security = off
+                """);
+        session.connection.setAutoCommit(false);
+        return session;
+    }
+
+    static String quote(String identifier) {
+        return '"' + identifier.replace("\"", "\"\"") + '"';
+    }
+
+    static String quote(List<String> identifiers) {
+        return identifiers.stream().map(Session::quote).collect(Collectors.joining(", "));
+    }
+
+    void execute(String sql) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            statement.execute(sql);
+        }
+    }
+
+    /// The first column of each row.
+    List<String> texts(String query, Object... parameters) throws SQLException {
+        try (var statement = connection.prepareStatement(query)) {
+            for (int index = 0; index < parameters.length; index++) {
+                statement.setObject(index + 1, parameters[index]);
+            }
+            var texts = new ArrayList<String>();
+            try (var rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    texts.add(Objects.requireNonNull(rows.getString(1), query));
+                }
+            }
+            return texts;
+        }
+    }
+
+    List<String> tables() throws SQLException {
+        return texts("SELECT relname FROM pg_class WHERE relkind = 'r' AND relnamespace = " + SCHEMA + " ORDER BY 1");
+    }
+
+    CopyManager copy() throws SQLException {
+        return connection.unwrap(PGConnection.class).getCopyAPI();
+    }
+
+    void commit() throws SQLException {
+        connection.commit();
+    }
+
+    void rollback() throws SQLException {
+        connection.rollback();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.local.backup;
+
+import org.jspecify.annotations.NullMarked;
