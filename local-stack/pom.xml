@@ -63,6 +63,13 @@
       <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
+      <!-- Annotations on classes of the PostgreSQL driver; javac warns where it cannot find them. -->
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>3.52.1</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
     </dependency>
