@@ -32,7 +32,12 @@ class ModulesTest {
     void queuesLateImportsThatLoadMoreTexts() throws IOException {
         List<String> unqueued = new ArrayList<>();
         for (Path module : modules()) {
-            for (MatchResult late : LATE_IMPORT.matcher(code(module)).results().toList()) {
+            String text = code(module);
+            if (text.contains("inTurn(")) {
+                // Loaders in a list or a table, which the module passes to the queue one by one.
+                text = text.replaceAll("\\(\\) => import\\('[^']+'\\)(?=,|]| })", "");
+            }
+            for (MatchResult late : LATE_IMPORT.matcher(text).results().toList()) {
                 if (late.group(1) != null || late.group(2).matches(".*/(zh|en)\\.js")) {
                     continue;
                 }
