@@ -19,7 +19,7 @@ spring:
       minimum-idle: 2
       connection-timeout: 5000
       # After a failover: connections to the former primary are given up.
-      exception-override-class-name: io.yike.kit.jdbc.ElsewhereOrLater
+      exception-override-class-name: io.yike.kit.jdbc.RetryableSqlStates
       data-source-properties:
         ApplicationName: ${spring.application.name}
         tcpKeepAlive: true

@@ -12,7 +12,7 @@ import io.yike.local.backup.RestoreBackup;
 import io.yike.local.city.SyntheticCity;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.Connection;
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import io.yike.local.engine.Folders;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Layout;
@@ -111,7 +111,7 @@ class BackupIT {
     private Before backUpUnderLoad(DataFolder data) throws Exception {
         // One JVM per service, so that single consumers can be stopped.
         var stack = new LocalStack(CHECKOUT, data, 1, Map.of(), witnessed);
-        var ordering = new Patience();
+        var ordering = new CancellableWait();
         // The lock is how a backup recognises a running city.
         try (var _ = SupervisorLock.take(data).orElseThrow()) {
             var addresses = stack.start();
@@ -150,7 +150,7 @@ class BackupIT {
         }
     }
 
-    private static void order(StackAddresses stack, String form, Patience ordering, List<String> acknowledged) {
+    private static void order(StackAddresses stack, String form, CancellableWait ordering, List<String> acknowledged) {
         try (var connection = new Connection(stack.gateways(), CLOCK)) {
             var platform = new ApiClient(connection, stack.platform());
             while (ordering.wait(BETWEEN_ORDERS)) {

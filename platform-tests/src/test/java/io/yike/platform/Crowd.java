@@ -1,7 +1,7 @@
 package io.yike.platform;
 
 import io.yike.local.ClientCredentials;
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -41,7 +41,7 @@ final class Crowd implements AutoCloseable {
             .build();
     private final List<URI> gateways;
     private final int tries;
-    private final Patience patience = new Patience();
+    private final CancellableWait patience = new CancellableWait();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicInteger answered = new AtomicInteger();

@@ -10,8 +10,8 @@ import io.yike.webhook.publishing.EventLog;
 import io.yike.webhook.publishing.ForgetEvents;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.PublicEvent;
-import io.yike.webhook.publishing.domain.Sight;
-import io.yike.webhook.publishing.domain.Told;
+import io.yike.webhook.publishing.domain.Visibility;
+import io.yike.webhook.publishing.domain.Recipient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -346,7 +346,7 @@ class FeedIT extends Journey {
                         1,
                         now,
                         Map.of("orderId", story.orderId().toString())),
-                List.of(new Told(Party.platform(story.platformId()), Sight.BUYER)),
+                List.of(new Recipient(Party.platform(story.platformId()), Visibility.BUYER)),
                 now);
     }
 

@@ -3,7 +3,7 @@ package io.yike.benchmarks.dispatch;
 import io.yike.benchmarks.dispatch.MealDelivery.Courier;
 import io.yike.benchmarks.dispatch.MealDelivery.Order;
 import io.yike.benchmarks.dispatch.MealDelivery.Place;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.District;
 import io.yike.local.city.district.Item;
 import io.yike.local.city.district.Shop;
@@ -29,17 +29,17 @@ final class DemoDay {
     private static final int OVERTIME_MINUTES = 120;
 
     private final District district;
-    private final Dice dice;
+    private final SeededRandom dice;
     private final Map<Shop, List<Integer>> readyAt = new HashMap<>();
 
-    private DemoDay(District district, Dice dice) {
+    private DemoDay(District district, SeededRandom dice) {
         this.district = district;
         this.dice = dice;
     }
 
     /// @param aMinute how many orders are placed in each
     static MealDelivery of(District district, int orders, int aMinute) {
-        return new DemoDay(district, Dice.of(district.seed(), "day/" + aMinute)).of(orders, aMinute);
+        return new DemoDay(district, SeededRandom.of(district.seed(), "day/" + aMinute)).of(orders, aMinute);
     }
 
     private MealDelivery of(int number, int aMinute) {

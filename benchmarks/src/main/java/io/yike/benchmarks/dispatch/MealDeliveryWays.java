@@ -1,12 +1,12 @@
 package io.yike.benchmarks.dispatch;
 
-import io.yike.dispatch.assignment.Ways;
+import io.yike.dispatch.assignment.TravelTimeMatrix;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
 /// The ways of an instance, between its places in the order in which they are first named.
-final class MealDeliveryWays implements Ways {
+final class MealDeliveryWays implements TravelTimeMatrix {
 
     private static final int UNKNOWN = -2;
     private static final int MINUTE = 60_000;

@@ -30,7 +30,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -242,7 +242,7 @@ class MedicinesController implements MedicinesApi {
         var issued = codes.issue(facilityId, resident);
         return ResponseEntity.ok()
                 .cacheControl(CacheControl.noStore())
-                .body(new MedicineCodeJson(issued.code(), Words.time(issued.validUntil())));
+                .body(new MedicineCodeJson(issued.code(), WireValues.time(issued.validUntil())));
     }
 
     private void requireFacility(UUID facilityId) {
@@ -314,7 +314,7 @@ class MedicinesController implements MedicinesApi {
                         medicine.perPersonPerDay(),
                         medicine.retired(),
                         inReach.stream().mapToInt(Lot::remaining).sum(),
-                        Words.time(medicine.createdAt()))
+                        WireValues.time(medicine.createdAt()))
                 .perDay(medicine.perDay())
                 .nextExpiry(inReach.isEmpty() ? null : inReach.getFirst().expiresOn());
     }
@@ -333,7 +333,7 @@ class MedicinesController implements MedicinesApi {
                         dispensing.parts().stream()
                                 .map(part -> new DispensingPartJson(part.lotId(), part.code(), part.quantity()))
                                 .toList(),
-                        Words.time(dispensing.at()))
+                        WireValues.time(dispensing.at()))
                 .medicineName(dispensing.medicineName());
     }
 }

@@ -20,7 +20,7 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -220,17 +220,17 @@ class FeedsController implements FeedsApi {
                 .cacheControl(
                         CacheControl.maxAge(Duration.ofSeconds(TTL_SECONDS)).cachePrivate())
                 .body(new AvailabilityFeedJson(
-                        Words.time(now),
+                        WireValues.time(now),
                         TTL_SECONDS,
                         new FeedContentJson(all.stream()
                                 .filter(resource -> !resource.retired())
                                 .map(resource -> new ResourceAvailabilityJson(
                                         resource.id(),
-                                        ResourceKindJson.fromValue(Words.word(resource.kind())),
+                                        ResourceKindJson.fromValue(WireValues.word(resource.kind())),
                                         resource.profile().name(),
                                         free.getOrDefault(resource.id(), List.of()).stream()
                                                 .map(span -> new FreeSpanJson(
-                                                        Words.time(span.start()), Words.time(span.end())))
+                                                        WireValues.time(span.start()), WireValues.time(span.end())))
                                                 .toList()))
                                 .toList())));
     }
@@ -244,7 +244,7 @@ class FeedsController implements FeedsApi {
                 .filter(_ -> Refusals.keeps(caller, facilityId))
                 .orElseThrow(Refusals::notFound);
         DateTimeFormatter onTheWall = ON_THE_WALL.withZone(facility.zone());
-        Span span = Span.find(Words.instant("from", from), Words.instant("until", until))
+        Span span = Span.find(WireValues.instant("from", from), WireValues.instant("until", until))
                 .orElseThrow(() -> Refusals.rule("range_empty", "The span ends before it begins", "until"));
         if (span.length().compareTo(LONGEST_EXPORT) > 0) {
             throw Refusals.rule("range_too_large", "The span is too long", "until");
@@ -268,7 +268,7 @@ class FeedsController implements FeedsApi {
     }
 
     private static CalendarJson wire(Feeds.Link link) {
-        return new CalendarJson(link.id(), link.revoked(), Words.time(link.createdAt()))
+        return new CalendarJson(link.id(), link.revoked(), WireValues.time(link.createdAt()))
                 .residentId(link.residentId())
                 .resourceId(link.resourceId());
     }

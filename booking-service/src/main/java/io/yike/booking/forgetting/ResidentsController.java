@@ -5,7 +5,7 @@ import io.yike.contracts.booking.model.UnderWayJson;
 import io.yike.contracts.booking.model.UnderWayListJson;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.http.CacheControl;
@@ -33,7 +33,7 @@ class ResidentsController implements ResidentsApi {
         currentCaller.get().require(Role.SERVICE);
         return ResponseEntity.ok(new UnderWayListJson(traces.underWay(residentId).stream()
                 .map(it -> new UnderWayJson(UnderWayJson.WhatEnum.fromValue(it.what()), it.id())
-                        .until(Words.time(it.until())))
+                        .until(WireValues.time(it.until())))
                 .toList()));
     }
 

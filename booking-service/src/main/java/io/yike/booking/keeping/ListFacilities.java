@@ -8,7 +8,7 @@ import io.yike.kit.deadline.Recurring;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -78,7 +78,7 @@ class ListFacilities {
                                 facility.id(),
                                 facility.name(),
                                 new Point(facility.lat(), facility.lng()),
-                                Words.week(facility.hours()),
+                                WireValues.week(facility.hours()),
                                 untold.rooms(),
                                 untold.items(),
                                 facility.retired() ? FacilityListed.State.GONE : FacilityListed.State.THERE)

@@ -10,7 +10,7 @@ import io.yike.booking.keeping.domain.Rules;
 import io.yike.booking.keeping.domain.Unit;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -94,7 +94,7 @@ public class Resources {
                         """)
                 .params(columns(resource))
                 .param("facilityId", resource.facilityId())
-                .param("kind", Words.word(resource.kind()))
+                .param("kind", WireValues.word(resource.kind()))
                 .param("parentId", resource.parentId())
                 .param("createdAt", Row.utc(resource.createdAt()))
                 .update();
@@ -192,7 +192,7 @@ public class Resources {
         return new Resource(
                 row.uuid("id"),
                 row.uuid("facility_id"),
-                Words.constant(Kind.class, row.text("kind")),
+                WireValues.constant(Kind.class, row.text("kind")),
                 row.findUuid("parent_id").orElse(null),
                 new Profile(
                         row.text("name"),
@@ -266,7 +266,7 @@ public class Resources {
                         resourceId,
                         facilityId,
                         parts.get(1),
-                        Words.constant(Condition.class, parts.get(2)),
+                        WireValues.constant(Condition.class, parts.get(2)),
                         parts.get(3).equals("t")))
                 .toList();
     }
@@ -284,7 +284,7 @@ public class Resources {
                         .param("resourceId", unit.resourceId())
                         .param("facilityId", unit.facilityId())
                         .param("code", unit.code())
-                        .param("condition", Words.word(unit.condition()))
+                        .param("condition", WireValues.word(unit.condition()))
                         .param("retired", unit.retired())
                         .update()
                 == 1;
@@ -300,7 +300,7 @@ public class Resources {
     public void saveUnit(Unit unit) {
         jdbc.sql("update unit set condition = :condition, retired = :retired where id = :id")
                 .param("id", unit.id())
-                .param("condition", Words.word(unit.condition()))
+                .param("condition", WireValues.word(unit.condition()))
                 .param("retired", unit.retired())
                 .update();
     }
@@ -311,7 +311,7 @@ public class Resources {
                 row.uuid("resource_id"),
                 row.uuid("facility_id"),
                 row.text("code"),
-                Words.constant(Condition.class, row.text("condition")),
+                WireValues.constant(Condition.class, row.text("condition")),
                 row.flag("retired"));
     }
 

@@ -4,7 +4,7 @@ import io.yike.booking.keeping.Ranges;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,7 +119,7 @@ public class LockCodes {
                 .param("bookingId", code.bookingId())
                 .param("number", code.number())
                 .param("resourceId", code.resourceId())
-                .param("state", Words.word(code.state()))
+                .param("state", WireValues.word(code.state()))
                 .param("attempts", code.attempts())
                 .param("due", isDue ? Row.utc(due) : null)
                 .update();
@@ -154,7 +154,7 @@ public class LockCodes {
                 row.uuid("resource_id"),
                 row.text("lock_id"),
                 Ranges.span(row, "valid"),
-                Words.constant(LockCode.State.class, row.text("state")),
+                WireValues.constant(LockCode.State.class, row.text("state")),
                 row.integer("attempts"),
                 row.findInstant("doubtful_until").orElse(null));
     }

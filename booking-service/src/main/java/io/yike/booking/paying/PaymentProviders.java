@@ -2,7 +2,7 @@ package io.yike.booking.paying;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.step.LeasedSteps;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.payments.PaidAtDoor;
 import io.yike.payments.PaymentProvider;
@@ -83,9 +83,9 @@ class PaymentProviders {
     private static Map<String, @Nullable Object> own(Payment payment) {
         Map<String, @Nullable Object> own = new HashMap<>();
         own.put("bookingId", payment.bookingId());
-        own.put("purpose", Words.word(payment.purpose()));
-        own.put("method", Words.word(payment.method()));
-        own.put("extendsTo", Words.timeOrNull(payment.extendsTo()));
+        own.put("purpose", WireValues.word(payment.purpose()));
+        own.put("method", WireValues.word(payment.method()));
+        own.put("extendsTo", WireValues.timeOrNull(payment.extendsTo()));
         return own;
     }
 
@@ -102,8 +102,8 @@ class PaymentProviders {
         return new Payment(
                 row.uuid("id"),
                 row.uuid("booking_id"),
-                Words.constant(Purpose.class, row.text("purpose")),
-                Words.constant(Method.class, row.text("method")),
+                WireValues.constant(Purpose.class, row.text("purpose")),
+                WireValues.constant(Method.class, row.text("method")),
                 new Money(row.number("amount"), row.text("currency")),
                 state,
                 row.integer("attempts"),

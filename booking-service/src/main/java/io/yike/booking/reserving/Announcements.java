@@ -19,7 +19,7 @@ import io.yike.contracts.event.BookingRequested;
 import io.yike.contracts.event.BookingStarted;
 import io.yike.contracts.event.Money;
 import io.yike.kit.event.OutgoingEvent;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -109,7 +109,7 @@ final class Announcements {
 
     private static Fact refused(Booking booking, FactWith<BookingRefused.Reason> fact) {
         if (booking.state() instanceof BookingState.TurnedDown(var why, var _)) {
-            return fact.with(Words.constant(BookingRefused.Reason.class, Words.word(why)));
+            return fact.with(WireValues.constant(BookingRefused.Reason.class, WireValues.word(why)));
         }
         throw new IllegalStateException("Booking " + booking.id() + " was not refused");
     }

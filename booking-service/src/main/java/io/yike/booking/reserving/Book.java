@@ -58,7 +58,7 @@ public class Book {
     private final ClaimUnits claimUnits;
     private final FindFreeTimes findFreeTimes;
     private final Usage usage;
-    private final JudgeUse judgeUse;
+    private final CheckFairUse judgeUse;
     private final BookingConsequences consequences;
     private final Approvals approvals;
     private final Payments<Payment> payments;
@@ -74,7 +74,7 @@ public class Book {
             ClaimUnits claimUnits,
             FindFreeTimes findFreeTimes,
             Usage usage,
-            JudgeUse judgeUse,
+            CheckFairUse judgeUse,
             BookingConsequences consequences,
             Approvals approvals,
             Payments<Payment> payments,
@@ -283,7 +283,7 @@ public class Book {
     /// Why it is not the resident's turn.
     private Optional<BookingRefusal> unfair(
             Found found, Ground ground, UUID residentId, Span span, @Nullable UUID except) {
-        return judgeUse.refuse(new JudgeUse.Case(
+        return judgeUse.refuse(new CheckFairUse.Case(
                         found.facility(),
                         found.lines(),
                         ground.units(),

@@ -85,7 +85,7 @@ public class BookingConsequences {
             }
             case InUse _ -> {
                 deadlines.clear(NO_SHOW, id);
-                deadlines.clear(MakeWay.LATE, id);
+                deadlines.clear(ReassignUnits.LATE, id);
                 deadlines.set(END, id, booking.span().end());
                 if (event == BookingEvent.CHANGED) {
                     issueCode(booking);
@@ -98,7 +98,7 @@ public class BookingConsequences {
                 deadlines.clear(DECISION, id);
                 deadlines.clear(NO_SHOW, id);
                 deadlines.clear(END, id);
-                deadlines.clear(MakeWay.LATE, id);
+                deadlines.clear(ReassignUnits.LATE, id);
                 claims.release(booking.id());
                 revokeCode(booking);
             }

@@ -53,8 +53,8 @@ class BookingDeadlines {
     }
 
     @Bean
-    DeadlineHandler bookingLate(MakeWay makeWay) {
-        return new Handler(MakeWay.LATE, (id, _) -> makeWay.stillLate(id));
+    DeadlineHandler bookingLate(ReassignUnits makeWay) {
+        return new Handler(ReassignUnits.LATE, (id, _) -> makeWay.stillLate(id));
     }
 
     @Bean

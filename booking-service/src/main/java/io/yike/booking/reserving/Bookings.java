@@ -17,7 +17,7 @@ import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -114,8 +114,8 @@ public class Bookings {
                 .param("state", filter.state())
                 .param("facilityId", filter.facilityId())
                 .param("residentId", filter.residentId())
-                .param("from", Words.timeOrNull(filter.from()))
-                .param("until", Words.timeOrNull(filter.until()))
+                .param("from", WireValues.timeOrNull(filter.from()))
+                .param("until", WireValues.timeOrNull(filter.until()))
                 .param("before", after == null ? null : after.id())
                 .param("limit", limit)
                 .query(Row.to(Bookings::booking))
@@ -160,10 +160,10 @@ public class Bookings {
                 .param("end", Row.utc(booking.span().end()))
                 .param("people", booking.people())
                 .param("state", booking.state().word())
-                .param("heldUntil", Words.timeOrNull(booking.state().findUntil().orElse(null)))
+                .param("heldUntil", WireValues.timeOrNull(booking.state().findUntil().orElse(null)))
                 .param("version", booking.version())
                 .param("bookedBy", booking.bookedBy())
-                .param("consent", consent == null ? null : Words.word(consent.by()))
+                .param("consent", consent == null ? null : WireValues.word(consent.by()))
                 .param("consentedAt", consent == null ? null : Row.utc(consent.at()))
                 .params(charges(booking))
                 .param("createdAt", Row.utc(booking.createdAt()))
@@ -221,7 +221,7 @@ public class Bookings {
                 .param("start", Row.utc(booking.span().start()))
                 .param("end", Row.utc(booking.span().end()))
                 .param("state", booking.state().word())
-                .param("heldUntil", Words.timeOrNull(booking.state().findUntil().orElse(null)))
+                .param("heldUntil", WireValues.timeOrNull(booking.state().findUntil().orElse(null)))
                 .params(charges(booking))
                 .param(
                         "kept",
@@ -229,11 +229,11 @@ public class Bookings {
                                 ? kept.amount()
                                 : null)
                 .param("givenUpLate", booking.state() instanceof BookingState.Cancelled(var _, boolean late) && late)
-                .param("refusedBecause", refused == null ? null : Words.word(refused.why()))
+                .param("refusedBecause", refused == null ? null : WireValues.word(refused.why()))
                 .param("refusalNote", refused == null ? null : refused.note())
                 .param("presentStart", present == null ? null : Row.utc(present.start()))
                 .param("presentEnd", present == null ? null : Row.utc(present.end()))
-                .param("notMovedBecause", notMoved == null ? null : Words.word(notMoved.why()))
+                .param("notMovedBecause", notMoved == null ? null : WireValues.word(notMoved.why()))
                 .param("notMovedNote", notMoved == null ? null : notMoved.note())
                 .param("begunAt", booking.state() instanceof BookingState.Begun begun ? Row.utc(begun.since()) : null)
                 .param("version", booking.version())
@@ -293,7 +293,7 @@ public class Bookings {
                         booking.facilityId(),
                         booking.residentId(),
                         clock.instant(),
-                        Words.constant(BookingCharged.Purpose.class, Words.word(purpose)),
+                        WireValues.constant(BookingCharged.Purpose.class, WireValues.word(purpose)),
                         Announcements.money(charged.amount(), charged.currency()))));
     }
 
@@ -323,7 +323,7 @@ public class Bookings {
                 row.text("booked_by"),
                 consent.isEmpty()
                         ? null
-                        : new Consent(Words.constant(Consent.By.class, consent.get()), row.instant("consented_at")),
+                        : new Consent(WireValues.constant(Consent.By.class, consent.get()), row.instant("consented_at")),
                 row.findUuid("series_id").orElse(null),
                 charges(row),
                 row.number("version"),
@@ -383,7 +383,7 @@ public class Bookings {
         return because.isEmpty()
                 ? null
                 : new BookingState.TurnedDown(
-                        Words.constant(KeeperRefusal.class, because.get()),
+                        WireValues.constant(KeeperRefusal.class, because.get()),
                         row.findText("not_moved_note").orElse(null));
     }
 
@@ -404,7 +404,7 @@ public class Bookings {
             case "expired" -> new BookingState.Expired();
             case "refused" ->
                 new BookingState.TurnedDown(
-                        Words.constant(KeeperRefusal.class, row.text("refused_because")),
+                        WireValues.constant(KeeperRefusal.class, row.text("refused_because")),
                         row.findText("refusal_note").orElse(null));
             case "cancelled" -> new BookingState.Cancelled(kept(row), row.flag("given_up_late"));
             case "no_show" -> new BookingState.NoShow();

@@ -19,14 +19,14 @@ public class ChangeBooking {
     private final Bookings bookings;
     private final BookingConsequences consequences;
     private final FreedTimes freedTimes;
-    private final MakeWay makeWay;
+    private final ReassignUnits makeWay;
     private final ClaimUnits claimUnits;
 
     ChangeBooking(
             Bookings bookings,
             BookingConsequences consequences,
             FreedTimes freedTimes,
-            MakeWay makeWay,
+            ReassignUnits makeWay,
             ClaimUnits claimUnits) {
         this.bookings = bookings;
         this.consequences = consequences;

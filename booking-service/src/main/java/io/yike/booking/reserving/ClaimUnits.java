@@ -5,7 +5,7 @@ import io.yike.booking.keeping.Resources;
 import io.yike.booking.keeping.domain.Rules;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Claim;
-import io.yike.booking.reserving.domain.Seating;
+import io.yike.booking.reserving.domain.UnitAllocation;
 import io.yike.booking.timing.FindFreeTimes.Wanted;
 import io.yike.kit.id.Ids;
 import io.yike.kit.time.Span;
@@ -109,11 +109,11 @@ class ClaimUnits {
                             && !claim.bookingId().equals(bookingId))
                     .toList();
             List<Claim> all = new ArrayList<>(
-                    Seating.around(leaf.getValue().stream().map(Claim::blocked).toList(), ofLeaf));
+                    UnitAllocation.around(leaf.getValue().stream().map(Claim::blocked).toList(), ofLeaf));
             Map<UUID, Claim> before = new LinkedHashMap<>();
             all.forEach(claim -> before.put(claim.id(), claim));
             all.addAll(leaf.getValue());
-            Optional<List<Claim>> seated = Seating.of(ground.units().getOrDefault(leaf.getKey(), List.of()), all);
+            Optional<List<Claim>> seated = UnitAllocation.of(ground.units().getOrDefault(leaf.getKey(), List.of()), all);
             if (seated.isEmpty()) {
                 return Optional.empty();
             }
@@ -153,7 +153,7 @@ class ClaimUnits {
                     .filter(claim -> claim.resourceId().equals(pool) && !own.contains(claim.id()))
                     .collect(Collectors.toCollection(ArrayList::new));
             out.stream().filter(claim -> claim.resourceId().equals(pool)).forEach(all::add);
-            Optional<List<Claim>> seated = Seating.of(units.getOrDefault(pool, List.of()), all);
+            Optional<List<Claim>> seated = UnitAllocation.of(units.getOrDefault(pool, List.of()), all);
             if (seated.isEmpty()) {
                 return Optional.empty();
             }

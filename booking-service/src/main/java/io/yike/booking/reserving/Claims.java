@@ -5,7 +5,7 @@ import io.yike.booking.keeping.domain.Condition;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -236,7 +236,7 @@ public class Claims {
                 .param("claimId", claim.id())
                 .update();
         jdbc.sql("update unit set condition = :condition where id = :unitId")
-                .param("condition", Words.word(back.condition()))
+                .param("condition", WireValues.word(back.condition()))
                 .param("unitId", claim.unitId())
                 .update();
         jdbc.sql("""
@@ -248,7 +248,7 @@ public class Claims {
                 .param("id", handoverId)
                 .param("bookingId", claim.bookingId())
                 .param("unitId", claim.unitId())
-                .param("condition", Words.word(back.condition()))
+                .param("condition", WireValues.word(back.condition()))
                 .param("missingParts", back.missingParts().toArray(String[]::new))
                 .param("photo", back.photo())
                 .param("note", back.note())

@@ -2,7 +2,7 @@ package io.yike.booking.reserving;
 
 import io.yike.booking.BookingSettings;
 import io.yike.booking.reserving.domain.Claim;
-import io.yike.booking.reserving.domain.Seating;
+import io.yike.booking.reserving.domain.UnitAllocation;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ class SpareUnit {
                 .toList();
         Map<UUID, Claim> before = new HashMap<>();
         present.forEach(claim -> before.put(claim.id(), claim));
-        Optional<List<Claim>> seated = Seating.of(others, present);
+        Optional<List<Claim>> seated = UnitAllocation.of(others, present);
         seated.ifPresent(all -> claims.change(all.stream()
                 .filter(claim -> !claim.equals(before.get(claim.id())))
                 .toList()));
@@ -88,7 +88,7 @@ class SpareUnit {
         for (Claim claim : homeless) {
             List<Claim> more = new ArrayList<>(seated);
             more.add(claim);
-            Optional<List<Claim>> better = Seating.of(others, more);
+            Optional<List<Claim>> better = UnitAllocation.of(others, more);
             if (better.isEmpty()) {
                 staying.add(claim.bookingId());
             } else {

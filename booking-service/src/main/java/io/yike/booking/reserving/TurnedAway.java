@@ -5,7 +5,7 @@ import io.yike.contracts.event.BookingTurnedAway;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.id.Ids;
-import io.yike.kit.loop.Tally;
+import io.yike.kit.loop.BatchedCounter;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,7 +17,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// Counts who found everything taken, and tells the city once a minute. A refused booking is undone with its
 /// transaction, so the count is kept here until then.
 @Component
-class TurnedAway extends Tally<TurnedAway.Wish, Integer> {
+class TurnedAway extends BatchedCounter<TurnedAway.Wish, Integer> {
 
     private final Outbox outbox;
     private final TransactionTemplate transactions;

@@ -1,7 +1,7 @@
 package io.yike.booking.stowing;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.booking.stowing.domain.CellDecision.Changed;
 import io.yike.booking.stowing.domain.CellEvent;

@@ -10,7 +10,7 @@ import io.yike.booking.stowing.domain.CellUse;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -125,13 +125,13 @@ public class CellHolds {
                 .param("isSameCode", isSameCode)
                 .param(
                         "leaving",
-                        hold.state() instanceof CellHoldState.Leaving(var _, var how) ? Words.word(how) : null)
+                        hold.state() instanceof CellHoldState.Leaving(var _, var how) ? WireValues.word(how) : null)
                 .param(
                         "dropsUntil",
                         hold.state() instanceof CellHoldState.Stored(var _, Instant until) ? Row.utc(until) : null)
                 .param(
                         "outcome",
-                        hold.state() instanceof CellHoldState.Released(var outcome) ? Words.word(outcome) : null)
+                        hold.state() instanceof CellHoldState.Released(var outcome) ? WireValues.word(outcome) : null)
                 .param("endsAt", endsAt(hold))
                 .param("digest", code == null ? null : seal.digest(hold.place().facilityId(), code))
                 .param("sealed", code == null ? null : seal.seal(hold.id(), code))
@@ -369,7 +369,7 @@ public class CellHolds {
     }
 
     private static @Nullable Object endsAt(CellHold hold) {
-        return Words.timeOrNull(hold.state().findEnd().orElse(null));
+        return WireValues.timeOrNull(hold.state().findEnd().orElse(null));
     }
 
     private static CellHold hold(Row row) throws SQLException {
@@ -396,7 +396,7 @@ public class CellHolds {
         Optional<String> leaving = row.findText("leaving");
         if (leaving.isPresent()) {
             return new CellHoldState.Leaving(
-                    row.instant("ends_at"), Words.constant(CellHoldState.Ending.class, leaving.get()));
+                    row.instant("ends_at"), WireValues.constant(CellHoldState.Ending.class, leaving.get()));
         }
         return switch (word) {
             case "held" -> new CellHoldState.Held(row.instant("ends_at"));
@@ -405,7 +405,7 @@ public class CellHolds {
                         row.instant("ends_at"), row.findInstant("drops_until").orElse(row.instant("created_at")));
             case "uncollected" -> new CellHoldState.Uncollected(row.instant("ends_at"));
             case "released" ->
-                new CellHoldState.Released(Words.constant(CellHoldState.Ending.class, row.text("outcome")));
+                new CellHoldState.Released(WireValues.constant(CellHoldState.Ending.class, row.text("outcome")));
             default -> throw new SQLException("No state of a hold: " + word);
         };
     }

@@ -3,7 +3,7 @@ package io.yike.booking.timing;
 import io.yike.booking.Texts;
 import io.yike.booking.keeping.domain.Kind;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -58,7 +58,7 @@ public class Nearby {
                 .param("lat", place == null ? null : place.lat())
                 .param("lng", place == null ? 0.0 : place.lng())
                 .param("within", place == null ? 0 : place.withinMetres())
-                .param("kind", kind == null ? null : Words.word(kind))
+                .param("kind", kind == null ? null : WireValues.word(kind))
                 .param("features", Texts.array(features))
                 .param("limit", limit)
                 .query(Row.to(row -> new Match(

@@ -1,7 +1,7 @@
 package io.yike.city.circles;
 
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.city.circles.Circles.Circle;
 import io.yike.city.circles.Circles.Figures;
@@ -80,7 +80,7 @@ class CirclesController implements CirclesApi {
         currentCaller.get().require(Role.OPERATOR);
         return ResponseEntity.ok(json(gradeCircles.draw(new Circle(
                 circleId,
-                new Words(edit.getName().getZh(), edit.getName().getEn()),
+                new WireValues(edit.getName().getZh(), edit.getName().getEn()),
                 Places.coordinate(edit.getPoint()),
                 edit.getMinutes()))));
     }
@@ -95,9 +95,9 @@ class CirclesController implements CirclesApi {
     }
 
     private static String row(Present present, Rules rules) {
-        Words name = rules.find(present.category())
+        WireValues name = rules.find(present.category())
                 .map(Rules.Category::name)
-                .orElse(new Words(present.category(), present.category()));
+                .orElse(new WireValues(present.category(), present.category()));
         return "%s,%s,%s,%s,%d\r\n"
                 .formatted(
                         present.category(),

@@ -1,6 +1,6 @@
 package io.yike.city.importing;
 
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.city.importing.OutletImports.ImportLine;
 import io.yike.city.importing.OutletImports.OutletImport;
@@ -113,7 +113,7 @@ class ImportOutlets {
         private final Matching<UUID> known;
         private final Map<String, UUID> said;
         private final boolean trial;
-        private final Writing writing;
+        private final ImportBatch writing;
 
         /// Outlets of which lines say what they always said.
         private final Set<UUID> named = new HashSet<>();
@@ -202,8 +202,8 @@ class ImportOutlets {
         }
     }
 
-    private Writing writing(Rules rules, Instant now) {
-        return new Writing(outlets, sources, json, ids, rules, now);
+    private ImportBatch writing(Rules rules, Instant now) {
+        return new ImportBatch(outlets, sources, json, ids, rules, now);
     }
 
     private static int count(List<ImportLine> lines, Verdict verdict) {
@@ -281,7 +281,7 @@ class ImportOutlets {
                 || imports.find(importId).orElseThrow().trial()) {
             return new Decided.TooLate();
         }
-        Writing writing = writing(rulebooks.rules(), clock.instant());
+        ImportBatch writing = writing(rulebooks.rules(), clock.instant());
         Entry entry = line.entry();
         return switch (decision) {
             case Decision.SameAs(UUID outletId) -> {
@@ -321,7 +321,7 @@ class ImportOutlets {
 
     /// Another line of the trade: of an outlet that is known by now, or of a new one. What is not sure goes on waiting.
     private Optional<ImportLine> alike(
-            ImportLine line, @Nullable String category, Matching<UUID> known, Writing writing) {
+            ImportLine line, @Nullable String category, Matching<UUID> known, ImportBatch writing) {
         Entry entry = line.entry();
         Coordinate place = entry.place();
         UUID outletId = switch (known.find(entry)) {
@@ -340,7 +340,7 @@ class ImportOutlets {
         return Optional.of(line.became(Verdict.TAKEN, outletId));
     }
 
-    private Decided done(UUID importId, Writing writing, ImportLine decided, Stream<ImportLine> alike) {
+    private Decided done(UUID importId, ImportBatch writing, ImportLine decided, Stream<ImportLine> alike) {
         List<ImportLine> lines = Stream.concat(Stream.of(decided), alike).toList();
         writing.save();
         imports.save(importId, lines);

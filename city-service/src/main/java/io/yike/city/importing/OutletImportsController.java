@@ -1,8 +1,8 @@
 package io.yike.city.importing;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.city.importing.ImportOutlets.Decided;
 import io.yike.city.importing.ImportOutlets.Decision;

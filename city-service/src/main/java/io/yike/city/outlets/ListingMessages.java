@@ -1,7 +1,7 @@
 package io.yike.city.outlets;
 
 import io.yike.city.CitySettings;
-import io.yike.city.outlets.KnowListed.Listed;
+import io.yike.city.outlets.ApplyListing.Listed;
 import io.yike.city.outlets.Sources.Source;
 import io.yike.contracts.event.BookingCompleted;
 import io.yike.contracts.event.FacilityListed;
@@ -32,11 +32,11 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class ListingMessages {
 
-    private final KnowListed knowListed;
+    private final ApplyListing knowListed;
     private final KeepOutlets keepOutlets;
     private final CitySettings settings;
 
-    ListingMessages(KnowListed knowListed, KeepOutlets keepOutlets, CitySettings settings) {
+    ListingMessages(ApplyListing knowListed, KeepOutlets keepOutlets, CitySettings settings) {
         this.knowListed = knowListed;
         this.keepOutlets = keepOutlets;
         this.settings = settings;

@@ -1,8 +1,8 @@
 package io.yike.city.outlets;
 
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.word;
 
-import io.yike.city.outlets.KnowListed.Listed;
+import io.yike.city.outlets.ApplyListing.Listed;
 import io.yike.city.outlets.Sources.Source;
 import io.yike.kit.jdbc.Row;
 import java.sql.SQLException;
@@ -28,12 +28,12 @@ class Listings {
     /// Something that one of them said.
     ///
     /// @param categories which it was of so far
-    record Word(Listed listed, long sequence, Instant saidAt, List<String> categories) {}
+    record ListingUpdate(Listed listed, long sequence, Instant saidAt, List<String> categories) {}
 
     /// Keeps it, and locks it until the transaction ends.
     ///
     /// @return empty if the outlet said something newer before
-    Optional<Word> say(Listed listed, long sequence, Instant now) {
+    Optional<ListingUpdate> say(Listed listed, long sequence, Instant now) {
         return jdbc.sql("""
                         INSERT INTO listing (source, source_key, sequence, said, said_at, categories, rulebook)
                         VALUES (:source, :key, :sequence, CAST(:said AS jsonb), :now, '', 0)
@@ -51,7 +51,7 @@ class Listings {
     }
 
     /// Those that were read by an earlier rulebook, locked until the transaction ends.
-    List<Word> lockReadBefore(int rulebook, int limit) {
+    List<ListingUpdate> lockReadBefore(int rulebook, int limit) {
         return jdbc.sql("SELECT * FROM listing WHERE rulebook < :rulebook LIMIT :limit FOR UPDATE SKIP LOCKED")
                 .param("rulebook", rulebook)
                 .param("limit", limit)
@@ -81,8 +81,8 @@ class Listings {
                 .orElse(List.of());
     }
 
-    private Word said(Row row) throws SQLException {
-        return new Word(
+    private ListingUpdate said(Row row) throws SQLException {
+        return new ListingUpdate(
                 json.readValue(row.text("said"), Listed.class),
                 row.number("sequence"),
                 row.instant("said_at"),

@@ -1,9 +1,9 @@
 package io.yike.city.outlets;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.constantOrNull;
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.constantOrNull;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.city.CitySettings;
 import io.yike.city.outlets.FindOutlets.Nearby;
@@ -37,7 +37,7 @@ import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.travel.Coordinate;
 import java.net.URI;
 import java.time.Clock;
@@ -109,7 +109,7 @@ class OutletsController implements OutletsApi {
             throw Refusals.unknownCategory("category");
         }
         Coordinate place = Places.coordinate(lat, lng);
-        Instant at = Words.instantOrNull("openAt", openAt);
+        Instant at = WireValues.instantOrNull("openAt", openAt);
         Question question = new Question(
                 category,
                 object,

@@ -1,6 +1,6 @@
 package io.yike.city.outlets;
 
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.kit.jdbc.Row;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.yike.city.outlets;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.city.register.Entry;
 import io.yike.kit.jdbc.Row;

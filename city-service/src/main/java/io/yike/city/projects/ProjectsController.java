@@ -1,8 +1,8 @@
 package io.yike.city.projects;
 
-import static io.yike.kit.wire.Words.constantOrNull;
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constantOrNull;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.city.CitySettings;
 import io.yike.city.projects.Project.Plan;

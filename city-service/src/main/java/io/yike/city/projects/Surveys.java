@@ -1,6 +1,6 @@
 package io.yike.city.projects;
 
-import static io.yike.kit.wire.Words.timeOrNull;
+import static io.yike.kit.wire.WireValues.timeOrNull;
 
 import io.yike.city.rules.Rulebooks;
 import io.yike.kit.deadline.Deadlines;

@@ -1,14 +1,14 @@
 package io.yike.city.projects;
 
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.city.projects.Surveys.Survey;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.walking.CityMap.Pace;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.Speakers;
+import io.yike.city.wire.ActingResident;
 import io.yike.contracts.city.api.SurveysApi;
 import io.yike.contracts.city.model.NewSurveyJson;
 import io.yike.contracts.city.model.SatisfactionJson;
@@ -42,7 +42,7 @@ class SurveysController implements SurveysApi {
     private final Surveys surveys;
     private final Projects projects;
     private final Rulebooks rulebooks;
-    private final Speakers speakers;
+    private final ActingResident speakers;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final Clock clock;
@@ -51,7 +51,7 @@ class SurveysController implements SurveysApi {
             Surveys surveys,
             Projects projects,
             Rulebooks rulebooks,
-            Speakers speakers,
+            ActingResident speakers,
             Idempotency idempotency,
             CurrentCaller currentCaller,
             Clock clock) {

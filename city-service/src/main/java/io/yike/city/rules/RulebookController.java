@@ -11,7 +11,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Clock;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -50,7 +50,7 @@ class RulebookController implements RulesApi {
             throw new ProblemException(Problem.unprocessable(
                     "rules_invalid",
                     "The rules contradict each other",
-                    new FieldProblem(mistake.field(), Words.word(mistake), null)));
+                    new FieldProblem(mistake.field(), WireValues.word(mistake), null)));
         });
         return answer(
                 rulebooks.replace(present.version(), rules, clock.instant()).orElseThrow(Refusals::stale));
@@ -60,6 +60,6 @@ class RulebookController implements RulesApi {
         return ResponseEntity.ok()
                 .eTag(EntityTag.of(rulebook.version()))
                 .body(new RulebookJson(rulebook.version(), json.convertValue(rulebook.rules(), CityRulesJson.class))
-                        .changedAt(Words.timeOrNull(rulebook.changedAt())));
+                        .changedAt(WireValues.timeOrNull(rulebook.changedAt())));
     }
 }

@@ -11,7 +11,7 @@ import io.yike.contracts.city.model.PopulationJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.tables.ReadOptions;
 import io.yike.travel.Datum;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ class PeopleController implements PeopleApi {
                             .places(done.census().places())
                             .skipped(done.file().skipped())
                             .reading(Readings.json(done.file().reading()))
-                            .importedAt(Words.time(done.census().importedAt())));
+                            .importedAt(WireValues.time(done.census().importedAt())));
         });
     }
 }

@@ -7,7 +7,7 @@ import io.yike.contracts.city.model.OutletHoursExceptionJson;
 import io.yike.contracts.city.model.WeeklyOpeningJson;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -49,11 +49,11 @@ public final class Hours {
     }
 
     private static Opening opening(String opens, String closes, String field) {
-        int opensMinute = Words.minute(opens);
+        int opensMinute = WireValues.minute(opens);
         if (opensMinute == Opening.MINUTES_PER_DAY) {
             throw Refusals.malformed(field, "malformed", "24:00 ends a day and begins none");
         }
-        return new Opening(opensMinute, Words.minute(closes));
+        return new Opening(opensMinute, WireValues.minute(closes));
     }
 
     public static HoursJson json(OpeningHours hours) {
@@ -63,8 +63,8 @@ public final class Hours {
                     .getOrDefault(day, List.of())
                     .forEach(opening -> weekly.add(new WeeklyOpeningJson(
                             DayJson.valueOf(day.name()),
-                            Words.clock(opening.opensMinute()),
-                            Words.clock(opening.closesMinute()))));
+                            WireValues.clock(opening.opensMinute()),
+                            WireValues.clock(opening.closesMinute()))));
         }
         return new HoursJson(weekly)
                 .exceptions(
@@ -76,8 +76,8 @@ public final class Hours {
                                                 entry.getKey(),
                                                 entry.getValue().stream()
                                                         .map(opening -> new OpeningJson(
-                                                                Words.clock(opening.opensMinute()),
-                                                                Words.clock(opening.closesMinute())))
+                                                                WireValues.clock(opening.opensMinute()),
+                                                                WireValues.clock(opening.closesMinute())))
                                                         .toList()))
                                         .toList());
     }

@@ -1,7 +1,7 @@
 package io.yike.city.wire;
 
 import io.yike.contracts.city.model.GeoPointJson;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ public final class Places {
 
     public static Datum datum(String name) {
         for (Datum datum : Datum.values()) {
-            if (Words.word(datum).equals(name)) {
+            if (WireValues.word(datum).equals(name)) {
                 return datum;
             }
         }

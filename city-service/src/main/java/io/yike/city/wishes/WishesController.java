@@ -1,11 +1,11 @@
 package io.yike.city.wishes;
 
-import static io.yike.kit.wire.Words.time;
+import static io.yike.kit.wire.WireValues.time;
 
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.Speakers;
+import io.yike.city.wire.ActingResident;
 import io.yike.city.wishes.MakeWish.Joined;
 import io.yike.city.wishes.Wishes.Wish;
 import io.yike.contracts.city.api.WishesApi;
@@ -32,7 +32,7 @@ class WishesController implements WishesApi {
 
     private final Wishes wishes;
     private final MakeWish makeWish;
-    private final Speakers speakers;
+    private final ActingResident speakers;
     private final Rulebooks rulebooks;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
@@ -40,7 +40,7 @@ class WishesController implements WishesApi {
     WishesController(
             Wishes wishes,
             MakeWish makeWish,
-            Speakers speakers,
+            ActingResident speakers,
             Rulebooks rulebooks,
             Idempotency idempotency,
             CurrentCaller currentCaller) {

@@ -32,7 +32,7 @@ final class Board {
     private static final long LONGEST_LATENESS = Duration.ofDays(1).toMillis();
 
     final LeastTotalLateness policy;
-    final Ways ways;
+    final TravelTimeMatrix ways;
     final long pickupHalf;
     final long dropoffHalf;
     final long farthest;
@@ -60,7 +60,7 @@ final class Board {
     final long[] freeAt;
     final long[] endsAt;
     /// Of each courier: how long ways take them.
-    final Ways[] waysOf;
+    final TravelTimeMatrix[] waysOf;
     /// Of each courier: what fits beside all that they are to carry anyway.
     final int[] freeMillilitres;
     final int[] freeGrams;
@@ -103,7 +103,7 @@ final class Board {
         this.trips = new int[couriers.size()][];
         this.freeAt = new long[couriers.size()];
         this.endsAt = new long[couriers.size()];
-        this.waysOf = new Ways[couriers.size()];
+        this.waysOf = new TravelTimeMatrix[couriers.size()];
         this.freeMillilitres = new int[couriers.size()];
         this.freeGrams = new int[couriers.size()];
         for (int courier = 0; courier < trips.length; courier++) {
@@ -136,7 +136,7 @@ final class Board {
         freeAt[courier] = Math.max(0, after(facts.freeAt()));
         Instant end = facts.endsAt();
         endsAt[courier] = end == null ? NEVER : after(end);
-        Ways own = facts.vehicle().ways();
+        TravelTimeMatrix own = facts.vehicle().ways();
         waysOf[courier] = own == null ? ways : own;
         freeMillilitres[courier] = facts.vehicle().millilitres();
         freeGrams[courier] = facts.vehicle().grams();
@@ -211,7 +211,7 @@ final class Board {
 
     /// The courier's way from the store to the door.
     private long ride(int courier, int delivery) {
-        Ways own = couriers.get(courier).vehicle().ways();
+        TravelTimeMatrix own = couriers.get(courier).vehicle().ways();
         return own == null ? direct[delivery] : own.millis(place[2 * delivery], place[2 * delivery + 1]);
     }
 
@@ -255,7 +255,7 @@ final class Board {
             long sum = 0;
             for (int store : stores) {
                 long way = ways.millis(from, store);
-                sum += way == Ways.NONE ? farthest : Math.min(way, farthest);
+                sum += way == TravelTimeMatrix.NONE ? farthest : Math.min(way, farthest);
             }
             known = stores.length == 0 ? 0 : sum / stores.length;
             remoteness[from] = known;

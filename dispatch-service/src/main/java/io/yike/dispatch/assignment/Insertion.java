@@ -59,7 +59,7 @@ final class Insertion {
     private boolean canBeBetter(int who, int[] stops) {
         int start = board.couriers.get(who).place();
         long way = board.waysOf[who].millis(start, board.place[2 * delivery]);
-        if (way == Ways.NONE) {
+        if (way == TravelTimeMatrix.NONE) {
             return stops.length > 0;
         }
         int end = stops.length == 0 ? start : board.place[stops[stops.length - 1]];

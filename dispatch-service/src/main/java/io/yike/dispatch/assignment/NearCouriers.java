@@ -63,7 +63,7 @@ final class NearCouriers {
     private int[] nearest(int store) {
         return Soonest.of(all, MOST, courier -> {
             long way = board.ways.millis(board.couriers.get(courier).place(), store);
-            return way == Ways.NONE ? Board.NEVER >> Integer.SIZE : board.freeAt[courier] + way;
+            return way == TravelTimeMatrix.NONE ? Board.NEVER >> Integer.SIZE : board.freeAt[courier] + way;
         });
     }
 }

@@ -15,7 +15,7 @@ public record Situation(
         Instant now,
         List<WaitingDelivery> deliveries,
         List<AvailableCourier> couriers,
-        Ways ways,
+        TravelTimeMatrix ways,
         List<Integer> stores,
         List<Plan.Route> earlier) {
 
@@ -26,7 +26,7 @@ public record Situation(
         earlier = List.copyOf(earlier);
     }
 
-    public Situation(Instant now, List<WaitingDelivery> deliveries, List<AvailableCourier> couriers, Ways ways) {
+    public Situation(Instant now, List<WaitingDelivery> deliveries, List<AvailableCourier> couriers, TravelTimeMatrix ways) {
         this(now, deliveries, couriers, ways, List.of(), List.of());
     }
 

@@ -17,7 +17,7 @@ import java.util.UUID;
 ///
 /// @param stores where the orders of the last while came from, one entry for each
 /// @param farthest a longer way counts as this one; so does one that does not exist
-public record WaitingPlaces(Ways ways, List<Integer> stores, long farthest) {
+public record WaitingPlaces(TravelTimeMatrix ways, List<Integer> stores, long farthest) {
 
     private static final int PASSES = 3;
 
@@ -51,7 +51,7 @@ public record WaitingPlaces(Ways ways, List<Integer> stores, long farthest) {
 
     private long way(int from, int to) {
         long way = ways.millis(from, to);
-        return way == Ways.NONE ? farthest : Math.min(way, farthest);
+        return way == TravelTimeMatrix.NONE ? farthest : Math.min(way, farthest);
     }
 
     /// Who stands where, and who is the nearest to each store. Ten thousand couriers stand by the same few stores:

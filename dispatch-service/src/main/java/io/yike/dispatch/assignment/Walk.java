@@ -24,7 +24,7 @@ final class Walk {
     private final long[] fetched;
 
     private int courier;
-    private Ways ways;
+    private TravelTimeMatrix ways;
     private int place;
     private boolean inStore;
     private boolean given;
@@ -81,7 +81,7 @@ final class Walk {
         board.work++;
         int to = board.place[stop];
         long way = to == place ? 0 : ways.millis(place, to);
-        if (way == Ways.NONE) {
+        if (way == TravelTimeMatrix.NONE) {
             return false;
         }
         place = to;

@@ -1,11 +1,11 @@
 package io.yike.dispatch.couriers;
 
 import io.yike.dispatch.couriers.domain.Courier;
-import io.yike.dispatch.couriers.domain.Outfit;
+import io.yike.dispatch.couriers.domain.Equipment;
 import io.yike.dispatch.couriers.domain.VehicleKind;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
@@ -27,7 +27,7 @@ import org.springframework.stereotype.Repository;
 public class Couriers {
 
     private final JdbcClient jdbc;
-    private final Seldom heard = new Seldom();
+    private final PerCourierThrottle heard = new PerCourierThrottle();
     private final Map<UUID, Employment> employments = new ConcurrentHashMap<>();
 
     Couriers(JdbcClient jdbc) {
@@ -44,7 +44,7 @@ public class Couriers {
                 .param("phone", courier.phone())
                 .param("fleetId", courier.fleetId())
                 .param("capacity", courier.capacity())
-                .param("vehicle", Words.wordOrNull(courier.outfit().vehicle()))
+                .param("vehicle", WireValues.wordOrNull(courier.outfit().vehicle()))
                 .param("coolBox", courier.outfit().coolBox())
                 .param("registeredAt", Row.utc(courier.registeredAt()))
                 .update();
@@ -73,7 +73,7 @@ public class Couriers {
                 .param("name", edited.name())
                 .param("phone", edited.phone())
                 .param("capacity", edited.capacity())
-                .param("vehicle", Words.wordOrNull(edited.outfit().vehicle()))
+                .param("vehicle", WireValues.wordOrNull(edited.outfit().vehicle()))
                 .param("coolBox", edited.outfit().coolBox())
                 .param("retired", edited.retired())
                 .param("id", edited.id())
@@ -117,9 +117,9 @@ public class Couriers {
                     last_heard_at = :lastHeardAt
                 WHERE courier_id = :id
                 """)
-                .param("shiftStartedAt", Words.timeOrNull(courier.shiftStartedAt()))
-                .param("shiftEndsAt", Words.timeOrNull(courier.shiftEndsAt()), Types.TIMESTAMP_WITH_TIMEZONE)
-                .param("lastHeardAt", Words.timeOrNull(courier.lastHeardAt()))
+                .param("shiftStartedAt", WireValues.timeOrNull(courier.shiftStartedAt()))
+                .param("shiftEndsAt", WireValues.timeOrNull(courier.shiftEndsAt()), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("lastHeardAt", WireValues.timeOrNull(courier.lastHeardAt()))
                 .param("id", courier.id())
                 .update();
         heard.forget(courier.id());
@@ -246,8 +246,8 @@ public class Couriers {
                 row.findText("phone").orElse(null),
                 row.findUuid("fleet_id").orElse(null),
                 row.integer("capacity"),
-                new Outfit(
-                        Words.constantOrNull(
+                new Equipment(
+                        WireValues.constantOrNull(
                                 VehicleKind.class, row.findText("vehicle").orElse(null)),
                         row.flag("cool_box")),
                 row.instant("registered_at"),

@@ -1,7 +1,7 @@
 package io.yike.dispatch.couriers;
 
 import io.yike.dispatch.couriers.domain.Courier;
-import io.yike.dispatch.couriers.domain.Outfit;
+import io.yike.dispatch.couriers.domain.Equipment;
 import io.yike.kit.id.Ids;
 import java.time.Clock;
 import java.util.UUID;
@@ -24,7 +24,7 @@ public class RegisterCourier {
     }
 
     @Transactional
-    public Courier register(String name, @Nullable String phone, @Nullable UUID fleetId, int capacity, Outfit outfit) {
+    public Courier register(String name, @Nullable String phone, @Nullable UUID fleetId, int capacity, Equipment outfit) {
         Courier courier = new Courier(
                 ids.next(), name, phone, fleetId, capacity, outfit, clock.instant(), null, null, null, false, 0);
         couriers.add(courier);

@@ -21,7 +21,7 @@ import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryEvent;
 import io.yike.dispatch.delivering.domain.Fault;
 import io.yike.kit.event.OutgoingEvent;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -82,15 +82,15 @@ final class Announcements {
                         DeliveryReturning.TYPE,
                         id,
                         sequence,
-                        new DeliveryReturning(id, orderId, at, Words.word(why.reason()), fault(why.fault())));
+                        new DeliveryReturning(id, orderId, at, WireValues.word(why.reason()), fault(why.fault())));
             case DeliveryEvent.Returned(var why) ->
                 told(
                         DeliveryReturned.TYPE,
                         id,
                         sequence,
-                        new DeliveryReturned(id, orderId, at, Words.word(why.reason()), fault(why.fault())));
+                        new DeliveryReturned(id, orderId, at, WireValues.word(why.reason()), fault(why.fault())));
             case DeliveryEvent.Cancelled(var why) ->
-                told(DeliveryCancelled.TYPE, id, sequence, new DeliveryCancelled(id, orderId, at, Words.word(why)));
+                told(DeliveryCancelled.TYPE, id, sequence, new DeliveryCancelled(id, orderId, at, WireValues.word(why)));
             case DeliveryEvent.CourierWanted _ ->
                 told(DeliveryCourierWanted.TYPE, id, sequence, new DeliveryCourierWanted(id, orderId, at));
             case DeliveryEvent.NoCourier _ ->
@@ -100,13 +100,13 @@ final class Announcements {
                         DeliveryIncidentRaised.TYPE,
                         id,
                         sequence,
-                        new DeliveryIncidentRaised(id, orderId, at, incidentId, courierId, Words.word(why)));
+                        new DeliveryIncidentRaised(id, orderId, at, incidentId, courierId, WireValues.word(why)));
             case DeliveryEvent.IncidentResolved(UUID incidentId, var decision) ->
                 told(
                         DeliveryIncidentResolved.TYPE,
                         id,
                         sequence,
-                        new DeliveryIncidentResolved(id, orderId, at, incidentId, Words.word(decision)));
+                        new DeliveryIncidentResolved(id, orderId, at, incidentId, WireValues.word(decision)));
         };
     }
 
@@ -118,15 +118,15 @@ final class Announcements {
                     DeliveryEvent.AtPickup _,
                     DeliveryEvent.PickedUp _,
                     DeliveryEvent.AtDropoff _ -> null;
-            case DeliveryEvent.Unassigned unassigned -> Words.word(unassigned.reason());
-            case DeliveryEvent.Delivered delivered -> Words.word(delivered.proof());
-            case DeliveryEvent.Returning(var why) -> Words.word(why.reason());
-            case DeliveryEvent.Returned(var why) -> Words.word(why.reason());
-            case DeliveryEvent.Cancelled(var why) -> Words.word(why);
+            case DeliveryEvent.Unassigned unassigned -> WireValues.word(unassigned.reason());
+            case DeliveryEvent.Delivered delivered -> WireValues.word(delivered.proof());
+            case DeliveryEvent.Returning(var why) -> WireValues.word(why.reason());
+            case DeliveryEvent.Returned(var why) -> WireValues.word(why.reason());
+            case DeliveryEvent.Cancelled(var why) -> WireValues.word(why);
             case DeliveryEvent.CourierWanted _ -> "courier_wanted";
             case DeliveryEvent.NoCourier _ -> "no_courier";
-            case DeliveryEvent.IncidentRaised raised -> "incident_raised_" + Words.word(raised.reason());
-            case DeliveryEvent.IncidentResolved resolved -> "incident_resolved_" + Words.word(resolved.decision());
+            case DeliveryEvent.IncidentRaised raised -> "incident_raised_" + WireValues.word(raised.reason());
+            case DeliveryEvent.IncidentResolved resolved -> "incident_resolved_" + WireValues.word(resolved.decision());
         };
     }
 

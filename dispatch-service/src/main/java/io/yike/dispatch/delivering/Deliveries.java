@@ -12,7 +12,7 @@ import io.yike.dispatch.wire.Wire;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.travel.Coordinate;
 import java.sql.Types;
 import java.time.Instant;
@@ -69,15 +69,15 @@ public class Deliveries {
                 .param("dropoffLatitude", errand.dropoff().latitude())
                 .param("dropoffLongitude", errand.dropoff().longitude())
                 .param("promiseAt", Row.utc(errand.promiseAt()))
-                .param("notBefore", Words.timeOrNull(errand.notBefore()))
-                .param("collectMethod", collect == null ? null : Words.word(collect.method()))
+                .param("notBefore", WireValues.timeOrNull(errand.notBefore()))
+                .param("collectMethod", collect == null ? null : WireValues.word(collect.method()))
                 .param(
                         "collectAmount",
                         collect == null ? null : collect.amount().amount())
                 .param(
                         "collectCurrency",
                         collect == null ? null : collect.amount().currency())
-                .param("unreachable", Words.word(errand.unreachable()))
+                .param("unreachable", WireValues.word(errand.unreachable()))
                 .param("grams", errand.load().grams())
                 .param("millilitres", errand.load().millilitres())
                 .param("cold", errand.load().cold())
@@ -86,7 +86,7 @@ public class Deliveries {
                 .param("ready", delivery.bag().ready())
                 .param("bagCode", delivery.bagCode().digits())
                 .param("recipientCode", delivery.recipientCode().digits())
-                .param("state", Words.word(delivery.state().status()))
+                .param("state", WireValues.word(delivery.state().status()))
                 .param("told", events.size())
                 .param("createdAt", Row.utc(delivery.createdAt()))
                 .param("now", Row.utc(now))
@@ -135,7 +135,7 @@ public class Deliveries {
                 .param("bagWrongTries", delivery.bagCode().wrongTries())
                 .param("recipientCode", delivery.recipientCode().digits())
                 .param("recipientWrongTries", delivery.recipientCode().wrongTries())
-                .param("state", Words.word(delivery.state().status()))
+                .param("state", WireValues.word(delivery.state().status()))
                 .param("attempt", delivery.attempt())
                 .param("courierId", carriage == null ? null : carriage.courierId())
                 .param("fleetId", carriage == null ? null : carriage.fleetId())
@@ -146,8 +146,8 @@ public class Deliveries {
                 .param("photoId", columns.photoId())
                 .param("reason", columns.reason())
                 .param("fault", columns.fault())
-                .param("calledAt", Words.timeOrNull(columns.calledAt()), Types.TIMESTAMP_WITH_TIMEZONE)
-                .param("unreachableFrom", Words.timeOrNull(columns.unreachableFrom()), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("calledAt", WireValues.timeOrNull(columns.calledAt()), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("unreachableFrom", WireValues.timeOrNull(columns.unreachableFrom()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("changedAt", Row.utc(delivery.state().at()))
                 .param("told", events.size())
                 .param("redirection", delivery.errand().redirection())
@@ -159,7 +159,7 @@ public class Deliveries {
                 .param("cellLabel", cell == null ? null : cell.label())
                 .param(
                         "cellOpenedAt",
-                        cell == null ? null : Words.timeOrNull(cell.openedAt()),
+                        cell == null ? null : WireValues.timeOrNull(cell.openedAt()),
                         Types.TIMESTAMP_WITH_TIMEZONE)
                 .param(
                         "collectAmount",
@@ -224,7 +224,7 @@ public class Deliveries {
                 UPDATE delivery SET pickup_eta = coalesce(:pickupEta, pickup_eta), dropoff_eta = :dropoffEta
                 WHERE delivery_id = :id AND holder = :courierId
                 """)
-                .param("pickupEta", Words.timeOrNull(pickupEta), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("pickupEta", WireValues.timeOrNull(pickupEta), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("dropoffEta", Row.utc(dropoffEta))
                 .param("id", deliveryId)
                 .param("courierId", courierId)
@@ -243,7 +243,7 @@ public class Deliveries {
                 WHERE delivery_id = :id AND state IN ('picked_up', 'at_dropoff')
                 """)
                 .param("at", Row.utc(at))
-                .param("from", Words.timeOrNull(unreachableFrom), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("from", WireValues.timeOrNull(unreachableFrom), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("id", deliveryId)
                 .update();
     }
@@ -297,7 +297,7 @@ public class Deliveries {
                 .param("orderId", filter.orderId())
                 .param("courierId", filter.courierId())
                 .param("storeId", filter.storeId())
-                .param("state", Words.wordOrNull(filter.state()))
+                .param("state", WireValues.wordOrNull(filter.state()))
                 .param("afterId", after == null ? null : after.id())
                 .param("afterAt", after == null ? null : Row.utc(after.at()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("limit", limit)
@@ -377,7 +377,7 @@ public class Deliveries {
                 .param("id", deliveryId)
                 .query(Row.to(row -> new Change(
                         row.number("sequence"),
-                        Words.constant(DeliveryStatus.class, row.text("state")),
+                        WireValues.constant(DeliveryStatus.class, row.text("state")),
                         row.instant("at"),
                         row.text("actor"),
                         row.findText("reason").orElse(null))))

@@ -28,7 +28,7 @@ import io.yike.dispatch.delivering.domain.ReturnReason;
 import io.yike.dispatch.delivering.domain.Unreachable;
 import io.yike.dispatch.wire.Wire;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -59,17 +59,17 @@ final class DeliveryRows {
                 case AtDropoff atDropoff ->
                     new StateColumns(null, null, null, null, null, null, atDropoff.unreachableFrom());
                 case Delivered delivered ->
-                    new StateColumns(null, Words.word(delivered.proof()), delivered.photoId(), null, null, null, null);
+                    new StateColumns(null, WireValues.word(delivered.proof()), delivered.photoId(), null, null, null, null);
                 case Returning returning -> of(returning.why());
                 case Returned returned -> of(returned.why());
                 case Cancelled cancelled ->
-                    new StateColumns(null, null, null, Words.word(cancelled.reason()), null, null, null);
+                    new StateColumns(null, null, null, WireValues.word(cancelled.reason()), null, null, null);
             };
         }
 
         private static StateColumns of(GivenUp why) {
             return new StateColumns(
-                    null, null, why.photoId(), Words.word(why.reason()), Words.word(why.fault()), why.calledAt(), null);
+                    null, null, why.photoId(), WireValues.word(why.reason()), WireValues.word(why.fault()), why.calledAt(), null);
         }
     }
 
@@ -78,7 +78,7 @@ final class DeliveryRows {
         Collection collect = method == null
                 ? null
                 : new Collection(
-                        Words.constant(Collection.Method.class, method),
+                        WireValues.constant(Collection.Method.class, method),
                         new Money(row.number("collect_amount"), row.text("collect_currency")));
         Errand errand = new Errand(
                 row.uuid("order_id"),
@@ -90,7 +90,7 @@ final class DeliveryRows {
                 row.instant("promise_at"),
                 row.findInstant("not_before").orElse(null),
                 collect,
-                Words.constant(Unreachable.class, row.text("unreachable")),
+                WireValues.constant(Unreachable.class, row.text("unreachable")),
                 new Load(
                         row.number("weight_grams"),
                         row.number("volume_millilitres"),
@@ -123,7 +123,7 @@ final class DeliveryRows {
 
     private static DeliveryState state(Row row, @Nullable Collection collect) throws SQLException {
         Instant at = row.instant("changed_at");
-        return switch (Words.constant(DeliveryStatus.class, row.text("state"))) {
+        return switch (WireValues.constant(DeliveryStatus.class, row.text("state"))) {
             case PENDING -> new Pending(at, row.findUuid("left_by").orElse(null));
             case ASSIGNED -> new Assigned(carriage(row), at);
             case AT_PICKUP -> new AtPickup(carriage(row), at);
@@ -136,19 +136,19 @@ final class DeliveryRows {
                 new Delivered(
                         carriage(row),
                         at,
-                        Words.constant(Proof.class, row.text("proof")),
+                        WireValues.constant(Proof.class, row.text("proof")),
                         row.findUuid("photo_id").orElse(null),
                         collect);
             case RETURNING -> new Returning(carriage(row), at, givenUp(row));
             case RETURNED -> new Returned(carriage(row), at, givenUp(row));
-            case CANCELLED -> new Cancelled(at, Words.constant(CancelReason.class, row.text("reason")));
+            case CANCELLED -> new Cancelled(at, WireValues.constant(CancelReason.class, row.text("reason")));
         };
     }
 
     /// Before faults were written down, the reason alone said whose it was.
     private static GivenUp givenUp(Row row) throws SQLException {
-        ReturnReason reason = Words.constant(ReturnReason.class, row.text("reason"));
-        Fault fault = Words.constantOrNull(Fault.class, row.findText("fault").orElse(null));
+        ReturnReason reason = WireValues.constant(ReturnReason.class, row.text("reason"));
+        Fault fault = WireValues.constantOrNull(Fault.class, row.findText("fault").orElse(null));
         return new GivenUp(
                 reason,
                 fault == null ? reason.fault() : fault,

@@ -12,7 +12,7 @@ import io.yike.kit.page.Page;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.tariff.EditableTariff;
 import io.yike.payments.tariff.Tariff;
 import io.yike.payments.tariff.TariffChange;
@@ -54,7 +54,7 @@ class CourierTariffController implements CourierTariffsApi {
         return ResponseEntity.ok(new CourierTariffChangePageJson(page.map(change -> new CourierTariffChangeJson(
                         change.version(),
                         change.changedBy(),
-                        Words.time(change.changedAt()),
+                        WireValues.time(change.changedAt()),
                         view(change.before(), change.currency()),
                         view(change.after(), change.currency()))))
                 .nextCursor(page.nextCursor()));
@@ -72,7 +72,7 @@ class CourierTariffController implements CourierTariffsApi {
                 .body(
                         saved == null
                                 ? body
-                                : body.changedBy(saved.changedBy()).changedAt(Words.time(saved.changedAt())));
+                                : body.changedBy(saved.changedBy()).changedAt(WireValues.time(saved.changedAt())));
     }
 
     private static Pay terms(CourierTariffTermsJson request) {

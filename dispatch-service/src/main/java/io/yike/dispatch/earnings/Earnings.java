@@ -1,7 +1,7 @@
 package io.yike.dispatch.earnings;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -32,7 +32,7 @@ public class Earnings {
                 .param("courierId", earning.courierId())
                 .param("fleetId", earning.fleetId())
                 .param("deliveryId", earning.deliveryId())
-                .param("kind", Words.word(earning.kind()))
+                .param("kind", WireValues.word(earning.kind()))
                 .param("amount", earning.amount().amount())
                 .param("currency", earning.amount().currency())
                 .param("day", earning.day())
@@ -69,7 +69,7 @@ public class Earnings {
                         row.uuid("courier_id"),
                         row.findUuid("fleet_id").orElse(null),
                         row.uuid("delivery_id"),
-                        Words.constant(Earning.Kind.class, row.text("kind")),
+                        WireValues.constant(Earning.Kind.class, row.text("kind")),
                         new Money(row.number("amount"), row.text("currency")),
                         LocalDate.parse(row.text("day")),
                         row.instant("at"))))

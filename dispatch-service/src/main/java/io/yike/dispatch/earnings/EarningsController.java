@@ -8,7 +8,7 @@ import io.yike.dispatch.DispatchSettings;
 import io.yike.dispatch.couriers.CourierAccess;
 import io.yike.dispatch.earnings.Earning.Kind;
 import io.yike.dispatch.wire.Wire;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.time.LocalDate;
 import java.util.List;
@@ -55,8 +55,8 @@ class EarningsController implements EarningsApi {
         return new EarningJson(
                 row.id(),
                 row.deliveryId(),
-                EarningKindJson.fromValue(Words.word(row.kind())),
+                EarningKindJson.fromValue(WireValues.word(row.kind())),
                 Wire.money(row.amount()),
-                Words.time(row.at()));
+                WireValues.time(row.at()));
     }
 }

@@ -9,11 +9,11 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class ForgetCouriers {
 
-    private final Traces traces;
+    private final PersonalData traces;
     private final DispatchSettings settings;
     private final Clock clock;
 
-    ForgetCouriers(Traces traces, DispatchSettings settings, Clock clock) {
+    ForgetCouriers(PersonalData traces, DispatchSettings settings, Clock clock) {
         this.traces = traces;
         this.settings = settings;
         this.clock = clock;

@@ -18,14 +18,14 @@ public class ForgetDoors {
 
     private static final int AT_ONCE = 200;
 
-    private final Traces traces;
+    private final PersonalData traces;
     private final ObjectStore objects;
     private final TransactionTemplate transactions;
     private final DispatchSettings settings;
     private final Clock clock;
 
     ForgetDoors(
-            Traces traces,
+            PersonalData traces,
             ObjectStore objects,
             TransactionTemplate transactions,
             DispatchSettings settings,

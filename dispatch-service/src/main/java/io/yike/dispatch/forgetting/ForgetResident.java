@@ -11,11 +11,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class ForgetResident {
 
-    private final Traces traces;
+    private final PersonalData traces;
     private final ObjectStore objects;
     private final Clock clock;
 
-    ForgetResident(Traces traces, ObjectStore objects, Clock clock) {
+    ForgetResident(PersonalData traces, ObjectStore objects, Clock clock) {
         this.traces = traces;
         this.objects = objects;
         this.clock = clock;

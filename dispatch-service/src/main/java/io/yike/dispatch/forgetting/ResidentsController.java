@@ -13,10 +13,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ResidentsController implements ResidentsApi {
 
-    private final Traces traces;
+    private final PersonalData traces;
     private final CurrentCaller currentCaller;
 
-    ResidentsController(Traces traces, CurrentCaller currentCaller) {
+    ResidentsController(PersonalData traces, CurrentCaller currentCaller) {
         this.traces = traces;
         this.currentCaller = currentCaller;
     }

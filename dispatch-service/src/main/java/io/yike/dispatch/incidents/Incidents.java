@@ -5,7 +5,7 @@ import io.yike.dispatch.delivering.domain.IncidentReason;
 import io.yike.dispatch.incidents.Incident.Resolution;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
@@ -36,7 +36,7 @@ public class Incidents {
                 .param("orderId", incident.orderId())
                 .param("courierId", incident.courierId())
                 .param("fleetId", incident.fleetId())
-                .param("reason", Words.word(incident.reason()))
+                .param("reason", WireValues.word(incident.reason()))
                 .param("raisedAt", Row.utc(incident.raisedAt()))
                 .update();
     }
@@ -47,7 +47,7 @@ public class Incidents {
                 UPDATE incident SET decision = :decision, note = :note, resolved_at = :resolvedAt
                 WHERE incident_id = :id
                 """)
-                .param("decision", resolution == null ? null : Words.word(resolution.decision()))
+                .param("decision", resolution == null ? null : WireValues.word(resolution.decision()))
                 .param("note", resolution == null ? null : resolution.note())
                 .param("resolvedAt", resolution == null ? null : Row.utc(resolution.at()))
                 .param("id", incident.id())
@@ -105,12 +105,12 @@ public class Incidents {
                 row.uuid("order_id"),
                 row.uuid("courier_id"),
                 row.findUuid("fleet_id").orElse(null),
-                Words.constant(IncidentReason.class, row.text("reason")),
+                WireValues.constant(IncidentReason.class, row.text("reason")),
                 row.instant("raised_at"),
                 decision == null
                         ? null
                         : new Resolution(
-                                Words.constant(IncidentDecision.class, decision),
+                                WireValues.constant(IncidentDecision.class, decision),
                                 row.findText("note").orElse(null),
                                 row.instant("resolved_at")));
     }

@@ -18,7 +18,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -73,10 +73,10 @@ class IncidentsController implements IncidentsApi {
     public ResponseEntity<IncidentJson> resolveIncident(UUID incidentId, IncidentResolutionJson request) {
         currentCaller.get().require(Role.OPERATOR);
         IncidentDecision decision =
-                Words.constant(IncidentDecision.class, request.getDecision().getValue());
+                WireValues.constant(IncidentDecision.class, request.getDecision().getValue());
         Fault fault = request.getFault() == null
                 ? Fault.COURIER
-                : Words.constant(Fault.class, request.getFault().getValue());
+                : WireValues.constant(Fault.class, request.getFault().getValue());
         return switch (resolveIncident.resolve(incidentId, decision, fault, request.getNote())) {
             case ResolveIncident.IncidentAnswer.Resolved(var incident) -> ResponseEntity.ok(answer(incident));
             case ResolveIncident.IncidentAnswer.ResolvedOtherwise _ ->
@@ -95,13 +95,13 @@ class IncidentsController implements IncidentsApi {
                 incident.deliveryId(),
                 incident.orderId(),
                 incident.courierId(),
-                IncidentReasonJson.fromValue(Words.word(incident.reason())),
+                IncidentReasonJson.fromValue(WireValues.word(incident.reason())),
                 resolution == null ? IncidentStateJson.OPEN : IncidentStateJson.RESOLVED,
-                Words.time(incident.raisedAt()));
+                WireValues.time(incident.raisedAt()));
         if (resolution != null) {
-            answer.decision(IncidentDecisionJson.fromValue(Words.word(resolution.decision())))
+            answer.decision(IncidentDecisionJson.fromValue(WireValues.word(resolution.decision())))
                     .note(resolution.note())
-                    .resolvedAt(Words.time(resolution.at()));
+                    .resolvedAt(WireValues.time(resolution.at()));
         }
         return answer;
     }

@@ -7,7 +7,7 @@ import io.yike.dispatch.offering.domain.CourierOffer.DeclineReason;
 import io.yike.dispatch.offering.domain.CourierOffer.State;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -54,7 +54,7 @@ public class CourierOffers {
                         .param("id", offer.id())
                         .param("deliveryId", offer.deliveryId())
                         .param("courierId", offer.courierId())
-                        .param("state", Words.word(offer.state()))
+                        .param("state", WireValues.word(offer.state()))
                         .param("attempt", offer.attempt())
                         .param("pickupEta", Row.utc(offer.pickupEta()))
                         .param("dropoffEta", Row.utc(offer.dropoffEta()))
@@ -81,7 +81,7 @@ public class CourierOffers {
                 """)
                 .param("offerId", offerId)
                 .param("deliveryId", beside.deliveryId())
-                .param("pickupEta", Words.timeOrNull(beside.pickupEta()), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("pickupEta", WireValues.timeOrNull(beside.pickupEta()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("dropoffEta", Row.utc(beside.dropoffEta()))
                 .update();
     }
@@ -91,9 +91,9 @@ public class CourierOffers {
                 UPDATE courier_offer SET state = :state, reason = :reason, answered_at = :answeredAt
                 WHERE offer_id = :id
                 """)
-                .param("state", Words.word(offer.state()))
-                .param("reason", Words.wordOrNull(offer.reason()))
-                .param("answeredAt", Words.timeOrNull(offer.answeredAt()))
+                .param("state", WireValues.word(offer.state()))
+                .param("reason", WireValues.wordOrNull(offer.reason()))
+                .param("answeredAt", WireValues.timeOrNull(offer.answeredAt()))
                 .param("id", offer.id())
                 .update();
     }
@@ -145,7 +145,7 @@ public class CourierOffers {
                 .param("fleets", filter.fleets().toArray(UUID[]::new))
                 .param("courierId", filter.courierId())
                 .param("deliveryId", filter.deliveryId())
-                .param("state", Words.wordOrNull(filter.state()))
+                .param("state", WireValues.wordOrNull(filter.state()))
                 .param("afterId", after == null ? null : after.id())
                 .param("afterAt", after == null ? null : Row.utc(after.at()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("limit", limit)
@@ -185,7 +185,7 @@ public class CourierOffers {
                 row.uuid("offer_id"),
                 row.uuid("delivery_id"),
                 row.uuid("courier_id"),
-                Words.constant(State.class, row.text("state")),
+                WireValues.constant(State.class, row.text("state")),
                 row.integer("attempt"),
                 row.instant("pickup_eta"),
                 row.instant("dropoff_eta"),
@@ -194,7 +194,7 @@ public class CourierOffers {
                 row.findText("beside")
                         .map(beside -> List.of(JSON.readValue(beside, Beside[].class)))
                         .orElse(List.of()),
-                Words.constantOrNull(DeclineReason.class, row.findText("reason").orElse(null)),
+                WireValues.constantOrNull(DeclineReason.class, row.findText("reason").orElse(null)),
                 row.instant("offered_at"),
                 row.instant("expires_at"),
                 row.findInstant("answered_at").orElse(null));

@@ -2,7 +2,7 @@ package io.yike.dispatch.offering;
 
 import io.yike.dispatch.DispatchSettings.Carrier;
 import io.yike.dispatch.assignment.Vehicle;
-import io.yike.dispatch.assignment.Ways;
+import io.yike.dispatch.assignment.TravelTimeMatrix;
 import io.yike.dispatch.couriers.domain.Courier;
 import io.yike.dispatch.couriers.domain.VehicleKind;
 import io.yike.travel.Coordinate;
@@ -20,7 +20,7 @@ import java.util.Map;
 /// The ways of one batch, between places that have numbers, as electric bicycles ride them; [#vehicle] knows those of
 /// other couriers. One that a routing engine was asked for is what it said. Any other is worked out from the straight
 /// line each time: that takes less than to look it up, and ten thousand couriers need no more memory than their places.
-final class StreetWays implements Ways {
+final class StreetWays implements TravelTimeMatrix {
 
     private final TravelTimes travelTimes;
     private final StraightLineTravelTimes estimate;
@@ -66,7 +66,7 @@ final class StreetWays implements Ways {
             return new Vehicle(Integer.MAX_VALUE, Integer.MAX_VALUE, coolBox, null);
         }
         Known ways = by(mode(courier));
-        Ways own = (from, to) -> Math.round(ways.millis(from, to) / carrier.speed());
+        TravelTimeMatrix own = (from, to) -> Math.round(ways.millis(from, to) / carrier.speed());
         return new Vehicle(
                 carrier.litres() * 1_000,
                 carrier.kilograms() * 1_000,
@@ -111,7 +111,7 @@ final class StreetWays implements Ways {
     }
 
     /// Those of one way of getting about.
-    private final class Known implements Ways {
+    private final class Known implements TravelTimeMatrix {
 
         private final Mode mode;
         private final Map<Long, Long> told = new HashMap<>();

@@ -6,7 +6,7 @@ import io.yike.contracts.dispatch.model.SupplyJson;
 import io.yike.dispatch.wire.Wire;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -30,7 +30,7 @@ class SupplyController implements SupplyApi {
                         Wire.point(supply.area().centre()),
                         supply.freeCouriers(),
                         supply.expectedArrival().toSeconds(),
-                        Words.time(supply.at())))
+                        WireValues.time(supply.at())))
                 .toList()));
     }
 }

@@ -10,7 +10,7 @@ import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.trips.ReadTrip.TimedStop;
 import io.yike.dispatch.wire.DeliveryWire;
 import io.yike.dispatch.wire.Wire;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.util.UUID;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -37,9 +37,9 @@ class TripsController implements TripsApi {
         var stop = timed.stop();
         Delivery first = stop.deliveries().getFirst();
         TripStopJson answer = new TripStopJson(
-                TripStopKindJson.fromValue(Words.word(stop.kind())),
+                TripStopKindJson.fromValue(WireValues.word(stop.kind())),
                 Wire.point(stop.place()),
-                Words.time(timed.arrival()),
+                WireValues.time(timed.arrival()),
                 stop.deliveries().stream().map(TripsController::answer).toList());
         return switch (stop.kind()) {
             case PICKUP, BRING_BACK -> answer.storeId(first.errand().storeId());
@@ -53,7 +53,7 @@ class TripsController implements TripsApi {
                 delivery.errand().orderId(),
                 DeliveryWire.state(delivery),
                 delivery.bag().ready(),
-                Words.time(delivery.bag().readyAt()),
-                Words.time(delivery.errand().promiseAt()));
+                WireValues.time(delivery.bag().readyAt()),
+                WireValues.time(delivery.errand().promiseAt()));
     }
 }

@@ -16,7 +16,7 @@ import io.yike.dispatch.delivering.domain.Errand;
 import io.yike.dispatch.delivering.domain.GivenUp;
 import io.yike.dispatch.delivering.domain.Load;
 import io.yike.dispatch.delivering.domain.LockerCell;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +36,12 @@ public final class DeliveryWire {
                         errand.storeId(),
                         state(delivery),
                         Wire.point(errand.pickup()),
-                        Words.time(delivery.bag().readyAt()),
-                        Words.time(errand.promiseAt()),
-                        UnreachableChoiceJson.fromValue(Words.word(errand.unreachable())),
+                        WireValues.time(delivery.bag().readyAt()),
+                        WireValues.time(errand.promiseAt()),
+                        UnreachableChoiceJson.fromValue(WireValues.word(errand.unreachable())),
                         delivery.attempt(),
-                        Words.time(delivery.createdAt()),
-                        Words.time(delivery.state().at()))
+                        WireValues.time(delivery.createdAt()),
+                        WireValues.time(delivery.state().at()))
                 .ready(delivery.bag().ready())
                 .load(load(errand.load()));
         if (withDropoff) {
@@ -56,11 +56,11 @@ public final class DeliveryWire {
                 .findCarriage()
                 .ifPresent(carriage -> answer.courierId(carriage.courierId())
                         .fleetId(carriage.fleetId())
-                        .pickupEta(Words.time(carriage.pickupEta()))
-                        .dropoffEta(Words.time(carriage.dropoffEta())));
+                        .pickupEta(WireValues.time(carriage.pickupEta()))
+                        .dropoffEta(WireValues.time(carriage.dropoffEta())));
         switch (delivery.state()) {
             case DeliveryState.Delivered delivered -> {
-                answer.proof(DeliveryProofJson.fromValue(Words.word(delivered.proof())))
+                answer.proof(DeliveryProofJson.fromValue(WireValues.word(delivered.proof())))
                         .photoId(delivered.photoId());
                 Collection collected = delivered.collected();
                 if (collected != null) {
@@ -69,9 +69,9 @@ public final class DeliveryWire {
             }
             case DeliveryState.Returning returning -> because(answer, returning.why());
             case DeliveryState.Returned returned -> because(answer, returned.why());
-            case DeliveryState.Cancelled cancelled -> answer.reason(Words.word(cancelled.reason()));
+            case DeliveryState.Cancelled cancelled -> answer.reason(WireValues.word(cancelled.reason()));
             case DeliveryState.AtDropoff atDropoff ->
-                answer.unreachableFrom(Words.timeOrNull(atDropoff.unreachableFrom()));
+                answer.unreachableFrom(WireValues.timeOrNull(atDropoff.unreachableFrom()));
             case DeliveryState.Pending _, DeliveryState.Fetching _, DeliveryState.PickedUp _ -> {}
         }
         return answer;
@@ -85,7 +85,7 @@ public final class DeliveryWire {
     }
 
     public static DeliveryStateJson state(Delivery delivery) {
-        return DeliveryStateJson.fromValue(Words.word(delivery.state().status()));
+        return DeliveryStateJson.fromValue(WireValues.word(delivery.state().status()));
     }
 
     /// The cell it goes to, without its codes; null for a door.
@@ -101,14 +101,14 @@ public final class DeliveryWire {
                         cell.facilityName(),
                         cell.label(),
                         Wire.point(errand.dropoff()))
-                .openedAt(Words.timeOrNull(cell.openedAt()));
+                .openedAt(WireValues.timeOrNull(cell.openedAt()));
     }
 
     public static @Nullable Collection collection(@Nullable CollectionJson collection) {
         return collection == null
                 ? null
                 : new Collection(
-                        Words.constant(
+                        WireValues.constant(
                                 Collection.Method.class, collection.getMethod().getValue()),
                         new Money(
                                 collection.getAmount().getAmount(),
@@ -116,14 +116,14 @@ public final class DeliveryWire {
     }
 
     private static void because(DeliveryJson answer, GivenUp why) {
-        answer.reason(Words.word(why.reason()))
-                .fault(FaultJson.fromValue(Words.word(why.fault())))
+        answer.reason(WireValues.word(why.reason()))
+                .fault(FaultJson.fromValue(WireValues.word(why.fault())))
                 .photoId(why.photoId())
-                .calledAt(Words.timeOrNull(why.calledAt()));
+                .calledAt(WireValues.timeOrNull(why.calledAt()));
     }
 
     private static CollectionJson collection(Collection collection) {
         return new CollectionJson(
-                CollectMethodJson.fromValue(Words.word(collection.method())), Wire.money(collection.amount()));
+                CollectMethodJson.fromValue(WireValues.word(collection.method())), Wire.money(collection.amount()));
     }
 }

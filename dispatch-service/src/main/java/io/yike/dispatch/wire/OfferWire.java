@@ -9,7 +9,7 @@ import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.offering.domain.CourierOffer;
 import io.yike.dispatch.offering.domain.CourierOffer.Beside;
 import io.yike.dispatch.offering.domain.CourierOffer.DeclineReason;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Instant;
 
 /// Offers as answers carry them, with what is known of the delivery.
@@ -23,17 +23,17 @@ public final class OfferWire {
                         offer.deliveryId(),
                         delivery.errand().orderId(),
                         offer.courierId(),
-                        CourierOfferStateJson.fromValue(Words.word(offer.state())),
+                        CourierOfferStateJson.fromValue(WireValues.word(offer.state())),
                         offer.attempt(),
                         delivery.errand().storeId(),
                         Wire.point(delivery.errand().pickup()),
                         Wire.point(delivery.errand().dropoff()),
-                        Words.time(delivery.bag().readyAt()),
-                        Words.time(delivery.errand().promiseAt()),
-                        Words.time(offer.pickupEta()),
-                        Words.time(offer.dropoffEta()),
-                        Words.time(offer.offeredAt()),
-                        Words.time(offer.expiresAt()))
+                        WireValues.time(delivery.bag().readyAt()),
+                        WireValues.time(delivery.errand().promiseAt()),
+                        WireValues.time(offer.pickupEta()),
+                        WireValues.time(offer.dropoffEta()),
+                        WireValues.time(offer.offeredAt()),
+                        WireValues.time(offer.expiresAt()))
                 .pay(Wire.money(offer.pay()))
                 .addedSeconds(offer.added().toSeconds())
                 .load(DeliveryWire.load(delivery.errand().load()));
@@ -43,18 +43,18 @@ public final class OfferWire {
         }
         DeclineReason reason = offer.reason();
         if (reason != null) {
-            answer.reason(CourierDeclineReasonJson.fromValue(Words.word(reason)));
+            answer.reason(CourierDeclineReasonJson.fromValue(WireValues.word(reason)));
         }
         Instant answeredAt = offer.answeredAt();
         if (answeredAt != null) {
-            answer.answeredAt(Words.time(answeredAt));
+            answer.answeredAt(WireValues.time(answeredAt));
         }
         return answer;
     }
 
     private static OfferedBesideJson beside(Beside beside) {
-        OfferedBesideJson answer = new OfferedBesideJson(beside.deliveryId(), Words.time(beside.dropoffEta()));
+        OfferedBesideJson answer = new OfferedBesideJson(beside.deliveryId(), WireValues.time(beside.dropoffEta()));
         Instant pickupEta = beside.pickupEta();
-        return pickupEta == null ? answer : answer.pickupEta(Words.time(pickupEta));
+        return pickupEta == null ? answer : answer.pickupEta(WireValues.time(pickupEta));
     }
 }

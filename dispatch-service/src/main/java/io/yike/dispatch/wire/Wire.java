@@ -5,7 +5,7 @@ import io.yike.contracts.dispatch.model.GeoPointJson;
 import io.yike.contracts.dispatch.model.MoneyJson;
 import io.yike.dispatch.couriers.domain.Position;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
@@ -28,7 +28,7 @@ public final class Wire {
     public static CourierPositionJson position(Position position, Instant now) {
         return new CourierPositionJson(
                 point(position.point()),
-                Words.time(position.at()),
+                WireValues.time(position.at()),
                 position.age(now).toSeconds());
     }
 
@@ -40,7 +40,7 @@ public final class Wire {
     /// Converted to WGS 84, once and here.
     public static Coordinate coordinate(GeoPointJson point) {
         GeoPointJson.DatumEnum datum = point.getDatum();
-        Datum given = datum == null ? Datum.WGS84 : Words.constant(Datum.class, datum.getValue());
+        Datum given = datum == null ? Datum.WGS84 : WireValues.constant(Datum.class, datum.getValue());
         return given.toWgs84(point.getLat(), point.getLng());
     }
 }

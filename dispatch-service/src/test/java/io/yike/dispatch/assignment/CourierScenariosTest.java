@@ -83,7 +83,7 @@ class CourierScenariosTest {
     @Test
     void scenario4VehiclesAreOfKinds() {
         Vehicle feet = vehicle((from, to) -> 3 * Facts.along(from, to));
-        Vehicle car = vehicle((from, to) -> to == 6 ? Ways.NONE : Facts.along(from, to));
+        Vehicle car = vehicle((from, to) -> to == 6 ? TravelTimeMatrix.NONE : Facts.along(from, to));
         List<WaitingDelivery> open = List.of(bag(D1, 1, 6, 0, 30));
 
         assertThat(couriers(policy.plan(street(open, List.of(on(feet, C1, 0), idle(C2, 5, 3))))))
@@ -202,7 +202,7 @@ class CourierScenariosTest {
                 bag.id(), bag.pickup(), bag.dropoff(), bag.readyAt(), bag.promiseAt(), Set.of(), goods);
     }
 
-    private static Vehicle vehicle(Ways ways) {
+    private static Vehicle vehicle(TravelTimeMatrix ways) {
         return new Vehicle(60_000, 20_000, true, ways);
     }
 

@@ -222,7 +222,7 @@ class LeastTotalLatenessTest {
 
     private static Duration approach(Situation situation, AvailableCourier courier, WaitingDelivery delivery) {
         long way = situation.ways().millis(courier.place(), delivery.pickup());
-        return way == Ways.NONE ? Duration.ofDays(1) : Duration.ofMillis(way);
+        return way == TravelTimeMatrix.NONE ? Duration.ofDays(1) : Duration.ofMillis(way);
     }
 
     private static Duration lateness(List<Match> matches) {

@@ -3,7 +3,7 @@ package io.yike.dispatch.offering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.dispatch.couriers.domain.Courier;
-import io.yike.dispatch.couriers.domain.Outfit;
+import io.yike.dispatch.couriers.domain.Equipment;
 import io.yike.dispatch.delivering.domain.Bag;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryState;
@@ -66,7 +66,7 @@ class AskEngineTest {
                                 null,
                                 null,
                                 3,
-                                Outfit.UNKNOWN,
+                                Equipment.UNKNOWN,
                                 NOW,
                                 NOW,
                                 null,

@@ -65,7 +65,7 @@ public class RequestIdentity implements WebFilter {
     private void log(ServerWebExchange exchange, String id, Instant begin) {
         ServerHttpRequest request = exchange.getRequest();
         var status = exchange.getResponse().getStatusCode();
-        String path = Told.address(request.getPath().value());
+        String path = RedactedUri.address(request.getPath().value());
         log.atInfo()
                 .addKeyValue("requestId", id)
                 .addKeyValue("method", request.getMethod())

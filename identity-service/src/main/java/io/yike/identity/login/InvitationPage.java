@@ -92,7 +92,7 @@ final class InvitationPage extends OncePerRequestFilter {
         if (fault == null) {
             // The browser posts the same form to the login, which checks the password as always.
             LoginPages.redirect(
-                    response, HttpStatus.TEMPORARY_REDIRECT, "/login?" + WayOn.next(landing(invitation.role())));
+                    response, HttpStatus.TEMPORARY_REDIRECT, "/login?" + LoginRedirect.next(landing(invitation.role())));
         } else {
             show(request, response, invitation, fault);
         }
@@ -148,7 +148,7 @@ final class InvitationPage extends OncePerRequestFilter {
         Optional.ofNullable(invitation.label()).ifPresent(label -> values.put("label", label));
         user.ifPresentOrElse(
                 known -> values.put("user", Objects.requireNonNullElse(known.displayName(), known.username())),
-                () -> values.put("logIn", "/login?" + WayOn.next(address)));
+                () -> values.put("logIn", "/login?" + LoginRedirect.next(address)));
         if (fault != null) {
             values.put(fault, "");
             values.put("name", Objects.requireNonNullElse(LoginPages.name(request), ""));

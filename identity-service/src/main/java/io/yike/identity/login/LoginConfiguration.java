@@ -68,7 +68,7 @@ class LoginConfiguration {
                 // A page that lay open until its session was over: the form is shown anew.
                 .exceptionHandling(refusals -> refusals.accessDeniedHandler(
                         (request, response, _) -> response.sendRedirect(InvitationPage.findAddress(request)
-                                .orElseGet(() -> WayOn.by("/login?again", request)))))
+                                .orElseGet(() -> LoginRedirect.by("/login?again", request)))))
                 .headers(headers ->
                         headers.contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY_POLICY)))
                 .addFilterAfter(

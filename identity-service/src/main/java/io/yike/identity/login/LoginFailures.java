@@ -38,7 +38,7 @@ final class LoginFailures implements AuthenticationFailureHandler {
         String tried = name.length() > LONGEST_NAME ? "" : name;
         if (!(failure instanceof LockedUntil locked)) {
             request.getSession().setAttribute(TRIED, tried);
-            response.sendRedirect(WayOn.by("/login?error", request));
+            response.sendRedirect(LoginRedirect.by("/login?error", request));
             return;
         }
         Duration left = Duration.between(clock.instant(), locked.until());

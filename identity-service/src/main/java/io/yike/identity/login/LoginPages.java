@@ -80,9 +80,9 @@ final class LoginPages extends OncePerRequestFilter {
 
     /// Whoever has logged in in another tab meanwhile goes on from here too.
     private void showLogin(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String wayOn = WayOn.query(request);
+        String wayOn = LoginRedirect.query(request);
         if (request.getUserPrincipal() != null && !wayOn.isEmpty()) {
-            response.sendRedirect(WayOn.to(wayOn));
+            response.sendRedirect(LoginRedirect.to(wayOn));
             return;
         }
         Map<String, String> values = new HashMap<>(Map.of("here", "/login?"));
@@ -136,7 +136,7 @@ final class LoginPages extends OncePerRequestFilter {
         }
         String codeId = sent.get().id().toString();
         request.getSession().setAttribute(SENT_TO + codeId, contact.get().address());
-        redirect(response, HttpStatus.SEE_OTHER, WayOn.by(path(purpose) + "?codeId=" + codeId, request));
+        redirect(response, HttpStatus.SEE_OTHER, LoginRedirect.by(path(purpose) + "?codeId=" + codeId, request));
     }
 
     private Optional<Contact> read(String typed, Purpose purpose) {
@@ -156,7 +156,7 @@ final class LoginPages extends OncePerRequestFilter {
         String fault = fault(request, purpose, codeId);
         switch (fault) {
             // The browser sends the same form there: it has what a login needs.
-            case "" -> redirect(response, HttpStatus.TEMPORARY_REDIRECT, "/login?" + WayOn.query(request));
+            case "" -> redirect(response, HttpStatus.TEMPORARY_REDIRECT, "/login?" + LoginRedirect.query(request));
             case "codeEnded", "contactKnown" -> askForContact(request, response, purpose, fault);
             default -> askForCode(request, response, purpose, codeId, contact, fault);
         }

@@ -75,7 +75,7 @@ final class PageWriter {
         if (request.getAttribute(CsrfToken.class.getName()) instanceof CsrfToken token) {
             all.put("csrf", token.getToken());
         }
-        all.put("way", WayOn.query(request));
+        all.put("way", LoginRedirect.query(request));
         Cookie size = WebUtils.getCookie(request, SIZE);
         if (size != null && LARGE.contains(size.getValue())) {
             all.put("size", size.getValue());

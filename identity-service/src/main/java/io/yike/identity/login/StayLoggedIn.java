@@ -24,11 +24,11 @@ final class StayLoggedIn extends SavedRequestAwareAuthenticationSuccessHandler {
             HttpServletRequest request, HttpServletResponse response, Authentication authentication)
             throws ServletException, IOException {
         request.getSession().setMaxInactiveInterval(Math.toIntExact(life.toSeconds()));
-        String wayOn = WayOn.query(request);
+        String wayOn = LoginRedirect.query(request);
         if (wayOn.isEmpty()) {
             super.onAuthenticationSuccess(request, response, authentication);
         } else {
-            getRedirectStrategy().sendRedirect(request, response, WayOn.to(wayOn));
+            getRedirectStrategy().sendRedirect(request, response, LoginRedirect.to(wayOn));
         }
     }
 }

@@ -7,8 +7,8 @@ import io.yike.contracts.recycling.model.ReadingsReceiptJson;
 import io.yike.local.city.Sharing.Bin;
 import io.yike.local.city.api.Answer.Refused;
 import io.yike.local.city.api.ApiException;
-import io.yike.local.city.api.Patience;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.api.CancellableWait;
+import io.yike.local.city.district.SeededRandom;
 import java.lang.System.Logger.Level;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,14 +33,14 @@ final class BinWatch implements Runnable {
 
     private final Sharing sharing;
     private final Clock clock;
-    private final Patience patience;
+    private final CancellableWait patience;
     private final Map<Bin, Double> grams;
 
-    BinWatch(Sharing sharing, Clock clock, Patience patience, long seed) {
+    BinWatch(Sharing sharing, Clock clock, CancellableWait patience, long seed) {
         this.sharing = sharing;
         this.clock = clock;
         this.patience = patience;
-        var dice = Dice.of(seed, "bins");
+        var dice = SeededRandom.of(seed, "bins");
         this.grams = new ConcurrentHashMap<>(sharing.bins().stream()
                 .collect(Collectors.toMap(bin -> bin, _ -> dice.between(0.05, 0.9) * GRAMS_IN_A_FULL_BIN)));
     }

@@ -5,7 +5,7 @@ import io.yike.contracts.store.model.LineChangeJson;
 import io.yike.contracts.store.model.OfferJson;
 import io.yike.contracts.store.model.OfferLineJson;
 import io.yike.contracts.store.model.SubstituteJson;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.Shop;
 import io.yike.local.city.district.Shop.Stocked;
 import java.util.ArrayList;
@@ -19,10 +19,10 @@ final class Clerk {
             DeclineReasonJson.STORE_TOO_BUSY, DeclineReasonJson.ITEM_SOLD_OUT, DeclineReasonJson.EQUIPMENT_FAILURE);
 
     private final Shop shop;
-    private final Dice dice;
+    private final SeededRandom dice;
     private boolean awake;
 
-    Clerk(Shop shop, Dice dice) {
+    Clerk(Shop shop, SeededRandom dice) {
         this.shop = shop;
         this.dice = dice;
     }

@@ -17,7 +17,7 @@ import io.yike.contracts.recycling.model.PlantJson;
 import io.yike.contracts.recycling.model.TimeWindowJson;
 import io.yike.local.city.Collecting.Thing;
 import io.yike.local.city.api.ApiClient;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.District;
 import java.time.Clock;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class CollectingFounding {
         if (registry.done(COLLECTED)) {
             return;
         }
-        var dice = Dice.of(district.seed(), "crews");
+        var dice = SeededRandom.of(district.seed(), "crews");
         var plant = place(dice);
         var depot = place(dice);
         if (registry.id(Collecting.PLANT).isEmpty()) {
@@ -165,7 +165,7 @@ final class CollectingFounding {
                 .get();
     }
 
-    private GeoPointJson place(Dice dice) {
+    private GeoPointJson place(SeededRandom dice) {
         var point = district.streets().house(dice).point();
         return new GeoPointJson(point.latitude(), point.longitude());
     }

@@ -28,7 +28,7 @@ import io.yike.local.city.api.Answer;
 import io.yike.local.city.api.Answer.Refused;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.ApiException;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.Rider;
 import io.yike.travel.Coordinate;
 import java.lang.System.Logger.Level;
@@ -76,7 +76,7 @@ final class CourierShift implements Runnable {
     private final UUID courierId;
     private final ApiClient client;
     private final Visitors visitors;
-    private final Dice dice;
+    private final SeededRandom dice;
     private final BooleanSupplier isBreak;
     private final Runnable begun;
     private Coordinate place;
@@ -98,7 +98,7 @@ final class CourierShift implements Runnable {
         this.courierId = courierId;
         this.client = town.fleetOf(rider);
         this.visitors = visitors;
-        this.dice = Dice.of(town.district().seed(), "courier/" + rider.phone());
+        this.dice = SeededRandom.of(town.district().seed(), "courier/" + rider.phone());
         this.place = rider.home();
     }
 

@@ -12,7 +12,7 @@ import io.yike.local.city.api.Answer;
 import io.yike.local.city.api.Answer.Given;
 import io.yike.local.city.api.Answer.Refused;
 import io.yike.local.city.api.ApiException;
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Locale;
@@ -37,7 +37,7 @@ final class CrewRound implements Runnable {
 
     private final Collecting.Crew crew;
     private final BinWatch binWatch;
-    private final Patience patience;
+    private final CancellableWait patience;
     private final Tally tally;
     private int stopsAboard;
 
@@ -63,7 +63,7 @@ final class CrewRound implements Runnable {
         }
     }
 
-    CrewRound(Collecting.Crew crew, BinWatch binWatch, Patience patience, Tally tally) {
+    CrewRound(Collecting.Crew crew, BinWatch binWatch, CancellableWait patience, Tally tally) {
         this.crew = crew;
         this.binWatch = binWatch;
         this.patience = patience;

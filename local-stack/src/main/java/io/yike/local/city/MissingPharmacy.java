@@ -32,7 +32,7 @@ import io.yike.local.city.api.Answer.Given;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.ApiException;
 import io.yike.local.city.api.Connection;
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import io.yike.local.city.district.District;
 import io.yike.local.city.district.Shop;
 import java.net.URI;
@@ -74,7 +74,7 @@ public final class MissingPharmacy implements AutoCloseable {
     private final Registry registry;
     private final Clock clock;
     private final Consumer<String> line;
-    private final Patience patience = new Patience();
+    private final CancellableWait patience = new CancellableWait();
     private final String label;
 
     /// @param demoFolder where the demo city keeps what it remembers

@@ -38,7 +38,7 @@ import io.yike.local.city.api.Answer.Given;
 import io.yike.local.city.api.Answer.Refused;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.ApiException;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.Streets;
 import java.lang.System.Logger.Level;
 import java.time.Clock;
@@ -215,7 +215,7 @@ final class Neighbours {
     }
 
     private void book(Resident resident, int number) {
-        var dice = Dice.of(seed, "neighbours/" + label + "/" + number);
+        var dice = SeededRandom.of(seed, "neighbours/" + label + "/" + number);
         boolean borrows = dice.hits(BORROWS);
         var thing = dice.oneOf(Sharing.thingsOfTheHouse().stream()
                 .filter(each -> each.isTool() == borrows)
@@ -242,11 +242,11 @@ final class Neighbours {
         }
     }
 
-    private static Duration lentFor(Dice dice) {
+    private static Duration lentFor(SeededRandom dice) {
         return dice.hits(OVERNIGHT) ? LENT_OVERNIGHT : LENT_FOR;
     }
 
-    private void goOn(Resident resident, Thing thing, BookingJson held, Dice dice) {
+    private void goOn(Resident resident, Thing thing, BookingJson held, SeededRandom dice) {
         var path = "/v1/bookings/" + held.getBookingId();
         if (!(resident.app().post(path + "/confirm", Map.of(), BookingJson.class)
                 instanceof Given<BookingJson>(var confirmed, var _))) {
@@ -285,7 +285,7 @@ final class Neighbours {
     }
 
     private void dropOff(Resident resident, int number) {
-        var dice = Dice.of(seed, "drop-offs/" + label + "/" + number);
+        var dice = SeededRandom.of(seed, "drop-offs/" + label + "/" + number);
         var bin = dice.oneOf(sharing.bins());
         var key = label + "-drop-off-" + number;
         switch (resident.app()
@@ -339,7 +339,7 @@ final class Neighbours {
 
     /// Books a pickup of one thing, which the resident pays for at the door if it costs anything.
     private void haveFetched(Resident resident, int number) {
-        var dice = Dice.of(seed, "pickups/" + label + "/" + number);
+        var dice = SeededRandom.of(seed, "pickups/" + label + "/" + number);
         var thing = dice.oneOf(Collecting.things());
         var house = homes.house(dice);
         var slots = resident.app()
@@ -415,7 +415,7 @@ final class Neighbours {
         return Instant.ofEpochSecond(next).atOffset(ZoneOffset.UTC);
     }
 
-    private OffsetDateTime someTimeAhead(Dice dice) {
+    private OffsetDateTime someTimeAhead(SeededRandom dice) {
         long halfHour = HALF_AN_HOUR.toSeconds();
         long next = clock.instant().getEpochSecond() / halfHour + 2;
         long ahead = dice.between(0, DAYS_AHEAD * HALF_HOURS_OF_A_DAY);

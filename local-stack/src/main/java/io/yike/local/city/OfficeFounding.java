@@ -10,7 +10,7 @@ import io.yike.contracts.city.model.SpaceJson;
 import io.yike.contracts.city.model.WordsJson;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.district.Address;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.District;
 import io.yike.travel.Coordinate;
 import java.util.Locale;
@@ -78,7 +78,7 @@ final class OfficeFounding {
                 .get();
         space(KIOSK, estate.middle());
         IntStream.range(0, 6).forEach(number -> {
-            var house = district.streets().house(Dice.of(district.seed(), "space/" + number));
+            var house = district.streets().house(SeededRandom.of(district.seed(), "space/" + number));
             space("Idle shop, " + house.text(), house.point());
         });
         circle(CIRCLE, "北门新村", "North Gate", estate.middle());
@@ -133,7 +133,7 @@ final class OfficeFounding {
                                                 "老城%s%d号店".formatted(kind, number),
                                                 kind,
                                                 district.streets()
-                                                        .house(Dice.of(district.seed(), "outlet/" + kind + number))))))
+                                                        .house(SeededRandom.of(district.seed(), "outlet/" + kind + number))))))
                 .collect(Collectors.joining("\n", "网点名称,业态,详细地址,纬度,经度,经营面积,是否连锁\n", "\n"));
     }
 

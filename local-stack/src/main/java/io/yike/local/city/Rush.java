@@ -6,7 +6,7 @@ import io.yike.local.DemoCity.Rushed;
 import io.yike.local.city.api.Answer.Given;
 import io.yike.local.city.api.Answer.Refused;
 import io.yike.local.city.api.ApiException;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,7 +67,7 @@ final class Rush {
     private void place(Wish wish) {
         try {
             var placing = customers.placing(wish);
-            var dice = Dice.of(town.district().seed(), "rush/" + wish.reference());
+            var dice = SeededRandom.of(town.district().seed(), "rush/" + wish.reference());
             switch (placing.send()) {
                 case Given<OrderJson>(var order, var _) -> {
                     confirmed.incrementAndGet();
@@ -91,7 +91,7 @@ final class Rush {
         }
     }
 
-    private void sendAgain(Wish wish, Customers.Placing placing, Dice dice) {
+    private void sendAgain(Wish wish, Customers.Placing placing, SeededRandom dice) {
         try {
             if (town.patience()
                     .wait(Duration.ofMillis(dice.between(0, Math.toIntExact(ASKS_AGAIN_WITHIN.toMillis()))))) {

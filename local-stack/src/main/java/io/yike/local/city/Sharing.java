@@ -6,7 +6,7 @@ import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.Connection;
 import io.yike.local.city.district.Address;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.District;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +128,7 @@ record Sharing(
     }
 
     static List<Point> points(District district) {
-        var dice = Dice.of(district.seed(), "recycling points");
+        var dice = SeededRandom.of(district.seed(), "recycling points");
         return IntStream.rangeClosed(1, POINTS)
                 .mapToObj(number -> {
                     var address = district.streets().house(dice);

@@ -3,7 +3,7 @@ package io.yike.local.city;
 import io.yike.local.city.Wish.Payment;
 import io.yike.local.city.Wish.Wanted;
 import io.yike.local.city.Wish.Way;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.District;
 import io.yike.local.city.district.Household;
 import io.yike.local.city.district.Item;
@@ -45,7 +45,7 @@ final class Shopping {
     }
 
     Wish wish(int number) {
-        var dice = Dice.of(district.seed(), "wish/" + number);
+        var dice = SeededRandom.of(district.seed(), "wish/" + number);
         var household = dice.oneOf(district.households());
         int kind = dice.between(0, 99);
         var lines = lines(dice);
@@ -98,7 +98,7 @@ final class Shopping {
 
     /// An ordinary wish that most shops about can fulfil, for showing.
     Wish simpleWish(int number) {
-        var dice = Dice.of(district.seed(), "simple wish/" + number);
+        var dice = SeededRandom.of(district.seed(), "simple wish/" + number);
         return new Wish(
                 "%s-%05d".formatted(day, number),
                 new Way.AsSoonAsPossible(),
@@ -113,7 +113,7 @@ final class Shopping {
     }
 
     /// Mostly it goes well; now and then the provider stumbles, and seldom it says no.
-    private static Payment provider(Dice dice) {
+    private static Payment provider(SeededRandom dice) {
         int chance = dice.between(0, 199);
         return new Payment.Provider(
                 switch (chance) {
@@ -124,7 +124,7 @@ final class Shopping {
                 });
     }
 
-    private List<Wanted> lines(Dice dice) {
+    private List<Wanted> lines(SeededRandom dice) {
         var lines = new ArrayList<Wanted>();
         for (var item : dice.some(dice.between(1, MOST_LINES), everyday)) {
             Item wanted = dice.hits(EVERYDAY_LINE) ? item : dice.oneOf(special);
@@ -139,7 +139,7 @@ final class Shopping {
         return lines;
     }
 
-    private static List<Wanted> atCounter(Dice dice, Shop shop) {
+    private static List<Wanted> atCounter(SeededRandom dice, Shop shop) {
         return dice
                 .some(
                         dice.between(1, 2),

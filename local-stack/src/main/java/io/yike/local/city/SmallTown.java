@@ -3,7 +3,7 @@ package io.yike.local.city;
 import io.yike.local.ClientCredentials;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.Connection;
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import io.yike.local.city.district.District;
 import java.time.Clock;
 import java.util.Map;
@@ -42,7 +42,7 @@ record SmallTown(
                 district,
                 clock,
                 pace,
-                new Patience(),
+                new CancellableWait(),
                 Map.of(storeId, shop),
                 Map.of(),
                 Map.of(shop.chain(), new ApiClient(connection, registry.getClient(Names.tillOf(shop)))),

@@ -11,7 +11,7 @@ import io.yike.local.StackAddresses;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.ApiException;
 import io.yike.local.city.api.Connection;
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import io.yike.local.city.api.Witness;
 import io.yike.local.city.district.District;
 import io.yike.local.engine.Folders;
@@ -71,7 +71,7 @@ public final class SyntheticCity implements DemoCity {
     private final District district;
     private final Connection connection;
     private final Pace pace = new Pace(SHOWING_PACE);
-    private final Patience patience = new Patience();
+    private final CancellableWait patience = new CancellableWait();
     private final ExecutorService people = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Till> tills = new HashMap<>();
 

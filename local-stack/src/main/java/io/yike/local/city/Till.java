@@ -11,7 +11,7 @@ import io.yike.local.city.Clerk.Decision;
 import io.yike.local.city.api.Answer.Given;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.ApiException;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.Shop;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -55,7 +55,7 @@ final class Till implements Runnable {
         this.shop = shop;
         this.storeId = storeId;
         this.client = town.tillOf(shop);
-        this.clerk = new Clerk(shop, Dice.of(town.district().seed(), "clerk/" + shop.name()));
+        this.clerk = new Clerk(shop, SeededRandom.of(town.district().seed(), "clerk/" + shop.name()));
         this.visitors = visitors;
         this.hands = hands;
     }

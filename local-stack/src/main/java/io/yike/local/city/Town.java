@@ -3,7 +3,7 @@ package io.yike.local.city;
 import io.yike.local.ClientCredentials;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.api.Connection;
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import io.yike.local.city.district.District;
 import io.yike.local.city.district.Rider;
 import io.yike.local.city.district.Rider.Fleet;
@@ -27,7 +27,7 @@ record Town(
         District district,
         Clock clock,
         Pace pace,
-        Patience patience,
+        CancellableWait patience,
         Map<UUID, Shop> shops,
         Map<UUID, Rider> riders,
         Map<Chain, ApiClient> chains,
@@ -44,7 +44,7 @@ record Town(
             ClientCredentials operator,
             Clock clock,
             Pace pace,
-            Patience patience) {
+            CancellableWait patience) {
         return new Town(
                 district,
                 clock,

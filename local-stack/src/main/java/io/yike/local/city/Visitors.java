@@ -13,7 +13,7 @@ import io.yike.local.city.api.Answer;
 import io.yike.local.city.api.Answer.Given;
 import io.yike.local.city.api.Answer.Refused;
 import io.yike.local.city.api.ApiClient;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,14 +37,14 @@ final class Visitors {
 
     private final Town town;
     private final Supplier<Sharing> sharing;
-    private final Dice dice;
+    private final SeededRandom dice;
     private final Set<UUID> waiting = ConcurrentHashMap.newKeySet();
 
     /// @param sharing is asked for only when a bag goes into the locker
     Visitors(Town town, Supplier<Sharing> sharing) {
         this.town = town;
         this.sharing = sharing;
-        this.dice = Dice.of(town.district().seed(), "doors");
+        this.dice = SeededRandom.of(town.district().seed(), "doors");
     }
 
     /// Somebody waits behind the door for this order and will open.

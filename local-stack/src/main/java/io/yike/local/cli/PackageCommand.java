@@ -1,7 +1,7 @@
 package io.yike.local.cli;
 
 import io.yike.local.process.SystemProperty;
-import io.yike.local.stack.Parcel;
+import io.yike.local.stack.ReleaseArchive;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class PackageCommand implements Callable<Integer> {
         var target = Files.createDirectories(folder.toAbsolutePath()).resolve(name + ".tar.gz");
         // Whole or not at all.
         var unfinished = target.resolveSibling(name + ".tar.gz.new");
-        try (var parcel = new Parcel(name, new BufferedOutputStream(Files.newOutputStream(unfinished)))) {
+        try (var parcel = new ReleaseArchive(name, new BufferedOutputStream(Files.newOutputStream(unfinished)))) {
             parcel.add("bin/yike", launcher(), true);
             for (var jar : own) {
                 parcel.add("lib/" + jar.getFileName(), jar);

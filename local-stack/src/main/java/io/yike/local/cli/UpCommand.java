@@ -213,7 +213,7 @@ final class UpCommand implements Callable<Integer> {
     /// Only a signal ends it; the shutdown hook then stops all parts. Until then, codes for people are shown.
     private int awaitSignal(DataFolder folder, StackAddresses addresses) throws IOException {
         try {
-            new Letterbox(addresses.paymentProvider(), providerKey(folder), console::line).watch();
+            new SentCodePrinter(addresses.paymentProvider(), providerKey(folder), console::line).watch();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

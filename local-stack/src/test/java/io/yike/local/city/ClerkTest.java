@@ -8,7 +8,7 @@ import io.yike.contracts.store.model.OfferJson;
 import io.yike.contracts.store.model.OfferLineJson;
 import io.yike.contracts.store.model.OfferStateJson;
 import io.yike.local.city.Clerk.Decision;
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.District;
 import io.yike.local.city.district.Shop;
 import io.yike.local.city.district.Shop.Temper;
@@ -37,7 +37,7 @@ class ClerkTest {
 
     @Test
     void answersTheFirstOfferEvenIfItIgnoresAllOthers() {
-        var clerk = new Clerk(withTemper(new Temper(0, 1, 0, Duration.ZERO)), Dice.of(1, "clerk"));
+        var clerk = new Clerk(withTemper(new Temper(0, 1, 0, Duration.ZERO)), SeededRandom.of(1, "clerk"));
 
         assertThat(clerk.decide(offer(2, true))).isEqualTo(new Decision.Accept(List.of()));
         assertThat(clerk.decide(offer(2, true))).isEqualTo(new Decision.Ignore());
@@ -45,7 +45,7 @@ class ClerkTest {
 
     @Test
     void reducesALineThatIsShort() {
-        var clerk = new Clerk(withTemper(new Temper(0, 0, 1, Duration.ZERO)), Dice.of(1, "clerk"));
+        var clerk = new Clerk(withTemper(new Temper(0, 0, 1, Duration.ZERO)), SeededRandom.of(1, "clerk"));
 
         var decision = clerk.decide(offer(3, true));
 
@@ -60,13 +60,13 @@ class ClerkTest {
 
     @Test
     void declinesWhenALineIsShortThatTheBuyerWantsAsOrdered() {
-        var clerk = new Clerk(withTemper(new Temper(0, 0, 1, Duration.ZERO)), Dice.of(1, "clerk"));
+        var clerk = new Clerk(withTemper(new Temper(0, 0, 1, Duration.ZERO)), SeededRandom.of(1, "clerk"));
 
         assertThat(clerk.decide(offer(3, false))).isInstanceOf(Decision.Decline.class);
     }
 
     private List<Decision> decisions(long seed, int count) {
-        var clerk = new Clerk(withTemper(new Temper(0.2, 0.1, 0, Duration.ZERO)), Dice.of(seed, "clerk"));
+        var clerk = new Clerk(withTemper(new Temper(0.2, 0.1, 0, Duration.ZERO)), SeededRandom.of(seed, "clerk"));
         return IntStream.range(0, count)
                 .mapToObj(_ -> clerk.decide(offer(1, true)))
                 .toList();

@@ -63,7 +63,7 @@ class ServiceProgramTest {
     void isTheSameOutOfAPackage() throws IOException {
         build("own", "first", "second");
         var parcel = new ByteArrayOutputStream();
-        try (var tar = new Parcel("yike", parcel)) {
+        try (var tar = new ReleaseArchive("yike", parcel)) {
             tar.add(Service.GATEWAY, new Installation(folder));
             tar.add(Service.GATEWAY, new Installation(folder));
         }

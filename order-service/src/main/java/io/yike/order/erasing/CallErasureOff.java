@@ -30,7 +30,7 @@ public class CallErasureOff {
         }
         Erasure calledOff = erasure.calledOff();
         erasures.save(calledOff);
-        deadlines.clear(LookAgain.KIND, erasureId.toString());
+        deadlines.clear(RecheckErasure.KIND, erasureId.toString());
         return calledOff;
     }
 }

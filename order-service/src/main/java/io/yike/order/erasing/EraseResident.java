@@ -21,12 +21,12 @@ public class EraseResident {
     static final Duration LOOKS_EVERY = Duration.ofMinutes(1);
 
     private final Erasures erasures;
-    private final Neighbours neighbours;
+    private final ResidentDataClients neighbours;
     private final Deadlines deadlines;
     private final Ids ids;
     private final Clock clock;
 
-    EraseResident(Erasures erasures, Neighbours neighbours, Deadlines deadlines, Ids ids, Clock clock) {
+    EraseResident(Erasures erasures, ResidentDataClients neighbours, Deadlines deadlines, Ids ids, Clock clock) {
         this.erasures = erasures;
         this.neighbours = neighbours;
         this.deadlines = deadlines;
@@ -66,9 +66,9 @@ public class EraseResident {
         String deadline = next.id().toString();
         if (next.state() instanceof State.Begun) {
             erasures.forget(next.residentId());
-            deadlines.clear(LookAgain.KIND, deadline);
+            deadlines.clear(RecheckErasure.KIND, deadline);
         } else {
-            deadlines.set(LookAgain.KIND, deadline, now.plus(LOOKS_EVERY));
+            deadlines.set(RecheckErasure.KIND, deadline, now.plus(LOOKS_EVERY));
         }
         return next;
     }

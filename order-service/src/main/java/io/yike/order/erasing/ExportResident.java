@@ -13,10 +13,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class ExportResident {
 
-    private final Neighbours neighbours;
+    private final ResidentDataClients neighbours;
     private final JdbcClient jdbc;
 
-    ExportResident(Neighbours neighbours, JdbcClient jdbc) {
+    ExportResident(ResidentDataClients neighbours, JdbcClient jdbc) {
         this.neighbours = neighbours;
         this.jdbc = jdbc;
     }

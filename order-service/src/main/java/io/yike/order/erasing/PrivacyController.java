@@ -16,7 +16,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.erasing.Erasure.State;
 import io.yike.order.wire.Wire;
 import java.net.URI;
@@ -98,7 +98,7 @@ class PrivacyController implements PrivacyApi {
         Map<String, Object> records = exportResident.export(residentId);
         return ResponseEntity.ok()
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"yike-" + residentId + ".json\"")
-                .body(new ResidentExportJson(residentId, Words.time(clock.instant()), records));
+                .body(new ResidentExportJson(residentId, WireValues.time(clock.instant()), records));
     }
 
     @Override
@@ -123,7 +123,7 @@ class PrivacyController implements PrivacyApi {
                 most -> readings.list(orderId, residentId, Page.after(cursor), most),
                 reading -> new Cursor(reading.readAt(), reading.id()));
         return ResponseEntity.ok(new RecipientReadingPageJson(page.map(reading ->
-                        new RecipientReadingJson(reading.orderId(), reading.reader(), Words.time(reading.readAt()))))
+                        new RecipientReadingJson(reading.orderId(), reading.reader(), WireValues.time(reading.readAt()))))
                 .nextCursor(page.nextCursor()));
     }
 
@@ -146,7 +146,7 @@ class PrivacyController implements PrivacyApi {
                         begun.isDone() ? ErasureJson.StateEnum.DONE : ErasureJson.StateEnum.UNDER_WAY;
                     case State.CalledOff _ -> ErasureJson.StateEnum.CALLED_OFF;
                 },
-                Words.time(erasure.requestedAt()),
+                WireValues.time(erasure.requestedAt()),
                 services);
         return erasure.state() instanceof State.Waiting(List<UnderWay> waitsFor)
                 ? view.waitsFor(
@@ -158,13 +158,13 @@ class PrivacyController implements PrivacyApi {
         Instant until = underWay.until();
         return new ErasureWaitJson(underWay.service(), underWay.what())
                 .id(underWay.id())
-                .until(until == null ? null : Words.time(until));
+                .until(until == null ? null : WireValues.time(until));
     }
 
     private static ErasureAtServiceJson at(String service, @Nullable Instant forgottenAt) {
         return forgottenAt == null
                 ? new ErasureAtServiceJson(service, ErasureAtServiceJson.StateEnum.PENDING)
                 : new ErasureAtServiceJson(service, ErasureAtServiceJson.StateEnum.FORGOTTEN)
-                        .forgottenAt(Words.time(forgottenAt));
+                        .forgottenAt(WireValues.time(forgottenAt));
     }
 }

@@ -1,12 +1,12 @@
 package io.yike.order.ordering;
 
-import static io.yike.order.wire.Facts.as;
-import static io.yike.order.wire.Facts.fault;
-import static io.yike.order.wire.Facts.money;
-import static io.yike.order.wire.Facts.moneyOrNull;
-import static io.yike.order.wire.Facts.point;
-import static io.yike.order.wire.Facts.pointOrNull;
-import static io.yike.order.wire.Facts.windowOrNull;
+import static io.yike.order.wire.EventValues.as;
+import static io.yike.order.wire.EventValues.fault;
+import static io.yike.order.wire.EventValues.money;
+import static io.yike.order.wire.EventValues.moneyOrNull;
+import static io.yike.order.wire.EventValues.point;
+import static io.yike.order.wire.EventValues.pointOrNull;
+import static io.yike.order.wire.EventValues.windowOrNull;
 
 import io.yike.contracts.event.BagLoad;
 import io.yike.contracts.event.Collection;
@@ -25,7 +25,7 @@ import io.yike.contracts.event.OrderUnfulfilled;
 import io.yike.contracts.event.OrderedLine;
 import io.yike.contracts.event.PackedLine;
 import io.yike.kit.event.OutgoingEvent;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.Ending;
 import io.yike.order.ordering.domain.Filled;
@@ -117,7 +117,7 @@ final class Announcements {
                                 id,
                                 refund.id(),
                                 money(refund.amount()),
-                                Words.word(refund.reason()),
+                                WireValues.word(refund.reason()),
                                 fault(refund.fault()),
                                 at));
             case OrderEvent.OfferDeclined _,

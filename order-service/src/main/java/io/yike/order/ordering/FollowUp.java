@@ -2,7 +2,7 @@ package io.yike.order.ordering;
 
 import io.yike.kit.deadline.Deadlines;
 import io.yike.order.OrderSettings;
-import io.yike.order.erasing.LookAgain;
+import io.yike.order.erasing.RecheckErasure;
 import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.DeliveryStep;
 import io.yike.order.ordering.domain.Ending;
@@ -38,7 +38,7 @@ class FollowUp {
     private final IssuePickupCode issuePickupCode;
     private final AskLocker askLocker;
     private final TakeOldBack takeOldBack;
-    private final LookAgain lookAgain;
+    private final RecheckErasure lookAgain;
     private final OrderSettings.Waits waits;
     private final Duration keepsContacts;
     private final long takeBackFrom;
@@ -50,7 +50,7 @@ class FollowUp {
             IssuePickupCode issuePickupCode,
             AskLocker askLocker,
             TakeOldBack takeOldBack,
-            LookAgain lookAgain,
+            RecheckErasure lookAgain,
             OrderSettings settings) {
         this.deadlines = deadlines;
         this.settlePayment = settlePayment;

@@ -1,14 +1,14 @@
 package io.yike.order.ordering;
 
-import static io.yike.order.wire.Facts.as;
-import static io.yike.order.wire.Facts.point;
+import static io.yike.order.wire.EventValues.as;
+import static io.yike.order.wire.EventValues.point;
 
 import io.yike.contracts.event.CellHoldRequested;
 import io.yike.contracts.event.CellReleaseRequested;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.LockerDrop;
 import io.yike.order.ordering.domain.LockerDrop.Alternative;
 import io.yike.order.ordering.domain.LockerDrop.Cell;
@@ -51,8 +51,8 @@ public class LockerDrops {
                 """)
                 .param("orderId", drop.orderId())
                 .param("facilityId", drop.choice().facilityId())
-                .param("size", Words.word(drop.choice().size()))
-                .param("ifFull", Words.word(drop.choice().ifFull()))
+                .param("size", WireValues.word(drop.choice().size()))
+                .param("ifFull", WireValues.word(drop.choice().ifFull()))
                 .param("state", word(drop.state()))
                 .param("attempt", drop.attempt())
                 .update();
@@ -85,7 +85,7 @@ public class LockerDrops {
         columns.put("reason", drop.state() instanceof State.AtDoor(String reason) ? reason : null);
         State.Choosing choosing = drop.state() instanceof State.Choosing asked ? asked : null;
         columns.put("alternatives", choosing == null ? null : Rows.json(choosing.alternatives()));
-        columns.put("chooseUntil", choosing == null ? null : Words.timeOrNull(choosing.until()));
+        columns.put("chooseUntil", choosing == null ? null : WireValues.timeOrNull(choosing.until()));
         return columns;
     }
 
@@ -139,8 +139,8 @@ public class LockerDrops {
                 row.uuid("order_id"),
                 new Choice(
                         row.uuid("facility_id"),
-                        Words.constant(LockerDrop.Size.class, row.text("size")),
-                        Words.constant(LockerDrop.IfFull.class, row.text("if_full"))),
+                        WireValues.constant(LockerDrop.Size.class, row.text("size")),
+                        WireValues.constant(LockerDrop.IfFull.class, row.text("if_full"))),
                 row.integer("attempt"),
                 state(row));
     }

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.ordering.domain.OrderStatus;
@@ -53,7 +53,7 @@ class OrderMeters {
         this.meters = meters;
         this.clock = clock;
         for (OrderStatus status : OPEN) {
-            String word = Words.word(status);
+            String word = WireValues.word(status);
             Gauge.builder("yike.orders.open", this, orders -> orders.count(word))
                     .tag("status", word)
                     .description("Orders that have not ended")
@@ -90,7 +90,7 @@ class OrderMeters {
     private Timer timer(String step, Fulfilment fulfilment) {
         return Timer.builder("yike.order.reached")
                 .tag("step", step)
-                .tag("fulfilment", Words.word(fulfilment))
+                .tag("fulfilment", WireValues.word(fulfilment))
                 .serviceLevelObjectives(BUCKETS)
                 .description("Since the order was placed")
                 .register(meters);

@@ -4,7 +4,7 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.OrderFilter.Owners;
 import io.yike.order.ordering.domain.Agreement;
 import io.yike.order.ordering.domain.Contacts;
@@ -148,7 +148,7 @@ public class Orders {
                     item.name(),
                     item.quantity(),
                     item.unitPrice().amount(),
-                    Words.word(item.substitution()),
+                    WireValues.word(item.substitution()),
                     amount(item.forAll()),
                     amount(item.storePriceAtMost()));
         }
@@ -165,7 +165,7 @@ public class Orders {
                             name,
                             quantity,
                             new Money(unitPrice, currency),
-                            Words.constant(Substitution.class, substitution),
+                            WireValues.constant(Substitution.class, substitution),
                             forAll == null ? null : new Money(forAll, currency),
                             storePriceAtMost == null ? null : new Money(storePriceAtMost, currency)));
         }
@@ -233,15 +233,15 @@ public class Orders {
                         owners == null ? new UUID[0] : owners.residents().toArray(UUID[]::new))
                 .param("stores", owners == null ? new UUID[0] : owners.stores().toArray(UUID[]::new))
                 .param("allStatuses", filter.statuses().isEmpty())
-                .param("statuses", filter.statuses().stream().map(Words::word).toArray(String[]::new))
-                .param("fulfilment", filter.fulfilment() == null ? null : Words.word(filter.fulfilment()))
+                .param("statuses", filter.statuses().stream().map(WireValues::word).toArray(String[]::new))
+                .param("fulfilment", filter.fulfilment() == null ? null : WireValues.word(filter.fulfilment()))
                 .param("storeId", filter.storeId())
                 .param("platformId", filter.platformId())
                 .param("reference", filter.reference())
                 .param("residentId", filter.residentId())
-                .param("placedFrom", Words.timeOrNull(filter.placedFrom()))
-                .param("placedUntil", Words.timeOrNull(filter.placedUntil()))
-                .param("afterAt", after == null ? null : Words.timeOrNull(after.at()))
+                .param("placedFrom", WireValues.timeOrNull(filter.placedFrom()))
+                .param("placedUntil", WireValues.timeOrNull(filter.placedUntil()))
+                .param("afterAt", after == null ? null : WireValues.timeOrNull(after.at()))
                 .param("afterId", after == null ? null : after.id())
                 .param("limit", limit)
                 .query(Row.to(Orders::order))
@@ -334,7 +334,7 @@ public class Orders {
                 """)
                 .param("ids", ids.toArray(UUID[]::new))
                 .param("reader", reader)
-                .param("at", Words.timeOrNull(at))
+                .param("at", WireValues.timeOrNull(at))
                 .update();
     }
 
@@ -352,10 +352,10 @@ public class Orders {
         Instant windowEnd = row.findInstant("window_end").orElse(null);
         return new Order(
                 row.uuid("id"),
-                Words.constant(Kind.class, row.text("kind")),
-                Words.constant(Fulfilment.class, row.text("fulfilment")),
+                WireValues.constant(Kind.class, row.text("kind")),
+                WireValues.constant(Fulfilment.class, row.text("fulfilment")),
                 new Buyer(
-                        Words.constant(Buyer.Role.class, row.text("buyer_role")),
+                        WireValues.constant(Buyer.Role.class, row.text("buyer_role")),
                         row.uuid("buyer_id"),
                         row.findUuid("resident_id").orElse(null)),
                 row.findUuid("taken_at").orElse(null),
@@ -364,10 +364,10 @@ public class Orders {
                         .toList(),
                 new Money(row.number("goods_total"), currency),
                 new Money(row.number("delivery_fee"), currency),
-                Words.constant(PaymentMethod.class, row.text("pay_by")),
+                WireValues.constant(PaymentMethod.class, row.text("pay_by")),
                 latitude == null || longitude == null ? null : new Coordinate(latitude, longitude),
                 windowStart == null || windowEnd == null ? null : new Window(windowStart, windowEnd),
-                Words.constant(Unreachable.class, row.text("unreachable")),
+                WireValues.constant(Unreachable.class, row.text("unreachable")),
                 row.findUuid("quote_id").orElse(null),
                 row.findText("reference").orElse(null),
                 row.findText("agreement")
@@ -385,7 +385,7 @@ public class Orders {
     }
 
     private static OrderState state(Row row) throws SQLException {
-        return switch (Words.constant(State.class, row.text("state"))) {
+        return switch (WireValues.constant(State.class, row.text("state"))) {
             case PLACED -> new OrderState.Placed();
             case AUTHORISED -> Rows.read(row.text("detail"), OrderState.Authorised.class);
             case OFFERED -> Rows.read(row.text("detail"), OrderState.Offered.class);
@@ -436,11 +436,11 @@ public class Orders {
                 Timeline.json(events.stream().map(TimelineEntries::of).toList()));
         columns.put("updatedAt", Row.utc(order.updatedAt()));
         columns.put("sequence", order.sequence());
-        columns.put("state", Words.word(State.of(order.state())));
+        columns.put("state", WireValues.word(State.of(order.state())));
         columns.put("detail", Rows.json(order.state()));
         columns.put("storeId", order.state().findStoreId().orElse(null));
         columns.put("delivery", order.delivery() instanceof Delivery.Begun begun ? Rows.json(begun) : null);
-        columns.put("endedAt", Words.timeOrNull(order.state().findEndedAt().orElse(null)));
+        columns.put("endedAt", WireValues.timeOrNull(order.state().findEndedAt().orElse(null)));
         return columns;
     }
 
@@ -450,21 +450,21 @@ public class Orders {
         Window window = order.window();
         Map<String, @Nullable Object> columns = new HashMap<>();
         columns.put("lines", Rows.json(order.lines().stream().map(LineRow::of).toList()));
-        columns.put("kind", Words.word(order.kind()));
-        columns.put("fulfilment", Words.word(order.fulfilment()));
-        columns.put("buyerRole", Words.word(order.buyer().role()));
+        columns.put("kind", WireValues.word(order.kind()));
+        columns.put("fulfilment", WireValues.word(order.fulfilment()));
+        columns.put("buyerRole", WireValues.word(order.buyer().role()));
         columns.put("buyerId", order.buyer().id());
         columns.put("residentId", order.buyer().residentId());
         columns.put("takenAt", order.takenAt());
         columns.put("goodsTotal", order.goodsTotal().amount());
         columns.put("deliveryFee", order.deliveryFee().amount());
         columns.put("currency", order.goodsTotal().currency());
-        columns.put("payBy", Words.word(order.payBy()));
+        columns.put("payBy", WireValues.word(order.payBy()));
         columns.put("latitude", destination == null ? null : destination.latitude());
         columns.put("longitude", destination == null ? null : destination.longitude());
         columns.put("windowStart", window == null ? null : Row.utc(window.start()));
         columns.put("windowEnd", window == null ? null : Row.utc(window.end()));
-        columns.put("unreachable", Words.word(order.unreachable()));
+        columns.put("unreachable", WireValues.word(order.unreachable()));
         columns.put("quoteId", order.quoteId());
         columns.put("reference", order.reference());
         columns.put(

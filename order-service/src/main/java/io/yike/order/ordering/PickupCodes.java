@@ -1,7 +1,7 @@
 package io.yike.order.ordering;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.PickupCode;
 import java.util.Optional;
 import java.util.UUID;
@@ -37,7 +37,7 @@ public class PickupCodes {
                 .param("orderId", orderId)
                 .param("digits", code.digits())
                 .param("wrongTries", code.wrongTries())
-                .param("issuedAt", Words.timeOrNull(code.issuedAt()))
+                .param("issuedAt", WireValues.timeOrNull(code.issuedAt()))
                 .update();
     }
 }

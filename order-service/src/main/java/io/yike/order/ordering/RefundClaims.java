@@ -2,7 +2,7 @@ package io.yike.order.ordering;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.RefundClaim;
 import io.yike.order.ordering.domain.RefundClaim.State;
 import io.yike.order.ordering.domain.RefundReason;
@@ -38,7 +38,7 @@ public class RefundClaims {
                 """)
                 .param("id", claim.id())
                 .param("orderId", claim.orderId())
-                .param("reason", Words.word(claim.reason()))
+                .param("reason", WireValues.word(claim.reason()))
                 .param("amount", amount == null ? null : amount.amount())
                 .param("note", claim.note())
                 .param("photos", claim.photoIds().toArray(UUID[]::new))
@@ -108,7 +108,7 @@ public class RefundClaims {
         return new RefundClaim(
                 row.uuid("id"),
                 row.uuid("order_id"),
-                Words.constant(RefundReason.class, row.text("reason")),
+                WireValues.constant(RefundReason.class, row.text("reason")),
                 row.findNumber("amount")
                         .map(amount -> new Money(amount, currency))
                         .orElse(null),

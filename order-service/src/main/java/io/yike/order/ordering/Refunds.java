@@ -1,7 +1,7 @@
 package io.yike.order.ordering;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Refund;
@@ -32,11 +32,11 @@ public class Refunds {
                 .param("orderId", refund.orderId())
                 .param("amount", refund.amount().amount())
                 .param("currency", refund.amount().currency())
-                .param("reason", Words.word(refund.reason()))
-                .param("fault", Words.word(refund.fault()))
+                .param("reason", WireValues.word(refund.reason()))
+                .param("fault", WireValues.word(refund.fault()))
                 .param("requestedBy", refund.requestedBy().id())
-                .param("status", Words.word(refund.status()))
-                .param("requestedAt", Words.timeOrNull(refund.requestedAt()))
+                .param("status", WireValues.word(refund.status()))
+                .param("requestedAt", WireValues.timeOrNull(refund.requestedAt()))
                 .update();
     }
 
@@ -51,8 +51,8 @@ public class Refunds {
     public void save(Refund refund) {
         jdbc.sql("update refund set status = :status, settled_at = :settledAt where id = :id")
                 .param("id", refund.id())
-                .param("status", Words.word(refund.status()))
-                .param("settledAt", Words.timeOrNull(refund.settledAt()))
+                .param("status", WireValues.word(refund.status()))
+                .param("settledAt", WireValues.timeOrNull(refund.settledAt()))
                 .update();
     }
 
@@ -74,10 +74,10 @@ public class Refunds {
                 row.uuid("id"),
                 row.uuid("order_id"),
                 new Money(row.number("amount"), row.text("currency")),
-                Words.constant(RefundReason.class, row.text("reason")),
-                Words.constant(Fault.class, row.text("fault")),
+                WireValues.constant(RefundReason.class, row.text("reason")),
+                WireValues.constant(Fault.class, row.text("fault")),
                 new Actor(Actor.Kind.OPERATOR, row.text("requested_by")),
-                Words.constant(Refund.Status.class, row.text("status")),
+                WireValues.constant(Refund.Status.class, row.text("status")),
                 row.instant("requested_at"),
                 row.findInstant("settled_at").orElse(null));
     }

@@ -1,6 +1,6 @@
 package io.yike.order.ordering;
 
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.DeliveryStep;
 import io.yike.order.ordering.domain.DeliveryStep.What;
@@ -125,7 +125,7 @@ final class TimelineEntries {
         return TimelineEntry.of(
                 type,
                 event.at(),
-                Words.word(event.actor().kind()),
+                WireValues.word(event.actor().kind()),
                 event.actor().id());
     }
 }

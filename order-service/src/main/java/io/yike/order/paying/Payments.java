@@ -2,7 +2,7 @@ package io.yike.order.paying;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.step.LeasedSteps;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.paying.domain.Payment;
 import io.yike.order.paying.domain.PaymentMethod;
 import io.yike.payments.Money;
@@ -52,7 +52,7 @@ public class Payments implements io.yike.payments.steps.Payments<Payment> {
                 values (:id, :method, :amount, :currency, :state, :token, :until, :attempts, :stepDueAt)
                 """)
                 .params(columns(payment, now))
-                .param("method", Words.word(payment.method()))
+                .param("method", WireValues.word(payment.method()))
                 .param("amount", payment.amount().amount())
                 .param("currency", payment.amount().currency())
                 .param("until", Row.utc(until))
@@ -138,7 +138,7 @@ public class Payments implements io.yike.payments.steps.Payments<Payment> {
         PaymentState state = PaymentRows.state(row);
         return new Payment(
                 row.uuid("order_id"),
-                Words.constant(PaymentMethod.class, row.text("method")),
+                WireValues.constant(PaymentMethod.class, row.text("method")),
                 new Money(row.number("amount"), currency),
                 state instanceof PaymentState.Captured(String held, Money taken) && refunded.isPositive()
                         ? new PaymentState.Refunded(held, taken, refunded)

@@ -1,7 +1,7 @@
 package io.yike.order.quoting;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.quoting.domain.Basket;
 import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.order.quoting.domain.Missing;
@@ -76,7 +76,7 @@ public class Quotes {
         return jdbc.sql("""
                 delete from quote
                 where expires_at < :before and not exists (select from orders where quote_id = quote.id)
-                """).param("before", Words.timeOrNull(before)).update();
+                """).param("before", WireValues.timeOrNull(before)).update();
     }
 
     private static Quote quote(Row row) throws SQLException {

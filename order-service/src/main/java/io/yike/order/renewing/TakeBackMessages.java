@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.yike.contracts.event.TakebackAnswered;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.renewing.TakeBack.State;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -24,7 +24,7 @@ class TakeBackMessages {
                             requireNonNull(answer.pickupId()),
                             requireNonNull(answer.start()),
                             requireNonNull(answer.end()));
-                case REFUSED -> new State.Declined(Words.wordOrNull(answer.reason()));
+                case REFUSED -> new State.Declined(WireValues.wordOrNull(answer.reason()));
                 case CANCELLED -> new State.Withdrawn();
             };
             return takeOldBack.answered(answer.orderId(), state)

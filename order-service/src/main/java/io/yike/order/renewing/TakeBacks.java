@@ -5,9 +5,9 @@ import io.yike.contracts.event.TakebackWithdrawn;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.renewing.TakeBack.State;
-import io.yike.order.wire.Facts;
+import io.yike.order.wire.EventValues;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -90,11 +90,11 @@ public class TakeBacks {
                         takeBack.id(),
                         takeBack.orderId(),
                         residentId,
-                        Facts.point(place),
+                        EventValues.point(place),
                         takeBack.wish().items().stream()
                                 .map(item -> new TakebackAsked.Item(
                                         item.code(),
-                                        Words.constant(TakebackAsked.Item.Condition.class, item.condition())))
+                                        WireValues.constant(TakebackAsked.Item.Condition.class, item.condition())))
                                 .toList(),
                         standing(takeBack.wish().standing()),
                         earliest,
@@ -105,7 +105,7 @@ public class TakeBacks {
         return new TakebackAsked.Standing(
                 standing.floor(),
                 standing.lift(),
-                Words.constant(TakebackAsked.Standing.Where.class, standing.where()),
+                WireValues.constant(TakebackAsked.Standing.Where.class, standing.where()),
                 standing.assisted());
     }
 

@@ -18,8 +18,8 @@ import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.TestRun;
 import io.yike.order.paying.Payments;
 import io.yike.order.paying.domain.Payment;
-import io.yike.order.sandbox.Play.Act;
-import io.yike.order.sandbox.Play.Fact;
+import io.yike.order.sandbox.SandboxSimulator.Act;
+import io.yike.order.sandbox.SandboxSimulator.Fact;
 import io.yike.payments.PaymentState;
 import io.yike.payments.steps.TakePaymentStep;
 import java.time.Clock;
@@ -109,7 +109,7 @@ public class AdvanceTestOrder implements DeadlineHandler {
     ///
     /// @return false if there was nothing to do
     private boolean goOn(Order order, Instant now) {
-        switch (new Play(order, now, ids::next).next()) {
+        switch (new SandboxSimulator(order, now, ids::next).next()) {
             case Act.Tell(List<Fact> facts) -> facts.forEach(fact -> tell(order, fact, now));
             case Act.Fetch(UUID storeId) ->
                 changeOrder.change(order.id(), ready -> ready.collect(Actor.store(storeId), now));

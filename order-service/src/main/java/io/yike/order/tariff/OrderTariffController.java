@@ -13,7 +13,7 @@ import io.yike.kit.page.Page;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.OrderSettings.Terms;
 import io.yike.payments.provider.OfferedProvider;
@@ -76,7 +76,7 @@ class OrderTariffController implements TariffsApi {
         return ResponseEntity.ok(new OrderTariffChangePageJson(page.map(change -> new OrderTariffChangeJson(
                         change.version(),
                         change.changedBy(),
-                        Words.time(change.changedAt()),
+                        WireValues.time(change.changedAt()),
                         view(change.before(), change.currency()),
                         view(change.after(), change.currency()))))
                 .nextCursor(page.nextCursor()));
@@ -94,7 +94,7 @@ class OrderTariffController implements TariffsApi {
                 .body(
                         saved == null
                                 ? body
-                                : body.changedBy(saved.changedBy()).changedAt(Words.time(saved.changedAt())));
+                                : body.changedBy(saved.changedBy()).changedAt(WireValues.time(saved.changedAt())));
     }
 
     private static Terms terms(OrderTariffTermsJson request) {

@@ -1,6 +1,6 @@
 package io.yike.order.tracking;
 
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,7 +27,7 @@ public record TimelineEntry(Map<String, Object> facts) {
     /// Adds what is known, and nothing if it is not.
     public TimelineEntry with(String name, @Nullable Object fact) {
         if (fact != null) {
-            facts.put(name, fact instanceof Enum<?> constant ? Words.word(constant) : fact);
+            facts.put(name, fact instanceof Enum<?> constant ? WireValues.word(constant) : fact);
         }
         return this;
     }

@@ -7,7 +7,7 @@ import io.yike.contracts.order.model.KindJson;
 import io.yike.contracts.order.model.PriceJson;
 import io.yike.contracts.order.model.TimeWindowJson;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.quoting.domain.BasketRefusal;
 import io.yike.order.quoting.domain.BasketRules.Verdict;
 import io.yike.order.quoting.domain.BasketRules.Wish;
@@ -41,8 +41,8 @@ public final class Baskets {
             @Nullable TimeWindowJson window) {
         return new Wish(
                 pricedBy,
-                kind == null ? Kind.ROUTED : Words.constant(Kind.class, kind.getValue()),
-                Words.constant(Fulfilment.class, fulfilment.getValue()),
+                kind == null ? Kind.ROUTED : WireValues.constant(Kind.class, kind.getValue()),
+                WireValues.constant(Fulfilment.class, fulfilment.getValue()),
                 storeId,
                 lines.stream().map(Baskets::line).toList(),
                 Wire.amountOrNull(discount),
@@ -65,7 +65,7 @@ public final class Baskets {
                 named,
                 substitution == null
                         ? Substitution.ALLOWED
-                        : Words.constant(Substitution.class, substitution.getValue()),
+                        : WireValues.constant(Substitution.class, substitution.getValue()),
                 forAll,
                 Wire.amountOrNull(line.getStorePriceAtMost()));
     }
@@ -82,7 +82,7 @@ public final class Baskets {
 
     /// 422 with the rule's code.
     public static ProblemException refused(BasketRefusal refusal) {
-        return Wire.refused(Words.word(refusal.rule()), title(refusal.rule()), refusal.field());
+        return Wire.refused(WireValues.word(refusal.rule()), title(refusal.rule()), refusal.field());
     }
 
     private static String title(BasketRefusal.Rule rule) {

@@ -6,7 +6,7 @@ import io.yike.contracts.order.model.PriceJson;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
@@ -37,7 +37,7 @@ public final class Wire {
     /// Converted to WGS 84, once and here.
     public static Coordinate coordinate(GeoPointJson point) {
         GeoPointJson.DatumEnum datum = point.getDatum();
-        Datum given = datum == null ? Datum.WGS84 : Words.constant(Datum.class, datum.getValue());
+        Datum given = datum == null ? Datum.WGS84 : WireValues.constant(Datum.class, datum.getValue());
         return given.toWgs84(point.getLat(), point.getLng());
     }
 

@@ -4,7 +4,7 @@ import io.yike.local.stack.Layout;
 import io.yike.local.DemoCity;
 import io.yike.local.StackAddresses;
 import io.yike.local.city.SyntheticCity;
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.LocalStack;
 import io.yike.local.stack.Narrator;
@@ -19,7 +19,7 @@ import io.yike.platform.check.StackCheck;
 import io.yike.platform.check.StockTaking;
 import io.yike.platform.history.History;
 import io.yike.platform.history.HistoryCheck;
-import io.yike.platform.history.Scribe;
+import io.yike.platform.history.HistoryRecorder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public final class ChaosRun {
     private final Links links = new Links();
     private final Recoveries recoveries;
     private final LocalStack stack;
-    private final Patience patience = new Patience();
+    private final CancellableWait patience = new CancellableWait();
 
     /// What is asked of a run.
     ///
@@ -97,7 +97,7 @@ public final class ChaosRun {
         var gateways = direct.services().getOrDefault("gateway", List.of());
         var addresses = direct.through(links.doors(gateways, instances("gateway", gateways.size())));
         try (var history = History.begin(data.of("chaos").resolve("history.jsonl"))) {
-            var scribe = new Scribe(history, clock);
+            var scribe = new HistoryRecorder(history, clock);
             try (var city = new SyntheticCity(addresses, trial.seed(), clock, scribe)) {
                 lines.accept("city: " + city.load());
                 city.open();
@@ -116,7 +116,7 @@ public final class ChaosRun {
         links.close();
     }
 
-    private ChaosReport trouble(StackAddresses addresses, DemoCity city, History history, Scribe scribe)
+    private ChaosReport trouble(StackAddresses addresses, DemoCity city, History history, HistoryRecorder scribe)
             throws IOException, SQLException {
         var ordersBefore = Books.read(addresses).orders().keySet();
         var stock = StockTaking.take(addresses);
@@ -125,10 +125,10 @@ public final class ChaosRun {
         lines.accept("%d faults in %d s, %d of them kills; seed %d"
                 .formatted(plan.faults().size(), trial.time().toSeconds(), plan.kills(), trial.seed()));
         int processors = Runtime.getRuntime().availableProcessors();
-        Burden.warning(processors, trial, plan.kills()).ifPresent(lines);
-        double rate = Burden.rate(processors, trial, plan.kills());
+        SustainableRate.warning(processors, trial, plan.kills()).ifPresent(lines);
+        double rate = SustainableRate.rate(processors, trial, plan.kills());
         var saboteur = new Saboteur(stack, links, recoveries, history, scribe, clock, lines);
-        try (var gossip = Gossip.listen(stack.amqp(), history, trial.seed(), clock)) {
+        try (var gossip = EventDuplicator.listen(stack.amqp(), history, trial.seed(), clock)) {
             var rushed = rush(addresses, city, saboteur, plan, rate);
             gossip.keepQuiet();
             links.mend();

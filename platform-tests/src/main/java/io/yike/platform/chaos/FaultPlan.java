@@ -1,6 +1,6 @@
 package io.yike.platform.chaos;
 
-import io.yike.local.city.district.Dice;
+import io.yike.local.city.district.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,14 +51,14 @@ record FaultPlan(List<Planned> faults) {
     static FaultPlan of(long seed, Duration time, Targets targets) {
         var faults = new ArrayList<Planned>();
         targets.services().forEach((service, instances) -> {
-            var dice = Dice.of(seed, "kills of " + service);
+            var dice = SeededRandom.of(seed, "kills of " + service);
             again(dice, time, SOONEST_AGAIN, LATEST_AGAIN, (after, _) -> {
                 var instance = dice.oneOf(instances);
                 faults.add(new Planned(after, new Fault.Kill(instance, moment(dice, instance, targets))));
             });
         });
         for (var engine : targets.engines()) {
-            var dice = Dice.of(seed, "restarts of " + engine);
+            var dice = SeededRandom.of(seed, "restarts of " + engine);
             again(
                     dice,
                     time,
@@ -67,9 +67,9 @@ record FaultPlan(List<Planned> faults) {
                     (after, count) -> faults.add(new Planned(
                             after, count % 3 == 2 ? new Fault.Stop(engine) : new Fault.Kill(engine, Moment.ANY))));
         }
-        breaks(Dice.of(seed, "connections"), time, targets, faults);
+        breaks(SeededRandom.of(seed, "connections"), time, targets, faults);
         absences(time, faults);
-        retirement(Dice.of(seed, "retirement"), time, targets).ifPresent(faults::add);
+        retirement(SeededRandom.of(seed, "retirement"), time, targets).ifPresent(faults::add);
         return new FaultPlan(faults);
     }
 
@@ -80,7 +80,7 @@ record FaultPlan(List<Planned> faults) {
                 .count();
     }
 
-    private static void again(Dice dice, Duration time, int soonest, int latest, Strike strike) {
+    private static void again(SeededRandom dice, Duration time, int soonest, int latest, Strike strike) {
         var last = time.minus(QUIET_AT_LAST);
         int first = Math.toIntExact(Math.min(soonest, Math.max(6, last.toSeconds() * 2 / 3)));
         var after = QUIET_AT_FIRST.plusMillis(dice.between(0, 1_000 * first - 5_000));
@@ -91,7 +91,7 @@ record FaultPlan(List<Planned> faults) {
     }
 
     /// Of the moments that can be caught on the connections which the instance has.
-    private static Moment moment(Dice dice, String instance, Targets targets) {
+    private static Moment moment(SeededRandom dice, String instance, Targets targets) {
         var moments = new ArrayList<>(List.of(Moment.ANY));
         if (has(targets, instance, "postgresql")) {
             moments.add(Moment.COMMITTED);
@@ -110,7 +110,7 @@ record FaultPlan(List<Planned> faults) {
         return targets.connections().contains(new Pair(from, to));
     }
 
-    private static void breaks(Dice dice, Duration time, Targets targets, List<Planned> faults) {
+    private static void breaks(SeededRandom dice, Duration time, Targets targets, List<Planned> faults) {
         if (targets.connections().isEmpty()) {
             return;
         }
@@ -141,7 +141,7 @@ record FaultPlan(List<Planned> faults) {
     }
 
     /// One instance of a service that has another. Not the first of those that all others ask by one address.
-    private static Optional<Planned> retirement(Dice dice, Duration time, Targets targets) {
+    private static Optional<Planned> retirement(SeededRandom dice, Duration time, Targets targets) {
         var candidates = targets.services().values().stream()
                 .filter(instances -> instances.size() > 1)
                 .map(List::getLast)

@@ -1,6 +1,6 @@
 package io.yike.platform.chaos;
 
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import io.yike.local.stack.LocalStack;
 import io.yike.platform.chaos.FaultPlan.Planned;
 import io.yike.platform.chaos.Links.Link;
@@ -8,7 +8,7 @@ import io.yike.platform.check.InvariantCheck.Harm;
 import io.yike.platform.check.InvariantCheck.Invariant;
 import io.yike.platform.history.Entry;
 import io.yike.platform.history.History;
-import io.yike.platform.history.Scribe;
+import io.yike.platform.history.HistoryRecorder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -42,10 +42,10 @@ final class Saboteur {
     private final Links links;
     private final Recoveries recoveries;
     private final History history;
-    private final Scribe scribe;
+    private final HistoryRecorder scribe;
     private final Clock clock;
     private final Consumer<String> lines;
-    private final Patience patience = new Patience();
+    private final CancellableWait patience = new CancellableWait();
     private final AtomicInteger struck = new AtomicInteger();
     private final AtomicInteger kills = new AtomicInteger();
     private final AtomicInteger caught = new AtomicInteger();
@@ -57,7 +57,7 @@ final class Saboteur {
             Links links,
             Recoveries recoveries,
             History history,
-            Scribe scribe,
+            HistoryRecorder scribe,
             Clock clock,
             Consumer<String> lines) {
         this.stack = stack;

@@ -94,7 +94,7 @@ public final class Leaks implements InvariantCheck {
     @Override
     public List<Invariant> check() {
         try {
-            Needles needles = needles();
+            MultiStringSearch needles = needles();
             return List.of(
                     invariant(
                             "No log has a phone number, an address, a code, a secret or a token in it",
@@ -109,7 +109,7 @@ public final class Leaks implements InvariantCheck {
         }
     }
 
-    private static Invariant invariant(String statement, Needles needles, Set<String> violations) {
+    private static Invariant invariant(String statement, MultiStringSearch needles, Set<String> violations) {
         return new Invariant(
                 NOBODY_READS_WHAT_IS_NOT_THEIRS,
                 Harm.CONTRADICTED,
@@ -118,7 +118,7 @@ public final class Leaks implements InvariantCheck {
                 violations.stream().limit(SHOWN).toList());
     }
 
-    private Needles needles() throws SQLException {
+    private MultiStringSearch needles() throws SQLException {
         List<String> texts = new ArrayList<>(secrets);
         List<String> codes = new ArrayList<>();
         for (Map.Entry<String, DatabaseAddress> service : databases.entrySet()) {
@@ -131,10 +131,10 @@ public final class Leaks implements InvariantCheck {
                 }
             }
         }
-        return new Needles(texts, codes);
+        return new MultiStringSearch(texts, codes);
     }
 
-    private Set<String> inEvents(Needles needles) throws SQLException {
+    private Set<String> inEvents(MultiStringSearch needles) throws SQLException {
         Set<String> found = new TreeSet<>();
         for (Map.Entry<String, DatabaseAddress> service : databases.entrySet()) {
             Map<String, String> tables = new LinkedHashMap<>(EVERYWHERE);
@@ -153,7 +153,7 @@ public final class Leaks implements InvariantCheck {
     }
 
     /// Line by line, so that a log of any size is searched.
-    private Set<String> inLogs(Needles needles) throws IOException {
+    private Set<String> inLogs(MultiStringSearch needles) throws IOException {
         if (!Files.isDirectory(logs)) {
             return Set.of();
         }

@@ -1,6 +1,6 @@
 package io.yike.platform.trace;
 
-import io.yike.local.city.api.Patience;
+import io.yike.local.city.api.CancellableWait;
 import io.yike.platform.trace.TraceCollector.Span;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +31,7 @@ public record OrderStory(List<Span> spans, List<Span> missing) {
 
     /// Waits for it, since services tell their spans some seconds later.
     public static OrderStory find(TraceCollector collector) {
-        var patience = new Patience();
+        var patience = new CancellableWait();
         var story = of(collector);
         for (int look = 0; look < LOOKS && !story.isWhole() && patience.wait(BETWEEN_LOOKS); look++) {
             story = of(collector);

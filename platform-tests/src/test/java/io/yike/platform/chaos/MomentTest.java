@@ -126,7 +126,7 @@ class MomentTest {
         var file = folder.resolve("history.jsonl");
         try (var direct = connect(port());
                 var history = History.begin(file);
-                var gossip = Gossip.listen(broker, history, 1, Clock.systemUTC())) {
+                var gossip = EventDuplicator.listen(broker, history, 1, Clock.systemUTC())) {
             var channel = direct.createChannel();
             for (int number = 1; number <= 150; number++) {
                 publish(channel, "yike.events", "order.placed.v1", """

@@ -1,7 +1,7 @@
 package io.yike.recycling.collecting;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.collecting.domain.Loaded;
 import io.yike.recycling.collecting.domain.Plant;
@@ -90,7 +90,7 @@ public class Crews {
     }
 
     private static String[] words(Collection<? extends Enum<?>> constants) {
-        return constants.stream().map(Words::word).sorted().toArray(String[]::new);
+        return constants.stream().map(WireValues::word).sorted().toArray(String[]::new);
     }
 
     public Optional<Crew> findCrew(UUID crewId) {
@@ -306,7 +306,7 @@ public class Crews {
     private static <E extends Enum<E>> Set<E> constants(Class<E> type, String words) {
         return Stream.of(words.split(",", -1))
                 .filter(word -> !word.isEmpty())
-                .map(word -> Words.constant(type, word))
+                .map(word -> WireValues.constant(type, word))
                 .collect(Collectors.toUnmodifiableSet());
     }
 }

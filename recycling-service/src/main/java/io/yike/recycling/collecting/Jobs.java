@@ -2,7 +2,7 @@ package io.yike.recycling.collecting;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.collecting.domain.Cause;
 import io.yike.recycling.collecting.domain.CollectionJob;
@@ -117,7 +117,7 @@ public class Jobs {
                 """)
                 .param("id", id)
                 .param("binId", binId)
-                .param("cause", Words.word(cause))
+                .param("cause", WireValues.word(cause))
                 .update();
     }
 
@@ -231,7 +231,7 @@ public class Jobs {
                 .param(
                         "whys",
                         considered.values().stream()
-                                .map(why -> why.map(Words::word).orElse(null))
+                                .map(why -> why.map(WireValues::word).orElse(null))
                                 .toArray(String[]::new))
                 .param("at", Row.utc(at))
                 .update();
@@ -245,7 +245,7 @@ public class Jobs {
 
     public void end(UUID jobId, JobState state, Instant at) {
         jdbc.sql("UPDATE collection_job SET state = :state, ended_at = :at WHERE job_id = :id AND state = 'open'")
-                .param("state", Words.word(state))
+                .param("state", WireValues.word(state))
                 .param("at", Row.utc(at))
                 .param("id", jobId)
                 .update();
@@ -315,7 +315,7 @@ public class Jobs {
                 ORDER BY raised_at DESC, job_id DESC
                 LIMIT :limit
                 """)
-                .param("state", state == null ? null : Words.word(state))
+                .param("state", state == null ? null : WireValues.word(state))
                 .param("afterId", after == null ? null : after.id())
                 .param("afterAt", after == null ? null : Row.utc(after.at()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("limit", limit)
@@ -342,8 +342,8 @@ public class Jobs {
                         row.uuid("job_id"),
                         new Load(
                                 row.uuid("bin_id"),
-                                Words.constant(Material.class, row.text("material")),
-                                Words.constant(Cause.class, row.text("cause")),
+                                WireValues.constant(Material.class, row.text("material")),
+                                WireValues.constant(Cause.class, row.text("cause")),
                                 row.number("grams"),
                                 row.number("litres")))))
                 .list()
@@ -368,11 +368,11 @@ public class Jobs {
                 row.uuid("job_id"),
                 row.findUuid("point_id").orElse(null),
                 row.findUuid("pickup_id").orElse(null),
-                Words.constant(JobState.class, row.text("state")),
+                WireValues.constant(JobState.class, row.text("state")),
                 row.integer("urgency"),
                 List.of(),
                 row.findText("unplanned")
-                        .map(word -> Words.constant(Unplanned.class, word))
+                        .map(word -> WireValues.constant(Unplanned.class, word))
                         .orElse(null),
                 row.instant("raised_at"),
                 row.instant("not_before"));

@@ -4,7 +4,7 @@ import io.yike.contracts.event.RecyclingStopFinished;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.collecting.domain.Stop;
 import io.yike.recycling.points.domain.Material;
 import io.yike.recycling.wire.Wire;
@@ -190,7 +190,7 @@ public class Stops {
                     metres = :metres, reason = :reason, photo = :photo, photo_ids = :photoIds, finished_at = :at
                 WHERE stop_id = :id
                 """)
-                .param("outcome", Words.word(outcome))
+                .param("outcome", WireValues.word(outcome))
                 .param("grams", stop.grams())
                 .param("litres", stop.litres())
                 .param("metres", metres)
@@ -223,15 +223,15 @@ public class Stops {
                 new Coordinate(row.real("latitude"), row.real("longitude")),
                 Stream.of(row.text("materials").split(",", -1))
                         .filter(word -> !word.isEmpty())
-                        .map(word -> Words.constant(Material.class, word))
+                        .map(word -> WireValues.constant(Material.class, word))
                         .toList(),
                 row.instant("planned_at"),
                 row.findInstant("arrived_at").orElse(null),
-                Words.constant(Stop.State.class, row.text("state")),
+                WireValues.constant(Stop.State.class, row.text("state")),
                 row.number("grams"),
                 row.number("litres"),
                 row.findText("outcome")
-                        .map(word -> Words.constant(Stop.Ending.class, word))
+                        .map(word -> WireValues.constant(Stop.Ending.class, word))
                         .orElse(null),
                 row.findText("reason").orElse(null),
                 row.findText("photo").orElse(null),

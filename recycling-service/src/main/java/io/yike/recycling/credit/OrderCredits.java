@@ -4,7 +4,7 @@ import io.yike.contracts.event.CreditAnswered;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.recycling.credit.domain.CreditStep;
 import io.yike.recycling.credit.domain.OrderCredit;
@@ -49,7 +49,7 @@ public class OrderCredits {
                 .param("residentId", credit.residentId())
                 .param("currency", credit.held().currency())
                 .param("held", credit.held().amount())
-                .param("state", Words.word(credit.state()))
+                .param("state", WireValues.word(credit.state()))
                 .param("spent", credit.spent().amount())
                 .param("refunded", credit.refunded().amount())
                 .param("heldAt", Row.utc(credit.heldAt()))
@@ -78,9 +78,9 @@ public class OrderCredits {
                 """)
                 .param("id", step.id())
                 .param("orderId", step.orderId())
-                .param("step", Words.word(step.kind()))
-                .param("outcome", Words.word(answer.outcome()))
-                .param("reason", Words.wordOrNull(refused), Types.VARCHAR)
+                .param("step", WireValues.word(step.kind()))
+                .param("outcome", WireValues.word(answer.outcome()))
+                .param("reason", WireValues.wordOrNull(refused), Types.VARCHAR)
                 .param("at", Row.utc(at))
                 .update();
         outbox.append(new OutgoingEvent(CreditAnswered.TYPE, step.id().toString(), 1, answer));
@@ -92,7 +92,7 @@ public class OrderCredits {
                 row.uuid("order_id"),
                 row.uuid("resident_id"),
                 new Money(row.number("held"), currency),
-                Words.constant(OrderCredit.State.class, row.text("state")),
+                WireValues.constant(OrderCredit.State.class, row.text("state")),
                 new Money(row.number("spent"), currency),
                 new Money(row.number("refunded"), currency),
                 row.instant("held_at"));

@@ -1,7 +1,7 @@
 package io.yike.recycling.credit;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.recycling.credit.domain.Price;
 import io.yike.recycling.points.domain.Material;
@@ -27,14 +27,14 @@ public class Prices {
     public Optional<Price> findLatestLocked(Material material) {
         // Also where there is none yet, so that two who set the first one do not meet.
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('material_price'), hashtext(:material))")
-                .param("material", Words.word(material))
+                .param("material", WireValues.word(material))
                 .query((_, _) -> true)
                 .list();
         return jdbc.sql("""
                 SELECT material, per_kilogram, per_piece, currency, lower(valid) AS valid_from, upper(valid) AS valid_until
                 FROM material_price WHERE material = :material AND upper_inf(valid)
                 """)
-                .param("material", Words.word(material))
+                .param("material", WireValues.word(material))
                 .query(Row.to(Prices::price))
                 .optional();
     }
@@ -46,13 +46,13 @@ public class Prices {
                 WHERE material = :material AND upper_inf(valid)
                 """)
                 .param("validFrom", Row.utc(price.validFrom()))
-                .param("material", Words.word(price.material()))
+                .param("material", WireValues.word(price.material()))
                 .update();
         jdbc.sql("""
                 INSERT INTO material_price (material, valid, per_kilogram, per_piece, currency)
                 VALUES (:material, tstzrange(:validFrom, NULL), :perKilogram, :perPiece, :currency)
                 """)
-                .param("material", Words.word(price.material()))
+                .param("material", WireValues.word(price.material()))
                 .param("validFrom", Row.utc(price.validFrom()))
                 .param("perKilogram", price.perKilogram().amount())
                 .param("perPiece", price.perPiece().amount())
@@ -66,7 +66,7 @@ public class Prices {
                 SELECT material, per_kilogram, per_piece, currency, lower(valid) AS valid_from, upper(valid) AS valid_until
                 FROM material_price WHERE material = :material AND valid @> :at::timestamptz
                 """)
-                .param("material", Words.word(material))
+                .param("material", WireValues.word(material))
                 .param("at", Row.utc(at))
                 .query(Row.to(Prices::price))
                 .optional();
@@ -76,7 +76,7 @@ public class Prices {
     public Set<Material> listPricedMaterials(Instant at) {
         return Set.copyOf(jdbc.sql("SELECT material FROM material_price WHERE valid @> :at::timestamptz")
                 .param("at", Row.utc(at))
-                .query(Row.to(row -> Words.constant(Material.class, row.text("material"))))
+                .query(Row.to(row -> WireValues.constant(Material.class, row.text("material"))))
                 .list());
     }
 
@@ -90,7 +90,7 @@ public class Prices {
 
     private static Price price(Row row) throws SQLException {
         return new Price(
-                Words.constant(Material.class, row.text("material")),
+                WireValues.constant(Material.class, row.text("material")),
                 new Money(row.number("per_kilogram"), row.text("currency")),
                 new Money(row.number("per_piece"), row.text("currency")),
                 row.instant("valid_from"),

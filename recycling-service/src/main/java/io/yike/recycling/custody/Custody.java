@@ -5,7 +5,7 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.custody.domain.CustodyEntry;
 import io.yike.recycling.custody.domain.CustodyEntry.Parent;
 import io.yike.recycling.custody.domain.Holder;
@@ -52,11 +52,11 @@ public class Custody {
                     :reason, :proof, :latitude, :longitude, :at, :hash)
                 """)
                 .param("id", entry.id())
-                .param("giverKind", Words.word(entry.giver().kind()))
+                .param("giverKind", WireValues.word(entry.giver().kind()))
                 .param("giverId", entry.giver().id())
-                .param("takerKind", Words.word(entry.taker().kind()))
+                .param("takerKind", WireValues.word(entry.taker().kind()))
                 .param("takerId", entry.taker().id())
-                .param("stream", Words.word(entry.stream()))
+                .param("stream", WireValues.word(entry.stream()))
                 .param("item", entry.item(), Types.VARCHAR)
                 .param("pickupId", entry.pickupId(), Types.OTHER)
                 .param("accepted", entry.acceptedGrams())
@@ -98,10 +98,10 @@ public class Custody {
                 SELECT stream, grams FROM custody_stock
                 WHERE holder_kind = :kind AND holder_id = :id AND grams > 0 ORDER BY stream FOR UPDATE
                 """)
-                .param("kind", Words.word(holder.kind()))
+                .param("kind", WireValues.word(holder.kind()))
                 .param("id", holder.id())
                 .query(Row.to(
-                        row -> new StockOf(Words.constant(WasteStream.class, row.text("stream")), row.number("grams"))))
+                        row -> new StockOf(WireValues.constant(WasteStream.class, row.text("stream")), row.number("grams"))))
                 .list()
                 .forEach(one -> stock.put(one.stream(), one.grams()));
         return stock;
@@ -113,9 +113,9 @@ public class Custody {
                 SELECT e.entry_id, e.hash FROM custody_open o JOIN custody_entry e USING (entry_id)
                 WHERE o.holder_kind = :kind AND o.holder_id = :id AND o.stream = :stream ORDER BY e.at, e.entry_id
                 """)
-                .param("kind", Words.word(holder.kind()))
+                .param("kind", WireValues.word(holder.kind()))
                 .param("id", holder.id())
-                .param("stream", Words.word(stream))
+                .param("stream", WireValues.word(stream))
                 .query(Row.to(row -> new Parent(row.uuid("entry_id"), row.text("hash"))))
                 .list();
     }
@@ -144,7 +144,7 @@ public class Custody {
                 ORDER BY at DESC, entry_id DESC
                 LIMIT :limit
                 """)
-                .param("kind", Words.word(holder.kind()))
+                .param("kind", WireValues.word(holder.kind()))
                 .param("id", holder.id())
                 .param("afterId", after == null ? null : after.id())
                 .param("afterAt", after == null ? null : Row.utc(after.at()), Types.TIMESTAMP_WITH_TIMEZONE)
@@ -170,10 +170,10 @@ public class Custody {
                     LEFT JOIN custody_stock s ON s.holder_kind = :kind AND s.holder_id = :id AND s.stream = m.stream
                 ORDER BY m.stream
                 """)
-                .param("kind", Words.word(plant.kind()))
+                .param("kind", WireValues.word(plant.kind()))
                 .param("id", plant.id())
                 .query(Row.to(row -> new StreamBalance(
-                        Words.constant(WasteStream.class, row.text("stream")),
+                        WireValues.constant(WasteStream.class, row.text("stream")),
                         row.number("brought"),
                         row.number("passed"),
                         row.number("stock"),
@@ -199,9 +199,9 @@ public class Custody {
     private static CustodyEntry entry(Row row) throws SQLException {
         return new CustodyEntry(
                 row.uuid("entry_id"),
-                new Holder(Words.constant(Holder.Kind.class, row.text("giver_kind")), row.uuid("giver_id")),
-                new Holder(Words.constant(Holder.Kind.class, row.text("taker_kind")), row.uuid("taker_id")),
-                Words.constant(WasteStream.class, row.text("stream")),
+                new Holder(WireValues.constant(Holder.Kind.class, row.text("giver_kind")), row.uuid("giver_id")),
+                new Holder(WireValues.constant(Holder.Kind.class, row.text("taker_kind")), row.uuid("taker_id")),
+                WireValues.constant(WasteStream.class, row.text("stream")),
                 row.findText("item").orElse(null),
                 row.findUuid("pickup_id").orElse(null),
                 row.number("accepted_grams"),

@@ -8,7 +8,7 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.recycling.dropoffs.domain.FraudLimits.Recent;
 import io.yike.recycling.dropoffs.domain.HoldReason;
@@ -63,14 +63,14 @@ public class WeighIns {
                 .param("dropOffId", weighIn.dropOffId())
                 .param("residentId", weighIn.residentId())
                 .param("pointId", weighIn.pointId())
-                .param("material", Words.word(weighIn.material()))
+                .param("material", WireValues.word(weighIn.material()))
                 .param("grams", weighIn.weightGrams())
                 .param("pieces", weighIn.pieces())
                 .param("perKilogram", weighIn.perKilogram().amount())
                 .param("perPiece", weighIn.perPiece().amount())
                 .param("currency", weighIn.perKilogram().currency())
                 .param("credited", weighIn.credited().amount())
-                .param("state", Words.word(weighIn.state()))
+                .param("state", WireValues.word(weighIn.state()))
                 .param("reasons", reasons(weighIn).toArray(String[]::new))
                 .param("weighedAt", Row.utc(weighIn.weighedAt()))
                 .param("recordedAt", Row.utc(weighIn.recordedAt()))
@@ -111,7 +111,7 @@ public class WeighIns {
                     sequence = :sequence
                 WHERE weigh_in_id = :id
                 """)
-                .param("state", Words.word(weighIn.state()))
+                .param("state", WireValues.word(weighIn.state()))
                 .param("at", Row.utc(at))
                 .param("actor", actor)
                 .param("reason", reason)
@@ -187,7 +187,7 @@ public class WeighIns {
     }
 
     private static List<String> reasons(WeighIn weighIn) {
-        return weighIn.reasons().stream().map(Words::word).sorted().toList();
+        return weighIn.reasons().stream().map(WireValues::word).sorted().toList();
     }
 
     /// Writes down the items that a weigh-in came with.
@@ -253,7 +253,7 @@ public class WeighIns {
                 """)
                 .param("all", residents == null)
                 .param("residents", residents == null ? new UUID[0] : residents.toArray(UUID[]::new))
-                .param("state", state == null ? null : Words.word(state))
+                .param("state", state == null ? null : WireValues.word(state))
                 .param("afterId", after == null ? null : after.id())
                 .param("afterAt", after == null ? null : Row.utc(after.at()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("limit", limit)
@@ -300,13 +300,13 @@ public class WeighIns {
                 row.uuid("drop_off_id"),
                 row.uuid("resident_id"),
                 row.uuid("point_id"),
-                Words.constant(Material.class, row.text("material")),
+                WireValues.constant(Material.class, row.text("material")),
                 row.number("weight_grams"),
                 row.integer("pieces"),
                 new Money(row.number("per_kilogram"), currency),
                 new Money(row.number("per_piece"), currency),
                 new Money(row.number("credited"), currency),
-                Words.constant(WeighInState.class, row.text("state")),
+                WireValues.constant(WeighInState.class, row.text("state")),
                 reasons(row.text("reason_words")),
                 row.instant("weighed_at"),
                 row.instant("recorded_at"),
@@ -317,7 +317,7 @@ public class WeighIns {
     private static Set<HoldReason> reasons(String words) {
         return Stream.of(words.split(",", -1))
                 .filter(word -> !word.isEmpty())
-                .map(word -> Words.constant(HoldReason.class, word))
+                .map(word -> WireValues.constant(HoldReason.class, word))
                 .collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -4,7 +4,7 @@ import io.yike.contracts.recycling.api.FiguresApi;
 import io.yike.contracts.recycling.model.CityFiguresJson;
 import io.yike.contracts.recycling.model.CollectedStreamJson;
 import io.yike.contracts.recycling.model.WasteStreamJson;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.points.Points;
 import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.RecyclingPoint;
@@ -114,7 +114,7 @@ class FiguresController implements FiguresApi {
         for (Bin bin : point.bins()) {
             Optional<Double> fill = Optional.ofNullable(known.get(bin.id())).flatMap(state -> state.fillAt(now));
             properties.put(
-                    Words.word(bin.material()), fill.<Object>map(it -> it).orElse("unknown"));
+                    WireValues.word(bin.material()), fill.<Object>map(it -> it).orElse("unknown"));
         }
         Map<String, Object> feature = new LinkedHashMap<>();
         feature.put("type", "Feature");

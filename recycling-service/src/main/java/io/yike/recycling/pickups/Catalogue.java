@@ -1,7 +1,7 @@
 package io.yike.recycling.pickups;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.recycling.pickups.domain.CatalogueItem;
 import io.yike.recycling.pickups.domain.Condition;
@@ -52,7 +52,7 @@ public class Catalogue {
                 """)
                 .param("code", item.code())
                 .param("name", item.name())
-                .param("kind", Words.word(item.kind()))
+                .param("kind", WireValues.word(item.kind()))
                 .param("litres", item.litres())
                 .param("grams", item.grams())
                 .param("twoPersons", item.twoPersons())
@@ -66,7 +66,7 @@ public class Catalogue {
                 VALUES (:code, :condition, :price, :credit, :currency)
                 """)
                         .param("code", item.code())
-                        .param("condition", Words.word(condition))
+                        .param("condition", WireValues.word(condition))
                         .param("price", terms.price().amount())
                         .param("credit", terms.credit().amount())
                         .param("currency", terms.price().currency())
@@ -105,7 +105,7 @@ public class Catalogue {
                 .param("only", only)
                 .query(Row.to(row -> new TermsOf(
                         row.text("code"),
-                        Words.constant(Condition.class, row.text("condition")),
+                        WireValues.constant(Condition.class, row.text("condition")),
                         new Terms(
                                 new Money(row.number("price"), row.text("currency")),
                                 new Money(row.number("credit"), row.text("currency"))))))
@@ -117,7 +117,7 @@ public class Catalogue {
                 .query(Row.to(row -> new CatalogueItem(
                         row.text("code"),
                         row.text("name"),
-                        Words.constant(ItemKind.class, row.text("kind")),
+                        WireValues.constant(ItemKind.class, row.text("kind")),
                         row.integer("litres"),
                         row.integer("weight_grams"),
                         row.flag("two_persons"),

@@ -3,7 +3,7 @@ package io.yike.recycling.pickups;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.recycling.pickups.domain.Condition;
 import io.yike.recycling.pickups.domain.Door;
@@ -70,7 +70,7 @@ public class Pickups {
                 .param("note", pickup.standing().note(), Types.VARCHAR)
                 .param("floor", pickup.standing().floor())
                 .param("lift", pickup.standing().lift())
-                .param("stands", Words.word(pickup.standing().where()))
+                .param("stands", WireValues.word(pickup.standing().where()))
                 .param("assisted", pickup.standing().assisted())
                 .param("slotId", pickup.slotId())
                 .param("price", pickup.price().amount())
@@ -98,8 +98,8 @@ public class Pickups {
                     .param("line", line.number())
                     .param("code", line.code())
                     .param("name", line.name())
-                    .param("kind", Words.word(line.kind()))
-                    .param("condition", Words.word(line.condition()))
+                    .param("kind", WireValues.word(line.kind()))
+                    .param("condition", WireValues.word(line.condition()))
                     .param("quantity", line.quantity())
                     .param("litres", line.litres())
                     .param("grams", line.grams())
@@ -146,13 +146,13 @@ public class Pickups {
                 .param("photoIds", pickup.door().photoIds().toArray(UUID[]::new))
                 .param("floor", pickup.standing().floor())
                 .param("lift", pickup.standing().lift())
-                .param("stands", Words.word(pickup.standing().where()))
+                .param("stands", WireValues.word(pickup.standing().where()))
                 .param("assisted", pickup.standing().assisted())
                 .param("note", pickup.standing().note(), Types.VARCHAR)
                 .param("slotId", pickup.slotId())
                 .param("price", pickup.price().amount())
                 .param("credit", pickup.credit().amount())
-                .param("payment", pickup.payment().map(Words::word).orElse(null), Types.VARCHAR)
+                .param("payment", pickup.payment().map(WireValues::word).orElse(null), Types.VARCHAR)
                 .param("state", pickup.state().code())
                 .param("reason", reason(pickup.state()), Types.VARCHAR)
                 .param("heldUntil", utc(heldUntil(pickup.state())), Types.TIMESTAMP_WITH_TIMEZONE)
@@ -177,7 +177,7 @@ public class Pickups {
 
     private static @Nullable String reason(PickupState state) {
         return switch (state) {
-            case PickupState.NotCollected(Payment _, PickupState.InVain reason, Instant _) -> Words.word(reason);
+            case PickupState.NotCollected(Payment _, PickupState.InVain reason, Instant _) -> WireValues.word(reason);
             case PickupState.Cancelled(Payment _, PickupState.Cancellation why, Instant _) -> word(why);
             case PickupState.Held _,
                     PickupState.Booked _,
@@ -191,7 +191,7 @@ public class Pickups {
     private static @Nullable String word(PickupState.Cancellation why) {
         return switch (why) {
             case ASKED -> null;
-            case PAYMENT_REFUSED -> Words.word(why);
+            case PAYMENT_REFUSED -> WireValues.word(why);
         };
     }
 
@@ -295,8 +295,8 @@ public class Pickups {
                 row.integer("line"),
                 row.text("code"),
                 row.text("name"),
-                Words.constant(ItemKind.class, row.text("kind")),
-                Words.constant(Condition.class, row.text("condition")),
+                WireValues.constant(ItemKind.class, row.text("kind")),
+                WireValues.constant(Condition.class, row.text("condition")),
                 row.integer("quantity"),
                 row.number("litres"),
                 row.number("weight_grams"),
@@ -322,7 +322,7 @@ public class Pickups {
                 new Standing(
                         row.integer("floor"),
                         row.flag("lift"),
-                        Words.constant(Standing.Where.class, row.text("stands")),
+                        WireValues.constant(Standing.Where.class, row.text("stands")),
                         row.flag("assisted"),
                         row.findText("note").orElse(null)),
                 List.of(),
@@ -338,7 +338,7 @@ public class Pickups {
 
     private static PickupState state(Row row) throws SQLException {
         Payment payment = row.findText("payment")
-                .map(word -> Words.constant(Payment.class, word))
+                .map(word -> WireValues.constant(Payment.class, word))
                 .orElse(Payment.NOTHING);
         return switch (row.text("state")) {
             case "held" -> new PickupState.Held(row.instant("held_until"));
@@ -347,12 +347,12 @@ public class Pickups {
             case "collected" -> new PickupState.Collected(payment, row.instant("ended_at"));
             case "not_collected" ->
                 new PickupState.NotCollected(
-                        payment, Words.constant(PickupState.InVain.class, row.text("reason")), row.instant("ended_at"));
+                        payment, WireValues.constant(PickupState.InVain.class, row.text("reason")), row.instant("ended_at"));
             case "cancelled" ->
                 new PickupState.Cancelled(
                         payment,
                         row.findText("reason")
-                                .map(why -> Words.constant(PickupState.Cancellation.class, why))
+                                .map(why -> WireValues.constant(PickupState.Cancellation.class, why))
                                 .orElse(PickupState.Cancellation.ASKED),
                         row.instant("ended_at"));
             case "expired" -> new PickupState.Expired(row.instant("ended_at"));

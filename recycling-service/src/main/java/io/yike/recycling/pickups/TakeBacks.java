@@ -4,7 +4,7 @@ import io.yike.contracts.event.TakebackAnswered;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.TakeBack;
 import java.sql.SQLException;
@@ -44,7 +44,7 @@ public class TakeBacks {
                 row.uuid("resident_id"),
                 row.findUuid("pickup_id").orElse(null),
                 row.findText("refused")
-                        .map(word -> Words.constant(TakeBack.Obstacle.class, word))
+                        .map(word -> WireValues.constant(TakeBack.Obstacle.class, word))
                         .orElse(null));
     }
 
@@ -85,7 +85,7 @@ public class TakeBacks {
                 .param("orderId", takeBack.orderId())
                 .param("residentId", takeBack.residentId())
                 .param("pickupId", takeBack.pickupId(), Types.OTHER)
-                .param("refused", Words.wordOrNull(refused), Types.VARCHAR)
+                .param("refused", WireValues.wordOrNull(refused), Types.VARCHAR)
                 .param("at", Row.utc(at))
                 .update();
         TakebackAnswered answer = booked == null

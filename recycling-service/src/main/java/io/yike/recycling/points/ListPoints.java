@@ -7,7 +7,7 @@ import io.yike.kit.deadline.Recurring;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.points.domain.RecyclingPoint;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +73,7 @@ class ListPoints {
                         point.id(),
                         point.name(),
                         new Point(point.place().latitude(), point.place().longitude()),
-                        Words.week(point.hours()),
+                        WireValues.week(point.hours()),
                         point.retiredAt() == null
                                 ? RecyclingPointListed.State.THERE
                                 : RecyclingPointListed.State.GONE)));

@@ -4,7 +4,7 @@ import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.Device;
 import io.yike.recycling.points.domain.Material;
@@ -71,7 +71,7 @@ public class Points {
                     """)
                     .param("id", bin.id())
                     .param("pointId", point.id())
-                    .param("material", Words.word(bin.material()))
+                    .param("material", WireValues.word(bin.material()))
                     .param("litres", bin.volumeLitres())
                     .update();
         }
@@ -155,7 +155,7 @@ public class Points {
                 ORDER BY registered_at DESC, point_id DESC
                 LIMIT :limit
                 """)
-                .param("material", material == null ? null : Words.word(material))
+                .param("material", material == null ? null : WireValues.word(material))
                 .param("afterId", after == null ? null : after.id())
                 .param("afterAt", after == null ? null : Row.utc(after.at()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("limit", limit)
@@ -234,7 +234,7 @@ public class Points {
                 SELECT DISTINCT material FROM bin JOIN device d USING (bin_id) JOIN recycling_point p USING (point_id)
                 WHERE d.retired_at IS NULL AND p.retired_at IS NULL
                 """)
-                .query(Row.to(row -> Words.constant(Material.class, row.text("material"))))
+                .query(Row.to(row -> WireValues.constant(Material.class, row.text("material"))))
                 .list();
     }
 
@@ -306,7 +306,7 @@ public class Points {
         return new Bin(
                 row.uuid("bin_id"),
                 row.uuid("point_id"),
-                Words.constant(Material.class, row.text("material")),
+                WireValues.constant(Material.class, row.text("material")),
                 row.integer("volume_litres"));
     }
 }

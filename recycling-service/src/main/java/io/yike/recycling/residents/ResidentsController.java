@@ -5,7 +5,7 @@ import io.yike.contracts.recycling.model.UnderWayJson;
 import io.yike.contracts.recycling.model.UnderWayListJson;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.http.ResponseEntity;
@@ -31,7 +31,7 @@ class ResidentsController implements ResidentsApi {
         currentCaller.get().require(Role.SERVICE);
         return ResponseEntity.ok(new UnderWayListJson(residents.listUnderWay(residentId).stream()
                 .map(one -> new UnderWayJson(UnderWayJson.WhatEnum.fromValue(one.what()), one.id())
-                        .until(Words.timeOrNull(one.until())))
+                        .until(WireValues.timeOrNull(one.until())))
                 .toList()));
     }
 

@@ -3,7 +3,7 @@ package io.yike.recycling.setup;
 import io.yike.contracts.recycling.api.RecyclingSetupApi;
 import io.yike.contracts.recycling.model.RecyclingServicesJson;
 import io.yike.contracts.recycling.model.RecyclingSetupStepJson;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -24,7 +24,7 @@ class SetupController implements RecyclingSetupApi {
                 status.offersDropOffs(),
                 status.offersPickups(),
                 status.missing().stream()
-                        .map(step -> RecyclingSetupStepJson.fromValue(Words.word(step)))
+                        .map(step -> RecyclingSetupStepJson.fromValue(WireValues.word(step)))
                         .toList(),
                 status.itemsWithoutCrew(),
                 status.slotsWithoutCrew()));

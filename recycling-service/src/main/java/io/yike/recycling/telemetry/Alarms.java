@@ -6,7 +6,7 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.points.Points;
 import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.telemetry.domain.Alarm;
@@ -39,7 +39,7 @@ public class Alarms {
         jdbc.sql("INSERT INTO alarm (alarm_id, bin_id, kind, raised_at) VALUES (:id, :binId, :kind, :at)")
                 .param("id", alarm.id())
                 .param("binId", alarm.binId())
-                .param("kind", Words.word(alarm.kind()))
+                .param("kind", WireValues.word(alarm.kind()))
                 .param("at", Row.utc(alarm.raisedAt()))
                 .update();
         Bin bin = points.getBin(alarm.binId());
@@ -109,7 +109,7 @@ public class Alarms {
         return new Alarm(
                 row.uuid("alarm_id"),
                 row.uuid("bin_id"),
-                Words.constant(AlarmKind.class, row.text("kind")),
+                WireValues.constant(AlarmKind.class, row.text("kind")),
                 row.instant("raised_at"),
                 row.findInstant("cleared_at").orElse(null));
     }

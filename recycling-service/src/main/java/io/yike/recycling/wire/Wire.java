@@ -9,7 +9,7 @@ import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.time.Opening;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.recycling.pickups.domain.HappenedAt;
 import io.yike.recycling.points.domain.Material;
@@ -30,11 +30,11 @@ public final class Wire {
     private Wire() {}
 
     public static MaterialJson material(Material material) {
-        return MaterialJson.fromValue(Words.word(material));
+        return MaterialJson.fromValue(WireValues.word(material));
     }
 
     public static Material material(MaterialJson material) {
-        return Words.constant(Material.class, material.getValue());
+        return WireValues.constant(Material.class, material.getValue());
     }
 
     public static DayOfWeek day(DayJson day) {
@@ -64,7 +64,7 @@ public final class Wire {
     /// Converted to WGS 84, once and here.
     public static Coordinate coordinate(GeoPointJson point) {
         GeoPointJson.DatumEnum datum = point.getDatum();
-        Datum given = datum == null ? Datum.WGS84 : Words.constant(Datum.class, datum.getValue());
+        Datum given = datum == null ? Datum.WGS84 : WireValues.constant(Datum.class, datum.getValue());
         return given.toWgs84(point.getLat(), point.getLng());
     }
 
@@ -73,11 +73,11 @@ public final class Wire {
     /// @param field where it begins, for the problem
     /// @param closes on the next day if it is not after `opens`
     public static Opening opening(String field, String opens, String closes) {
-        int opensMinute = Words.minute(opens);
+        int opensMinute = WireValues.minute(opens);
         if (opensMinute == Opening.MINUTES_PER_DAY) {
             throw new ProblemException(Problem.malformed(field, "malformed", "24:00 ends a day and begins none"));
         }
-        int closesMinute = Words.minute(closes);
+        int closesMinute = WireValues.minute(closes);
         return new Opening(opensMinute, closesMinute == 0 ? Opening.MINUTES_PER_DAY : closesMinute);
     }
 
@@ -102,7 +102,7 @@ public final class Wire {
     ///
     /// @throws ProblemException 422 if it cannot have been then
     public static Instant happened(@Nullable OffsetDateTime said, Instant now) {
-        return HappenedAt.find(Words.instantOrNull("happenedAt", said), now).orElseThrow(Wire::notThen);
+        return HappenedAt.find(WireValues.instantOrNull("happenedAt", said), now).orElseThrow(Wire::notThen);
     }
 
     public static ProblemException notThen() {

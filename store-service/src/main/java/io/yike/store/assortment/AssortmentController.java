@@ -1,6 +1,6 @@
 package io.yike.store.assortment;
 
-import static io.yike.kit.wire.Words.constant;
+import static io.yike.kit.wire.WireValues.constant;
 
 import io.yike.contracts.store.api.AssortmentApi;
 import io.yike.contracts.store.model.AssortmentItemJson;

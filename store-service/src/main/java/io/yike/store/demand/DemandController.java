@@ -1,8 +1,8 @@
 package io.yike.store.demand;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.word;
 import static io.yike.store.wire.Wire.point;
 
 import io.yike.contracts.store.api.DemandApi;

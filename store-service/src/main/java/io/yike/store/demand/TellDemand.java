@@ -1,13 +1,13 @@
 package io.yike.store.demand;
 
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.contracts.event.StoreDemandUnmet;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.id.Ids;
-import io.yike.kit.loop.Tally;
-import io.yike.kit.wire.Words;
+import io.yike.kit.loop.BatchedCounter;
+import io.yike.kit.wire.WireValues;
 import io.yike.store.indexing.StoreIndex;
 import io.yike.store.ranking.NobodyLeft;
 import io.yike.travel.Coordinate;
@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// Tells the city what nobody could bring, without the order, the person and the door: an order in the transaction that
 /// ends its search, and quotes that were refused alike once a minute together.
 @Component
-public class TellDemand extends Tally<TellDemand.Kind, TellDemand.Sum> {
+public class TellDemand extends BatchedCounter<TellDemand.Kind, TellDemand.Sum> {
 
     /// Of latitude and longitude, in cells of 0.0025°.
     private static final double CELLS_PER_DEGREE = 400;
@@ -76,7 +76,7 @@ public class TellDemand extends Tally<TellDemand.Kind, TellDemand.Sum> {
                 clock.instant().truncatedTo(ChronoUnit.HOURS),
                 reason,
                 index.map().capabilitiesFor(pieces.keySet()).stream()
-                        .map(Words::word)
+                        .map(WireValues::word)
                         .toList());
     }
 

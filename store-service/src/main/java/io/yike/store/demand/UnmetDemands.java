@@ -1,9 +1,9 @@
 package io.yike.store.demand;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.timeOrNull;
-import static io.yike.kit.wire.Words.word;
-import static io.yike.kit.wire.Words.wordOrNull;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.timeOrNull;
+import static io.yike.kit.wire.WireValues.word;
+import static io.yike.kit.wire.WireValues.wordOrNull;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;

@@ -1,6 +1,6 @@
 package io.yike.store.indexing;
 
-import static io.yike.kit.wire.Words.constantOrNull;
+import static io.yike.kit.wire.WireValues.constantOrNull;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.payments.Money;

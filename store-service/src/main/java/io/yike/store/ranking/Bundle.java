@@ -175,7 +175,7 @@ final class Bundle implements StoreTree.Part {
         }
     }
 
-    private long able(Glance glance) {
+    private long able(Prefilter glance) {
         long able = glance.having(stock);
         Instant now = glance.now();
         return now == null || able == 0 ? able : able & taking & openAround(now);

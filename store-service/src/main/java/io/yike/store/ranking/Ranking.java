@@ -100,7 +100,7 @@ public final class Ranking {
 
         private final Wanted wanted;
         private final StoreMap map;
-        private final Glance glance;
+        private final Prefilter glance;
         private final int eligible;
         private final int most;
         private final long soonestCourier;
@@ -109,7 +109,7 @@ public final class Ranking {
         /// A store that promises later is of no interest any more.
         private long latest = Long.MAX_VALUE;
         /// Of those who might have served it, the one that came closest to it.
-        private @Nullable Sketch miss;
+        private @Nullable StraightLineEstimate miss;
 
         Search(Wanted wanted, StoreMap map, int eligible) {
             this.wanted = wanted;
@@ -154,14 +154,14 @@ public final class Ranking {
         @Override
         void meet(Outlet outlet, double metres, boolean mayServe) {
             double exact = outlet.store().profile().point().metresTo(wanted.destination());
-            if (!Sketch.isReached(wanted, outlet.store(), exact)) {
+            if (!StraightLineEstimate.isReached(wanted, outlet.store(), exact)) {
                 return;
             }
-            Sketch figures = figure(wanted, outlet, exact);
+            StraightLineEstimate figures = figure(wanted, outlet, exact);
             if (figures.promiseSeconds() > latest) {
                 return;
             }
-            Sketch sketch = figures.seen(wanted);
+            StraightLineEstimate sketch = figures.seen(wanted);
             if (sketch.reason() == null) {
                 hopeful.add(sketch);
                 latest = hopeful.latest();
@@ -172,12 +172,12 @@ public final class Ranking {
         }
 
         List<Candidate> decide() {
-            List<Sketch> best = hopeful.sorted();
+            List<StraightLineEstimate> best = hopeful.sorted();
             if (hopeful.isFull()) {
-                List<Sketch> nearer = missed(MOST_NEARER, best.getFirst().metres());
+                List<StraightLineEstimate> nearer = missed(MOST_NEARER, best.getFirst().metres());
                 return Ranking.this.decide(wanted, best, nearer, null, Math.min(eligible, most - nearer.size()), most);
             }
-            List<Sketch> unable = missed(most, Double.POSITIVE_INFINITY);
+            List<StraightLineEstimate> unable = missed(most, Double.POSITIVE_INFINITY);
             if (best.isEmpty() && unable.isEmpty()) {
                 unable = map.near(wanted.destination(), NEIGHBOURHOOD_METRES).stream()
                         .limit(most)
@@ -189,14 +189,14 @@ public final class Ranking {
             return Ranking.this.decide(wanted, best, unable, this::nearestMiss, eligible, most);
         }
 
-        private List<Sketch> missed(int some, double closerThan) {
+        private List<StraightLineEstimate> missed(int some, double closerThan) {
             Misses misses = new Misses(wanted, some, closerThan);
             map.visit(wanted.destination(), glance, false, misses);
             return misses.sorted();
         }
 
         /// Of all that reach the place, not only of the nearest: nobody serves the order, and somebody will ask why.
-        private @Nullable Sketch nearestMiss() {
+        private @Nullable StraightLineEstimate nearestMiss() {
             NearestMiss nearest = new NearestMiss(wanted, miss);
             map.visit(wanted.destination(), glance, false, nearest);
             return nearest.found;
@@ -220,7 +220,7 @@ public final class Ranking {
         ///
         /// @param sketch null if a glance was enough to see that
         private record Miss(
-                Outlet outlet, double metres, @Nullable Sketch sketch) implements Comparable<Miss> {
+                Outlet outlet, double metres, @Nullable StraightLineEstimate sketch) implements Comparable<Miss> {
 
             @Override
             public int compareTo(Miss other) {
@@ -238,8 +238,8 @@ public final class Ranking {
 
         @Override
         void meet(Outlet outlet, double metres, boolean mayServe) {
-            Sketch sketch = mayServe ? sketch(wanted, outlet, metres) : null;
-            if ((sketch != null && sketch.reason() == null) || !Sketch.isReached(wanted, outlet.store(), metres)) {
+            StraightLineEstimate sketch = mayServe ? sketch(wanted, outlet, metres) : null;
+            if ((sketch != null && sketch.reason() == null) || !StraightLineEstimate.isReached(wanted, outlet.store(), metres)) {
                 return;
             }
             // Near ones are met first, so this is close to the end.
@@ -258,10 +258,10 @@ public final class Ranking {
         }
 
         /// The nearest first. One that has become able meanwhile is not told of.
-        List<Sketch> sorted() {
-            List<Sketch> sketches = new ArrayList<>(nearestFirst.size());
+        List<StraightLineEstimate> sorted() {
+            List<StraightLineEstimate> sketches = new ArrayList<>(nearestFirst.size());
             for (Miss miss : nearestFirst) {
-                Sketch sketch = miss.sketch() == null ? sketch(wanted, miss.outlet(), miss.metres()) : miss.sketch();
+                StraightLineEstimate sketch = miss.sketch() == null ? sketch(wanted, miss.outlet(), miss.metres()) : miss.sketch();
                 if (sketch.reason() != null) {
                     sketches.add(sketch);
                 }
@@ -274,10 +274,10 @@ public final class Ranking {
     private final class NearestMiss extends StoreTree.Seeker {
 
         private final Wanted wanted;
-        private @Nullable Sketch found;
+        private @Nullable StraightLineEstimate found;
 
         /// @param found the one of all others
-        NearestMiss(Wanted wanted, @Nullable Sketch found) {
+        NearestMiss(Wanted wanted, @Nullable StraightLineEstimate found) {
             this.wanted = wanted;
             this.found = found;
             this.within = farthest();
@@ -303,9 +303,9 @@ public final class Ranking {
             if (mayServe) {
                 return;
             }
-            Sketch sketch = sketch(wanted, outlet);
+            StraightLineEstimate sketch = sketch(wanted, outlet);
             if (sketch.reason() != null
-                    && Sketch.isReached(wanted, sketch.store(), sketch.metres())
+                    && StraightLineEstimate.isReached(wanted, sketch.store(), sketch.metres())
                     && (found == null || sketch.isNearerMissThan(found))) {
                 found = sketch;
                 within = farthest();
@@ -315,7 +315,7 @@ public final class Ranking {
 
     /// The one store alone, however far it is.
     public Candidate judge(Wanted wanted, Outlet outlet) {
-        Sketch sketch = sketch(wanted, outlet);
+        StraightLineEstimate sketch = sketch(wanted, outlet);
         return sketch.reason() == null
                 ? decide(wanted, List.of(sketch), List.of(), null, 1, 1).getFirst()
                 : sketch.passedOver(sketch.reason());
@@ -323,13 +323,13 @@ public final class Ranking {
 
     /// The figures of the one store, able or not.
     public Candidate figures(Wanted wanted, Outlet outlet) {
-        Sketch sketch = sketch(wanted, outlet);
+        StraightLineEstimate sketch = sketch(wanted, outlet);
         return sketch.figures(wanted, waysOf(wanted, List.of(sketch)).getFirst());
     }
 
     /// The same by the straight line: a transaction has no time to ask an engine.
     public Candidate estimate(Wanted wanted, Outlet outlet) {
-        Sketch sketch = sketch(wanted, outlet);
+        StraightLineEstimate sketch = sketch(wanted, outlet);
         return sketch.figures(wanted, STRAIGHT_LINE.over(sketch.metres(), mode(wanted)));
     }
 
@@ -337,9 +337,9 @@ public final class Ranking {
     /// @param mostEligible of so many candidates
     private List<Candidate> decide(
             Wanted wanted,
-            List<Sketch> hopeful,
-            List<Sketch> unable,
-            @Nullable Supplier<@Nullable Sketch> nearestMiss,
+            List<StraightLineEstimate> hopeful,
+            List<StraightLineEstimate> unable,
+            @Nullable Supplier<@Nullable StraightLineEstimate> nearestMiss,
             int mostEligible,
             int most) {
         List<Candidate> eligible = new ArrayList<>(hopeful.size());
@@ -350,7 +350,7 @@ public final class Ranking {
             (candidate.isEligible() ? eligible : tooLate).add(candidate);
         }
         List<Candidate> passedOver = new ArrayList<>(tooLate);
-        for (Sketch sketch : unable) {
+        for (StraightLineEstimate sketch : unable) {
             passedOver.add(sketch.passedOver(Objects.requireNonNull(sketch.reason())));
         }
         eligible.sort(BEST_FIRST);
@@ -368,7 +368,7 @@ public final class Ranking {
             candidates.subList(most, candidates.size()).clear();
         }
         if (eligible.isEmpty() && nearestMiss != null) {
-            Sketch miss = nearestMiss.get();
+            StraightLineEstimate miss = nearestMiss.get();
             if (miss != null) {
                 tooLate.add(miss.passedOver(Objects.requireNonNull(miss.reason())));
             }
@@ -381,7 +381,7 @@ public final class Ranking {
         return List.copyOf(candidates);
     }
 
-    private List<TravelTime> waysOf(Wanted wanted, List<Sketch> sketches) {
+    private List<TravelTime> waysOf(Wanted wanted, List<StraightLineEstimate> sketches) {
         if (sketches.isEmpty()) {
             return List.of();
         }
@@ -390,7 +390,7 @@ public final class Ranking {
             return List.of(travelTimes.between(start, wanted.destination(), mode(wanted)));
         }
         List<Coordinate> starts = new ArrayList<>(sketches.size());
-        for (Sketch sketch : sketches) {
+        for (StraightLineEstimate sketch : sketches) {
             starts.add(sketch.store().profile().point());
         }
         List<TravelTime> ways = new ArrayList<>(sketches.size());
@@ -400,24 +400,24 @@ public final class Ranking {
         return ways;
     }
 
-    private Sketch sketch(Wanted wanted, Outlet outlet) {
+    private StraightLineEstimate sketch(Wanted wanted, Outlet outlet) {
         return sketch(wanted, outlet, outlet.store().profile().point().metresTo(wanted.destination()));
     }
 
-    private Sketch sketch(Wanted wanted, Outlet outlet, double metres) {
+    private StraightLineEstimate sketch(Wanted wanted, Outlet outlet, double metres) {
         return figure(wanted, outlet, metres).seen(wanted);
     }
 
     /// The figures alone; whether the store is able costs more to find out.
-    private Sketch figure(Wanted wanted, Outlet outlet, double metres) {
+    private StraightLineEstimate figure(Wanted wanted, Outlet outlet, double metres) {
         Profile profile = outlet.store().profile();
         long travel = STRAIGHT_LINE.over(metres, mode(wanted)).duration().toSeconds();
         long courier = switch (wanted.fulfilment()) {
             case PICKUP -> travel;
             case DELIVERY -> couriers.expectedArrival(profile.point()).toSeconds();
         };
-        return new Sketch(
-                outlet, metres, courier, travel, Sketch.promised(wanted, profile, courier, travel), Goods.UNSEEN);
+        return new StraightLineEstimate(
+                outlet, metres, courier, travel, StraightLineEstimate.promised(wanted, profile, courier, travel), Goods.UNSEEN);
     }
 
     /// Whether the store may sell an item with these needs at that time.
@@ -444,16 +444,16 @@ public final class Ranking {
     private static final class Foremost {
 
         private final int most;
-        private final PriorityQueue<Sketch> lastOnTop = new PriorityQueue<>(Sketch.BEST_FIRST.reversed());
+        private final PriorityQueue<StraightLineEstimate> lastOnTop = new PriorityQueue<>(StraightLineEstimate.BEST_FIRST.reversed());
 
         Foremost(int most) {
             this.most = most;
         }
 
-        void add(Sketch sketch) {
+        void add(StraightLineEstimate sketch) {
             if (!isFull()) {
                 lastOnTop.add(sketch);
-            } else if (Sketch.BEST_FIRST.compare(sketch, last()) < 0) {
+            } else if (StraightLineEstimate.BEST_FIRST.compare(sketch, last()) < 0) {
                 lastOnTop.poll();
                 lastOnTop.add(sketch);
             }
@@ -468,13 +468,13 @@ public final class Ranking {
             return isFull() && last().missingPieces() == 0 ? last().promiseSeconds() : Long.MAX_VALUE;
         }
 
-        Sketch last() {
+        StraightLineEstimate last() {
             return Objects.requireNonNull(lastOnTop.peek());
         }
 
-        List<Sketch> sorted() {
-            List<Sketch> sorted = new ArrayList<>(lastOnTop);
-            sorted.sort(Sketch.BEST_FIRST);
+        List<StraightLineEstimate> sorted() {
+            List<StraightLineEstimate> sorted = new ArrayList<>(lastOnTop);
+            sorted.sort(StraightLineEstimate.BEST_FIRST);
             return sorted;
         }
     }

@@ -124,12 +124,12 @@ public final class StoreMap {
     }
 
     /// Comes to the stores around a place, to near ones first.
-    void visit(Coordinate place, @Nullable Glance glance, boolean able, StoreTree.Seeker seeker) {
+    void visit(Coordinate place, @Nullable Prefilter glance, boolean able, StoreTree.Seeker seeker) {
         tree.visit(place, glance, able, seeker);
     }
 
     /// What a store must have of what is wanted, in any case.
-    Glance glance(Wanted wanted) {
+    Prefilter glance(Wanted wanted) {
         int[] required = new int[wanted.needs().size()];
         int count = 0;
         boolean known = true;
@@ -140,7 +140,7 @@ public final class StoreMap {
                 required[count++] = article;
             }
         }
-        return new Glance(Arrays.copyOf(required, count), known, wanted.window() == null ? wanted.now() : null);
+        return new Prefilter(Arrays.copyOf(required, count), known, wanted.window() == null ? wanted.now() : null);
     }
 
     /// Those within the straight line, nearest first.

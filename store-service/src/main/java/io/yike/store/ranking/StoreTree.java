@@ -110,11 +110,11 @@ final class StoreTree {
         abstract void meet(Outlet outlet, double metres, boolean mayServe);
     }
 
-    record Look(Spot from, @Nullable Glance glance, boolean able, Seeker seeker) {}
+    record Look(Spot from, @Nullable Prefilter glance, boolean able, Seeker seeker) {}
 
     /// @param glance null if nothing speaks against a store at once
     /// @param able only those who may serve by that glance
-    void visit(Coordinate place, @Nullable Glance glance, boolean able, Seeker seeker) {
+    void visit(Coordinate place, @Nullable Prefilter glance, boolean able, Seeker seeker) {
         Part all = whole;
         if (all != null) {
             visit(all, new Look(Spot.of(place), glance, able, seeker));

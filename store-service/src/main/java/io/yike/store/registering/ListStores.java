@@ -1,6 +1,6 @@
 package io.yike.store.registering;
 
-import static io.yike.kit.wire.Words.constant;
+import static io.yike.kit.wire.WireValues.constant;
 
 import io.yike.contracts.event.Point;
 import io.yike.contracts.event.StoreListed;
@@ -10,7 +10,7 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.OpeningHours;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.store.registering.domain.Availability;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -96,7 +96,7 @@ class ListStores {
                 row.text("name"),
                 row.text("address"),
                 new Point(row.real("latitude"), row.real("longitude")),
-                Words.week(json.readValue(row.text("hours"), OpeningHours.class)),
+                WireValues.week(json.readValue(row.text("hours"), OpeningHours.class)),
                 json.readTree(row.text("capabilities"))
                         .valueStream()
                         .map(ListStores::word)

@@ -1,8 +1,8 @@
 package io.yike.store.registering;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.timeOrNull;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.timeOrNull;
+import static io.yike.kit.wire.WireValues.word;
 import static java.util.stream.Collectors.toMap;
 
 import io.yike.kit.jdbc.Row;

@@ -1,6 +1,6 @@
 package io.yike.store.routing;
 
-import static io.yike.kit.wire.Words.constantOrNull;
+import static io.yike.kit.wire.WireValues.constantOrNull;
 
 import io.yike.contracts.event.MissingLine;
 import io.yike.kit.jdbc.Row;

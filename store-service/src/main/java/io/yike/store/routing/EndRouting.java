@@ -1,6 +1,6 @@
 package io.yike.store.routing;
 
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.store.demand.TellDemand;
 import io.yike.store.demand.UnmetDemands;

@@ -1,6 +1,6 @@
 package io.yike.store.routing;
 
-import static io.yike.kit.wire.Words.constant;
+import static io.yike.kit.wire.WireValues.constant;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.payments.Money;

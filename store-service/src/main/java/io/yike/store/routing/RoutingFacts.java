@@ -1,7 +1,7 @@
 package io.yike.store.routing;
 
-import static io.yike.kit.wire.Words.word;
-import static io.yike.kit.wire.Words.wordOrNull;
+import static io.yike.kit.wire.WireValues.word;
+import static io.yike.kit.wire.WireValues.wordOrNull;
 
 import io.yike.contracts.event.BagLoad;
 import io.yike.contracts.event.Candidate.Verdict;

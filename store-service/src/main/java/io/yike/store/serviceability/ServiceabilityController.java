@@ -1,7 +1,7 @@
 package io.yike.store.serviceability;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.word;
 import static io.yike.store.wire.Wire.coordinate;
 import static io.yike.store.wire.Wire.money;
 import static io.yike.store.wire.Wire.point;

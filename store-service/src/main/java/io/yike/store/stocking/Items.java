@@ -1,7 +1,7 @@
 package io.yike.store.stocking;
 
-import static io.yike.kit.wire.Words.constantOrNull;
-import static io.yike.kit.wire.Words.wordOrNull;
+import static io.yike.kit.wire.WireValues.constantOrNull;
+import static io.yike.kit.wire.WireValues.wordOrNull;
 
 import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;

@@ -1,6 +1,6 @@
 package io.yike.store.wire;
 
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.contracts.store.model.CandidateJson;
 import io.yike.contracts.store.model.PassedOverReasonJson;

@@ -7,7 +7,7 @@ import io.yike.contracts.store.model.MoneyJson;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
@@ -20,7 +20,7 @@ public final class Wire {
 
     public static Datum datum(String name) {
         for (Datum datum : Datum.values()) {
-            if (Words.word(datum).equals(name)) {
+            if (WireValues.word(datum).equals(name)) {
                 return datum;
             }
         }
@@ -30,7 +30,7 @@ public final class Wire {
     public static Coordinate coordinate(GeoPointJson wire) {
         Datum datum = wire.getDatum() == null
                 ? Datum.WGS84
-                : Words.constant(Datum.class, wire.getDatum().getValue());
+                : WireValues.constant(Datum.class, wire.getDatum().getValue());
         return datum.toWgs84(wire.getLat(), wire.getLng());
     }
 
@@ -43,11 +43,11 @@ public final class Wire {
     }
 
     public static CapabilityJson capability(Enum<?> capability) {
-        return CapabilityJson.fromValue(Words.word(capability));
+        return CapabilityJson.fromValue(WireValues.word(capability));
     }
 
     public static LicenceJson licence(Enum<?> licence) {
-        return LicenceJson.fromValue(Words.word(licence));
+        return LicenceJson.fromValue(WireValues.word(licence));
     }
 
     /// The `If-Match` of the request is out of date.

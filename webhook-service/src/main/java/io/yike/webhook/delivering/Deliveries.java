@@ -2,7 +2,7 @@ package io.yike.webhook.delivering;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.step.LeasedSteps;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.WebhookSettings;
 import io.yike.webhook.delivering.domain.Answer;
 import io.yike.webhook.delivering.domain.Delivery;
@@ -12,7 +12,7 @@ import io.yike.webhook.publishing.EventLog;
 import io.yike.webhook.publishing.domain.FeedPage.Seen;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.Types;
-import io.yike.webhook.wire.Likes;
+import io.yike.webhook.wire.LikePatterns;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -266,7 +266,7 @@ public class Deliveries {
                 .param("id", delivery.id())
                 .param("number", attempt)
                 .param("at", Row.utc(at))
-                .param("outcome", Words.word(answer.outcome()))
+                .param("outcome", WireValues.word(answer.outcome()))
                 .param("status", answer.status())
                 .param("latency", Math.toIntExact(Math.min(answer.latency().toMillis(), Integer.MAX_VALUE)))
                 .update();
@@ -364,8 +364,8 @@ public class Deliveries {
                 .param("party", lane.party().toString())
                 .param("from", Row.utc(from))
                 .param("until", Row.utc(until))
-                .param("taken", Likes.of(lane.types()))
-                .param("wanted", Likes.of(types))
+                .param("taken", LikePatterns.of(lane.types()))
+                .param("wanted", LikePatterns.of(types))
                 .param("subject", subject)
                 .param("all", all)
                 .param("limit", limit)

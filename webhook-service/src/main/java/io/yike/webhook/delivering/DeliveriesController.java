@@ -17,7 +17,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.delivering.DeliveryRecords.Entry;
 import io.yike.webhook.delivering.DeliveryRecords.Filter;
 import io.yike.webhook.delivering.ResendEvents.Range;
@@ -77,8 +77,8 @@ class DeliveriesController implements DeliveriesApi {
                 chosen(types),
                 subject,
                 state == null ? null : state.getValue(),
-                Words.instantOrNull("from", from),
-                Words.instantOrNull("until", until));
+                WireValues.instantOrNull("from", from),
+                WireValues.instantOrNull("until", until));
         Cursor after = Page.after(cursor);
         Page<Entry> page = Page.of(
                 limit,
@@ -133,7 +133,7 @@ class DeliveriesController implements DeliveriesApi {
         return idempotency.once("resendEvents", idempotencyKey, List.of(endpointId, request), ResendJson.class, () -> {
             ResendAnswer.Queued queued = queued(resendEvents.resend(endpointId, range));
             return ResponseEntity.accepted()
-                    .body(new ResendJson(endpointId, queued.events()).lastAt(Words.timeOrNull(queued.lastAt())));
+                    .body(new ResendJson(endpointId, queued.events()).lastAt(WireValues.timeOrNull(queued.lastAt())));
         });
     }
 
@@ -147,8 +147,8 @@ class DeliveriesController implements DeliveriesApi {
             throw Parties.refused("unknown_event_type", "Unknown event type", "types[" + place + "]");
         });
         return new Range(
-                Words.instant("from", request.getFrom()),
-                Words.instant("until", request.getUntil()),
+                WireValues.instant("from", request.getFrom()),
+                WireValues.instant("until", request.getUntil()),
                 types,
                 request.getSubject(),
                 request.getInclude() == ResendRequestJson.IncludeEnum.ALL);
@@ -200,20 +200,20 @@ class DeliveriesController implements DeliveriesApi {
                                 entry.type(),
                                 entry.subject(),
                                 entry.sequence(),
-                                Words.time(entry.time())),
+                                WireValues.time(entry.time())),
                         DeliveryRecordStateJson.fromValue(entry.state()),
                         entry.attempts(),
-                        Words.time(entry.createdAt()))
-                .nextAttemptAt(Words.timeOrNull(entry.nextAt()))
-                .endedAt(Words.timeOrNull(entry.endedAt()))
+                        WireValues.time(entry.createdAt()))
+                .nextAttemptAt(WireValues.timeOrNull(entry.nextAt()))
+                .endedAt(WireValues.timeOrNull(entry.endedAt()))
                 .lastAttempt(last == null ? null : attempt(last));
     }
 
     private static AttemptJson attempt(DeliveryRecords.Attempt attempt) {
         return new AttemptJson(
                         attempt.number(),
-                        Words.time(attempt.at()),
-                        AttemptOutcomeJson.fromValue(Words.word(attempt.outcome())),
+                        WireValues.time(attempt.at()),
+                        AttemptOutcomeJson.fromValue(WireValues.word(attempt.outcome())),
                         attempt.latencyMillis())
                 .status(attempt.status());
     }

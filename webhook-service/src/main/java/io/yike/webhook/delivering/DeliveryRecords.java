@@ -1,11 +1,11 @@
 package io.yike.webhook.delivering;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.delivering.domain.Answer.CallOutcome;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.Types;
-import io.yike.webhook.wire.Likes;
+import io.yike.webhook.wire.LikePatterns;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -98,7 +98,7 @@ public class DeliveryRecords {
                                 ? new String[0]
                                 : parties.stream().map(Party::toString).toArray(String[]::new))
                 .param("endpoint", filter.endpointId())
-                .param("types", Likes.of(filter.types()))
+                .param("types", LikePatterns.of(filter.types()))
                 .param("subject", filter.subject())
                 .param("state", filter.state())
                 .param("from", utc(filter.from()))
@@ -157,7 +157,7 @@ public class DeliveryRecords {
         return new Attempt(
                 row.integer("number"),
                 row.instant("at"),
-                Words.constant(CallOutcome.class, row.text("outcome")),
+                WireValues.constant(CallOutcome.class, row.text("outcome")),
                 row.findInteger("status").orElse(null),
                 row.integer("latency_millis"));
     }

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.yike.kit.step.LeasedSteps;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.WebhookSettings;
 import io.yike.webhook.delivering.Deliveries.Leased;
 import io.yike.webhook.delivering.SendDelivery.Sent;
@@ -66,7 +66,7 @@ class DeliverySteps {
     private Timer calls(Answer.CallOutcome outcome) {
         return Timer.builder("yike.webhook.calls")
                 .description("HTTP requests to webhook endpoints")
-                .tag("outcome", Words.word(outcome))
+                .tag("outcome", WireValues.word(outcome))
                 .register(meters);
     }
 

@@ -5,7 +5,7 @@ import io.yike.webhook.WebhookSettings;
 import io.yike.webhook.delivering.Deliveries.Queued;
 import io.yike.webhook.delivering.Deliveries.Subscriber;
 import io.yike.webhook.publishing.EventLog.Placed;
-import io.yike.webhook.publishing.PlaceEvents;
+import io.yike.webhook.publishing.SequenceEvents;
 import io.yike.webhook.publishing.domain.EventType;
 import io.yike.webhook.publishing.domain.Party;
 import java.time.Instant;
@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /// Makes a delivery of each event that is published, for each endpoint that takes it, in the same transaction.
 @Component
-class QueueDeliveries implements PlaceEvents.Follower {
+class QueueDeliveries implements SequenceEvents.Follower {
 
     private final Deliveries deliveries;
     private final WebhookSettings settings;

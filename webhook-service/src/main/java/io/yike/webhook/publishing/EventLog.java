@@ -1,15 +1,15 @@
 package io.yike.webhook.publishing;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.publishing.domain.FeedPage;
 import io.yike.webhook.publishing.domain.FeedPage.Seen;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.PublicEvent;
-import io.yike.webhook.publishing.domain.Sight;
-import io.yike.webhook.publishing.domain.Told;
+import io.yike.webhook.publishing.domain.Visibility;
+import io.yike.webhook.publishing.domain.Recipient;
 import io.yike.webhook.publishing.domain.Types;
-import io.yike.webhook.wire.Likes;
+import io.yike.webhook.wire.LikePatterns;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -72,13 +72,13 @@ public class EventLog {
                         row.number("sequence"),
                         row.instant("occurred_at"),
                         EventData.read(row.text("data"))),
-                Words.constant(Sight.class, row.text("sight"))));
+                WireValues.constant(Visibility.class, row.text("sight"))));
     }
 
     /// Adds an event. It has no position until it is placed, and nobody is told before.
     ///
     /// @return false if it stands in the log already
-    public boolean add(PublicEvent event, List<Told> audience, Instant now) {
+    public boolean add(PublicEvent event, List<Recipient> audience, Instant now) {
         int added = jdbc.sql("""
                         insert into published_event
                             (id, type, source, subject, sequence, occurred_at, data, parties, sights, taken_at)
@@ -97,7 +97,7 @@ public class EventLog {
                         audience.stream().map(told -> told.party().toString()).toArray(String[]::new))
                 .param(
                         "sights",
-                        audience.stream().map(told -> Words.word(told.sight())).toArray(String[]::new))
+                        audience.stream().map(told -> WireValues.word(told.sight())).toArray(String[]::new))
                 .param("now", Row.utc(now))
                 .update();
         // What another instance's transaction committed is found by looking.
@@ -230,7 +230,7 @@ public class EventLog {
                 .param("party", question.party().toString())
                 .param("after", question.after())
                 .param("last", last)
-                .param("types", Likes.of(question.types()))
+                .param("types", LikePatterns.of(question.types()))
                 .param("subject", question.subject())
                 .param("limit", question.limit())
                 .query((row, number) -> new Item(row.getLong("place"), seenIn(row, number)))

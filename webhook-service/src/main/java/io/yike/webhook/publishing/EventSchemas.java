@@ -1,10 +1,10 @@
 package io.yike.webhook.publishing;
 
 import io.yike.contracts.webhook.model.EventJson;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.WebhookSettings;
 import io.yike.webhook.publishing.domain.FeedPage.Seen;
-import io.yike.webhook.publishing.domain.FieldSight;
+import io.yike.webhook.publishing.domain.FieldVisibility;
 import io.yike.webhook.publishing.domain.PublicEvent;
 import java.net.URI;
 import org.springframework.stereotype.Component;
@@ -31,9 +31,9 @@ public class EventSchemas {
                         event.source(),
                         event.subject(),
                         event.sequence(),
-                        Words.time(event.time()),
+                        WireValues.time(event.time()),
                         EventJson.DatacontenttypeEnum.APPLICATION_JSON,
-                        FieldSight.project(event.data(), seen.sight()))
+                        FieldVisibility.project(event.data(), seen.sight()))
                 .dataschema(URI.create(folder + event.type() + ".json"));
     }
 }

@@ -9,7 +9,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.publishing.EventLog.Question;
 import io.yike.webhook.publishing.domain.EventType;
 import io.yike.webhook.publishing.domain.FeedPage;
@@ -91,7 +91,7 @@ class EventsController implements EventsApi {
     /// that has since been put back to an earlier state.
     private long after(Party reader, @Nullable String cursor, @Nullable OffsetDateTime from) {
         if (cursor == null) {
-            return from == null ? 0 : log.before(reader, Words.instant("from", from));
+            return from == null ? 0 : log.before(reader, WireValues.instant("from", from));
         }
         long after = FeedCursor.parse(reader, cursor);
         if (log.isExpired(after)) {

@@ -13,13 +13,13 @@ class PlacingLoop extends Loop {
     /// What one order causes comes in bursts: published together, it takes a third of the statements.
     private static final Duration GATHERED_FOR = Duration.ofMillis(100);
 
-    private final PlaceEvents placeEvents;
+    private final SequenceEvents placeEvents;
     private final EventLog events;
     private final FeedNews news;
     private final Duration every;
     private boolean placed;
 
-    PlacingLoop(PlaceEvents placeEvents, EventLog events, FeedNews news, WebhookSettings settings) {
+    PlacingLoop(SequenceEvents placeEvents, EventLog events, FeedNews news, WebhookSettings settings) {
         super("placing");
         this.placeEvents = placeEvents;
         this.events = events;

@@ -8,8 +8,8 @@ import io.yike.webhook.publishing.domain.KnownOrder;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.PublicEvent;
 import io.yike.webhook.publishing.domain.Recording;
-import io.yike.webhook.publishing.domain.Sight;
-import io.yike.webhook.publishing.domain.Told;
+import io.yike.webhook.publishing.domain.Visibility;
+import io.yike.webhook.publishing.domain.Recipient;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public class RecordEvent {
             case OWNER ->
                 add(
                         event,
-                        List.of(new Told(Party.parse(String.valueOf(event.data().get("party"))), Sight.WHOLE)));
+                        List.of(new Recipient(Party.parse(String.valueOf(event.data().get("party"))), Visibility.WHOLE)));
         };
     }
 
@@ -123,7 +123,7 @@ public class RecordEvent {
                 : delivery;
     }
 
-    private Recording add(PublicEvent event, List<Told> audience) {
+    private Recording add(PublicEvent event, List<Recipient> audience) {
         if (audience.isEmpty()) {
             return new Recording.Ignored("the event has no external recipient");
         }

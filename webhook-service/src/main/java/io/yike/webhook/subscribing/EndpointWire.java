@@ -4,7 +4,7 @@ import io.yike.contracts.webhook.model.DisabledJson;
 import io.yike.contracts.webhook.model.EndpointJson;
 import io.yike.contracts.webhook.model.EndpointStateJson;
 import io.yike.contracts.webhook.model.SecretStateJson;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.subscribing.domain.Endpoint;
 import io.yike.webhook.subscribing.domain.EndpointState;
 import io.yike.webhook.subscribing.domain.Secret;
@@ -24,19 +24,19 @@ final class EndpointWire {
                         endpoint.target().url().toString(),
                         endpoint.target().types().patterns(),
                         EndpointStateJson.fromValue(endpoint.state().word()),
-                        Words.time(endpoint.createdAt()),
-                        Words.time(endpoint.changedAt()),
+                        WireValues.time(endpoint.createdAt()),
+                        WireValues.time(endpoint.changedAt()),
                         signing.reversed().stream().map(EndpointWire::secret).toList())
                 .description(endpoint.target().description())
-                .failingSince(Words.timeOrNull(failingSince));
+                .failingSince(WireValues.timeOrNull(failingSince));
         if (endpoint.state() instanceof EndpointState.Disabled(var why, Instant at)) {
-            wire.disabled(new DisabledJson(DisabledJson.ReasonEnum.fromValue(Words.word(why)), Words.time(at)));
+            wire.disabled(new DisabledJson(DisabledJson.ReasonEnum.fromValue(WireValues.word(why)), WireValues.time(at)));
         }
         return wire;
     }
 
     private static SecretStateJson secret(Secret secret) {
-        return new SecretStateJson(secret.number(), Words.time(secret.createdAt()))
-                .endsAt(Words.timeOrNull(secret.endsAt()));
+        return new SecretStateJson(secret.number(), WireValues.time(secret.createdAt()))
+                .endsAt(WireValues.timeOrNull(secret.endsAt()));
     }
 }

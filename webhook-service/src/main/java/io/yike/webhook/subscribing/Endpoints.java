@@ -1,7 +1,7 @@
 package io.yike.webhook.subscribing;
 
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.WebhookSettings;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.Types;
@@ -151,7 +151,7 @@ public class Endpoints {
                 .param("types", endpoint.target().types().patterns().toArray(String[]::new))
                 .param("description", endpoint.target().description())
                 .param("state", endpoint.state().word())
-                .param("disabledWhy", disabled == null ? null : Words.word(disabled.why()))
+                .param("disabledWhy", disabled == null ? null : WireValues.word(disabled.why()))
                 .param("disabledAt", disabled == null ? null : Row.utc(disabled.at()))
                 .param("version", endpoint.version())
                 .param("told", endpoint.told())
@@ -273,7 +273,7 @@ public class Endpoints {
             case "paused" -> new EndpointState.Paused();
             case "disabled" ->
                 new EndpointState.Disabled(
-                        Words.constant(EndpointState.EndpointFault.class, row.text("disabled_why")),
+                        WireValues.constant(EndpointState.EndpointFault.class, row.text("disabled_why")),
                         row.instant("disabled_at"));
             default -> throw new IllegalStateException("Unknown endpoint state");
         };

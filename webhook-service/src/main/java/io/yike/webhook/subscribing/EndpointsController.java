@@ -18,7 +18,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.Types;
 import io.yike.webhook.subscribing.domain.Endpoint;
@@ -174,7 +174,7 @@ class EndpointsController implements EndpointsApi {
                         kept.endpointId(),
                         kept.number(),
                         secret(kept.endpointId(), kept.number()),
-                        Words.time(kept.formerEndAt())));
+                        WireValues.time(kept.formerEndAt())));
     }
 
     @Override
@@ -201,7 +201,7 @@ class EndpointsController implements EndpointsApi {
 
     private static ProblemException refused(EndpointRefusal refusal) {
         return new ProblemException(Problem.conflict(
-                Words.word(refusal),
+                WireValues.word(refusal),
                 switch (refusal) {
                     case ENDPOINT_DISABLED -> "The endpoint is disabled";
                     case TOO_MANY_SECRETS -> "The endpoint has too many valid secrets";
@@ -217,7 +217,7 @@ class EndpointsController implements EndpointsApi {
                 switch (EndpointUrl.parse(url, rules)) {
                     case Parsed.Good(EndpointUrl good) -> good;
                     case Parsed.Bad(EndpointUrl.UrlFault why) ->
-                        throw Parties.refused(Words.word(why), title(why), "url");
+                        throw Parties.refused(WireValues.word(why), title(why), "url");
                 },
                 types,
                 description);

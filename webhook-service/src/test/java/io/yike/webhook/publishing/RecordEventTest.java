@@ -8,8 +8,8 @@ import io.yike.webhook.publishing.domain.KnownOrder;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.PublicEvent;
 import io.yike.webhook.publishing.domain.Recording;
-import io.yike.webhook.publishing.domain.Sight;
-import io.yike.webhook.publishing.domain.Told;
+import io.yike.webhook.publishing.domain.Visibility;
+import io.yike.webhook.publishing.domain.Recipient;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -51,7 +51,7 @@ class RecordEventTest {
     private static final JdbcClient NO_DATABASE = JdbcClient.create(new SimpleDriverDataSource());
 
     private final Known known = new Known();
-    private final Map<UUID, Map<Party, Sight>> log = new LinkedHashMap<>();
+    private final Map<UUID, Map<Party, Visibility>> log = new LinkedHashMap<>();
     private final Set<Party> forgotten = new HashSet<>();
     private final RecordEvent recordEvent = new RecordEvent(new Log(), known, Clock.fixed(NOW, ZoneOffset.UTC));
 
@@ -59,7 +59,7 @@ class RecordEventTest {
     void tellsTheBuyersOfAnOrderThatIsPlaced() {
         assertThat(told(EventType.ORDER_PLACED, 1, placed()))
                 .containsExactlyInAnyOrderEntriesOf(
-                        Map.of(Party.platform(PLATFORM), Sight.BUYER, Party.resident(RESIDENT), Sight.BUYER));
+                        Map.of(Party.platform(PLATFORM), Visibility.BUYER, Party.resident(RESIDENT), Visibility.BUYER));
     }
 
     @Test
@@ -67,32 +67,32 @@ class RecordEventTest {
         forgotten.add(Party.resident(RESIDENT));
 
         assertThat(told(EventType.ORDER_PLACED, 1, placed()))
-                .containsOnly(Map.entry(Party.platform(PLATFORM), Sight.BUYER));
+                .containsOnly(Map.entry(Party.platform(PLATFORM), Visibility.BUYER));
         assertThat(known.findOrder(ORDER).orElseThrow().residentId()).isNull();
     }
 
     @Test
     void tellsACounterAllOfItsOwnOrders() {
         assertThat(told(EventType.ORDER_PLACED, 1, Map.of("orderId", ORDER, "kind", "counter", "storeId", STORE)))
-                .containsOnly(Map.entry(Party.store(STORE), Sight.WHOLE));
+                .containsOnly(Map.entry(Party.store(STORE), Visibility.WHOLE));
         assertThat(told(EventType.ORDER_AUTHORISED, 2, Map.of("orderId", ORDER)))
-                .containsOnly(Map.entry(Party.store(STORE), Sight.WHOLE));
+                .containsOnly(Map.entry(Party.store(STORE), Visibility.WHOLE));
         assertThat(told(EventType.ORDER_COMPLETED, 3, Map.of("orderId", ORDER, "storeId", STORE)))
-                .containsOnly(Map.entry(Party.store(STORE), Sight.WHOLE));
+                .containsOnly(Map.entry(Party.store(STORE), Visibility.WHOLE));
     }
 
     @Test
     void tellsOnlyTheStoreThatAnOfferIsAbout() {
         told(EventType.ORDER_PLACED, 1, placed());
 
-        Map<Party, Sight> first = told(EventType.STORE_OFFER_MADE, 1, Map.of("orderId", ORDER, "storeId", STORE));
-        Map<Party, Sight> declined =
+        Map<Party, Visibility> first = told(EventType.STORE_OFFER_MADE, 1, Map.of("orderId", ORDER, "storeId", STORE));
+        Map<Party, Visibility> declined =
                 told(EventType.STORE_OFFER_DECLINED, 2, Map.of("orderId", ORDER, "storeId", STORE));
-        Map<Party, Sight> next = told(EventType.STORE_OFFER_MADE, 3, Map.of("orderId", ORDER, "storeId", OTHER_STORE));
+        Map<Party, Visibility> next = told(EventType.STORE_OFFER_MADE, 3, Map.of("orderId", ORDER, "storeId", OTHER_STORE));
 
-        assertThat(first).containsEntry(Party.store(STORE), Sight.STORE).doesNotContainKey(Party.store(OTHER_STORE));
-        assertThat(declined).containsEntry(Party.store(STORE), Sight.STORE);
-        assertThat(next).containsEntry(Party.store(OTHER_STORE), Sight.STORE).doesNotContainKey(Party.store(STORE));
+        assertThat(first).containsEntry(Party.store(STORE), Visibility.STORE).doesNotContainKey(Party.store(OTHER_STORE));
+        assertThat(declined).containsEntry(Party.store(STORE), Visibility.STORE);
+        assertThat(next).containsEntry(Party.store(OTHER_STORE), Visibility.STORE).doesNotContainKey(Party.store(STORE));
     }
 
     @Test
@@ -107,7 +107,7 @@ class RecordEventTest {
     @Test
     void tellsTheCityWhatItFindsAndAStoreThatItIsDoubted() {
         assertThat(told(EventType.CIRCLE_GRADED, 1, Map.of("circleId", "north-gate")))
-                .containsOnly(Map.entry(Party.CITY, Sight.WHOLE));
+                .containsOnly(Map.entry(Party.CITY, Visibility.WHOLE));
         assertThat(told(EventType.OUTLET_DOUBTED, 1, Map.of("outletId", UUID.randomUUID(), "storeId", STORE)))
                 .containsOnlyKeys(Party.CITY, Party.store(STORE));
     }
@@ -115,7 +115,7 @@ class RecordEventTest {
     @Test
     void tellsOnlyTheCounterWhatItTookFromItsShelves() {
         assertThat(told(EventType.STORE_COUNTER_RESERVED, 1, Map.of("orderId", ORDER, "storeId", STORE)))
-                .containsOnly(Map.entry(Party.store(STORE), Sight.WHOLE));
+                .containsOnly(Map.entry(Party.store(STORE), Visibility.WHOLE));
     }
 
     @Test
@@ -124,10 +124,10 @@ class RecordEventTest {
 
         assertThat(told(EventType.DELIVERY_CREATED, 1, delivery())).containsOnlyKeys(buyersAndStore());
         assertThat(told(EventType.DELIVERY_ASSIGNED, 2, assigned(COURIER, FLEET)))
-                .containsEntry(Party.courier(COURIER), Sight.CARRIER)
-                .containsEntry(Party.fleet(FLEET), Sight.CARRIER)
-                .containsEntry(Party.store(STORE), Sight.STORE)
-                .containsEntry(Party.platform(PLATFORM), Sight.BUYER);
+                .containsEntry(Party.courier(COURIER), Visibility.CARRIER)
+                .containsEntry(Party.fleet(FLEET), Visibility.CARRIER)
+                .containsEntry(Party.store(STORE), Visibility.STORE)
+                .containsEntry(Party.platform(PLATFORM), Visibility.BUYER);
         assertThat(told(EventType.DELIVERY_AT_PICKUP, 3, delivery("courierId", COURIER)))
                 .containsKeys(Party.courier(COURIER), Party.fleet(FLEET));
         assertThat(told(EventType.DELIVERY_UNASSIGNED, 4, delivery("courierId", COURIER)))
@@ -165,7 +165,7 @@ class RecordEventTest {
             data.remove("storeId");
         }
 
-        Map<Party, Sight> told = told(type, 1, data);
+        Map<Party, Visibility> told = told(type, 1, data);
 
         assertThat(told.keySet())
                 .isSubsetOf(
@@ -288,7 +288,7 @@ class RecordEventTest {
         return data;
     }
 
-    private Map<Party, Sight> told(EventType type, long sequence, Map<String, Object> data) {
+    private Map<Party, Visibility> told(EventType type, long sequence, Map<String, Object> data) {
         log.clear();
         assertThat(record(type, sequence, data)).isInstanceOf(Recording.Recorded.class);
         return log.values().iterator().next();
@@ -351,8 +351,8 @@ class RecordEventTest {
         }
 
         @Override
-        public boolean add(PublicEvent event, List<Told> audience, Instant now) {
-            log.put(event.id(), audience.stream().collect(Collectors.toMap(Told::party, Told::sight)));
+        public boolean add(PublicEvent event, List<Recipient> audience, Instant now) {
+            log.put(event.id(), audience.stream().collect(Collectors.toMap(Recipient::party, Recipient::sight)));
             return true;
         }
     }

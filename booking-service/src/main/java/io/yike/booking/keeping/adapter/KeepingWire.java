@@ -35,7 +35,7 @@ import io.yike.contracts.booking.model.WeeklyOpeningJson;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
@@ -68,7 +68,7 @@ final class KeepingWire {
         GeoPointJson location = wire.getLocation();
         Datum datum = location.getDatum() == null
                 ? Datum.WGS84
-                : Words.constant(Datum.class, location.getDatum().getValue());
+                : WireValues.constant(Datum.class, location.getDatum().getValue());
         Coordinate point = datum.toWgs84(location.getLat(), location.getLng());
         return new KeepFacility.Profile(
                 wire.getName(),
@@ -130,7 +130,7 @@ final class KeepingWire {
         for (int i = 0; i < week.size(); i++) {
             WeeklyOpeningJson opening = week.get(i);
             weekly.computeIfAbsent(
-                            Words.constant(DayOfWeek.class, opening.getDay().getValue()), _ -> new ArrayList<>())
+                            WireValues.constant(DayOfWeek.class, opening.getDay().getValue()), _ -> new ArrayList<>())
                     .add(opening(opening.getFrom(), opening.getTo(), "hours.weekly[" + i + "]"));
         }
         Map<LocalDate, List<Opening>> exceptions = new HashMap<>();
@@ -159,11 +159,11 @@ final class KeepingWire {
 
     /// Until a time that is not later is until that time on the next day.
     private static Opening opening(String from, String to, String field) {
-        int opens = Words.minute(from);
+        int opens = WireValues.minute(from);
         if (opens == Opening.MINUTES_PER_DAY) {
             throw hoursInvalid(field);
         }
-        return new Opening(opens, Words.minute(to));
+        return new Opening(opens, WireValues.minute(to));
     }
 
     private static RuntimeException hoursInvalid(String field) {
@@ -177,7 +177,7 @@ final class KeepingWire {
                         new GeoPointJson(facility.lat(), facility.lng()).datum(GeoPointJson.DatumEnum.WGS84),
                         facility.zone().getId(),
                         hours(facility),
-                        Words.time(facility.createdAt()))
+                        WireValues.time(facility.createdAt()))
                 .address(facility.address())
                 .fairUse(limits(facility.limits()))
                 .retired(facility.retired());
@@ -189,9 +189,9 @@ final class KeepingWire {
         for (DayOfWeek day : DayOfWeek.values()) {
             for (Opening opening : hours.weekly().getOrDefault(day, List.of())) {
                 weekly.add(new WeeklyOpeningJson(
-                        WeeklyOpeningJson.DayEnum.fromValue(Words.word(day)),
-                        Words.clock(opening.opensMinute()),
-                        Words.clock(opening.closesMinute())));
+                        WeeklyOpeningJson.DayEnum.fromValue(WireValues.word(day)),
+                        WireValues.clock(opening.opensMinute()),
+                        WireValues.clock(opening.closesMinute())));
             }
         }
         return new HoursJson(
@@ -202,15 +202,15 @@ final class KeepingWire {
                                         day.getKey(),
                                         day.getValue().stream()
                                                 .map(opening -> new DayOpeningJson(
-                                                        Words.clock(opening.opensMinute()),
-                                                        Words.clock(opening.closesMinute())))
+                                                        WireValues.clock(opening.opensMinute()),
+                                                        WireValues.clock(opening.closesMinute())))
                                                 .toList())
                                 .reason(facility.occasions().get(day.getKey())))
                         .toList());
     }
 
     static Kind kind(ResourceKindJson wire) {
-        return Words.constant(Kind.class, wire.getValue());
+        return WireValues.constant(Kind.class, wire.getValue());
     }
 
     static Profile profile(NewResourceJson wire) {
@@ -254,8 +254,8 @@ final class KeepingWire {
         for (TimeWindowJson window : Objects.requireNonNullElse(blackouts, List.<TimeWindowJson>of())) {
             String field = "blackouts[" + spans.size() + "]";
             spans.add(Span.find(
-                            Words.instant(field + ".start", window.getStart()),
-                            Words.instant(field + ".end", window.getEnd()))
+                            WireValues.instant(field + ".start", window.getStart()),
+                            WireValues.instant(field + ".end", window.getEnd()))
                     .orElseThrow(() -> Refusals.rule("blackout_invalid", "It ends before it begins", field + ".end")));
         }
         return new Profile(
@@ -355,7 +355,7 @@ final class KeepingWire {
         return new ResourceJson(
                         resource.id(),
                         resource.facilityId(),
-                        ResourceKindJson.fromValue(Words.word(resource.kind())),
+                        ResourceKindJson.fromValue(WireValues.word(resource.kind())),
                         profile.name(),
                         profile.features(),
                         profile.photos(),
@@ -364,7 +364,7 @@ final class KeepingWire {
                         resource.retired(),
                         resource.units().stream().map(KeepingWire::unit).toList(),
                         resource.parts(),
-                        Words.time(resource.createdAt()))
+                        WireValues.time(resource.createdAt()))
                 .parentId(resource.parentId())
                 .photoIds(profile.photoIds())
                 .pricing(pricing(profile.pricing()))
@@ -395,7 +395,7 @@ final class KeepingWire {
     }
 
     private static TimeWindowJson window(Span span) {
-        return new TimeWindowJson(Words.time(span.start()), Words.time(span.end()));
+        return new TimeWindowJson(WireValues.time(span.start()), WireValues.time(span.end()));
     }
 
     private static UnitJson unit(Unit unit) {
@@ -403,7 +403,7 @@ final class KeepingWire {
                 unit.id(),
                 unit.resourceId(),
                 unit.code(),
-                ConditionJson.fromValue(Words.word(unit.condition())),
+                ConditionJson.fromValue(WireValues.word(unit.condition())),
                 unit.retired());
     }
 }

@@ -28,7 +28,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,8 +95,8 @@ class AccessController implements AccessApi {
                 .cacheControl(CacheControl.noStore())
                 .body(new AccessCodeJson(
                                 code.code(),
-                                Words.time(code.valid().start()),
-                                Words.time(code.valid().end()))
+                                WireValues.time(code.valid().start()),
+                                WireValues.time(code.valid().end()))
                         .locks(
                                 locks.isEmpty()
                                         ? null
@@ -141,7 +141,7 @@ class AccessController implements AccessApi {
         return switch (openDoor.openFromAfar(sight.own(bookingId).id())) {
             case Remote.Open(var booking) ->
                 ResponseEntity.ok(
-                        new OpeningJson(booking.id(), Words.time(booking.span().end())));
+                        new OpeningJson(booking.id(), WireValues.time(booking.span().end())));
             case Remote.NoCode() -> throw Refusals.conflict("no_access_code", "There is no code now");
             case Remote.NoLock() -> throw Refusals.conflict("no_lock", "It has no lock");
             case Remote.LockRefuses() -> throw Refusals.conflict("lock_refuses", "The lock does not open");
@@ -162,7 +162,7 @@ class AccessController implements AccessApi {
         return switch (openDoor.open(resource.id(), opening.getCode())) {
             case Answer.Open(var booking) ->
                 ResponseEntity.ok(
-                        new OpeningJson(booking.id(), Words.time(booking.span().end())));
+                        new OpeningJson(booking.id(), WireValues.time(booking.span().end())));
             case Answer.Wrong() -> throw Refusals.rule("code_wrong", "The code does not open this now", "code");
             case Answer.Locked(Instant until) -> throw Refusals.doorLocked(until, clock.instant());
         };
@@ -175,7 +175,7 @@ class AccessController implements AccessApi {
                 bookingId,
                 Objects.requireNonNullElse(named.getUnits(), List.of()),
                 currentCaller.get().subject(),
-                Words.instantOrNull("happenedAt", named.getHappenedAt())))));
+                WireValues.instantOrNull("happenedAt", named.getHappenedAt())))));
     }
 
     @Override
@@ -185,13 +185,13 @@ class AccessController implements AccessApi {
                 bookingId,
                 back.getUnits().stream().map(AccessController::returned).toList(),
                 currentCaller.get().subject(),
-                Words.instantOrNull("happenedAt", back.getHappenedAt())))));
+                WireValues.instantOrNull("happenedAt", back.getHappenedAt())))));
     }
 
     private static Claims.Return returned(ReturnedUnitJson wire) {
         return new Claims.Return(
                 wire.getUnitId(),
-                Words.constant(Condition.class, wire.getCondition().getValue()),
+                WireValues.constant(Condition.class, wire.getCondition().getValue()),
                 Objects.requireNonNullElse(wire.getMissingParts(), List.of()),
                 wire.getPhoto(),
                 wire.getNote());

@@ -15,7 +15,7 @@ import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ final class BookingProblems {
 
     private static ProblemException refused(StateRefusal why) {
         return Refusals.conflict(
-                Words.word(why),
+                WireValues.word(why),
                 switch (why) {
                     case BOOKING_ENDED -> "It has ended";
                     case BOOKING_BEGUN -> "It has begun already";
@@ -120,7 +120,7 @@ final class BookingProblems {
 
     static ProblemException refused(TimeRefusal why) {
         return Refusals.rule(
-                Words.word(why),
+                WireValues.word(why),
                 switch (why) {
                     case TOO_SHORT -> "Shorter than may be";
                     case TOO_LONG -> "Longer than may be";
@@ -138,7 +138,7 @@ final class BookingProblems {
 
     /// It is not the resident's turn; when the rule does not hold any more stands among the fields.
     private static ProblemException refused(FairUse.NotYourTurn why) {
-        String code = Words.word(why.rule());
+        String code = WireValues.word(why.rule());
         return new ProblemException(Problem.unprocessable(
                 code,
                 switch (why.rule()) {

@@ -9,7 +9,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.OffsetDateTime;
 import java.util.Objects;
 import java.util.Set;
@@ -53,8 +53,8 @@ final class BookingRequests {
                 forThemselves || consent == null
                         ? null
                         : new Consent(
-                                Words.constant(Consent.By.class, consent.getBy().getValue()),
-                                Words.instant("consent.at", consent.getAt())),
+                                WireValues.constant(Consent.By.class, consent.getBy().getValue()),
+                                WireValues.instant("consent.at", consent.getAt())),
                 mayBookAt);
     }
 
@@ -63,7 +63,7 @@ final class BookingRequests {
     }
 
     static Span span(OffsetDateTime start, OffsetDateTime end) {
-        return Span.find(Words.instant("start", start), Words.instant("end", end))
+        return Span.find(WireValues.instant("start", start), WireValues.instant("end", end))
                 .orElseThrow(() -> Refusals.rule("end_before_start", "It ends before it begins", "end"));
     }
 

@@ -26,7 +26,7 @@ import io.yike.contracts.booking.model.PriceJson;
 import io.yike.contracts.booking.model.RefusalJson;
 import io.yike.contracts.booking.model.TimeWindowJson;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.payments.PaymentState;
 import io.yike.payments.steps.Payments;
@@ -77,22 +77,22 @@ class BookingWire {
                         booking.id(),
                         booking.facilityId(),
                         booking.residentId(),
-                        Words.time(booking.span().start()),
-                        Words.time(booking.span().end()),
+                        WireValues.time(booking.span().start()),
+                        WireValues.time(booking.span().end()),
                         booking.people(),
                         IntStream.range(0, booking.lines().size())
                                 .mapToObj(line -> line(booking, line, claimed))
                                 .toList(),
                         BookingStateJson.fromValue(booking.state().word()),
                         booking.version(),
-                        Words.time(booking.createdAt()))
+                        WireValues.time(booking.createdAt()))
                 .residentName(booking.residentName())
                 .deskCode(booking.deskCode())
-                .heldUntil(booking.state() instanceof Held(var until) ? Words.time(until) : null)
-                .decideBy(booking.state() instanceof Requested(var until, var _) ? Words.time(until) : null)
+                .heldUntil(booking.state() instanceof Held(var until) ? WireValues.time(until) : null)
+                .decideBy(booking.state() instanceof Requested(var until, var _) ? WireValues.time(until) : null)
                 .presentTime(
                         booking.state() instanceof Requested(var _, Span present) && present != null
-                                ? new TimeWindowJson(Words.time(present.start()), Words.time(present.end()))
+                                ? new TimeWindowJson(WireValues.time(present.start()), WireValues.time(present.end()))
                                 : null)
                 .refused(booking.state() instanceof TurnedDown refused ? refusal(refused) : null)
                 .notMoved(booking.state() instanceof Confirmed(TurnedDown why) && why != null ? refusal(why) : null)
@@ -100,8 +100,8 @@ class BookingWire {
                         consent == null
                                 ? null
                                 : new ConsentJson(
-                                        ConsentJson.ByEnum.fromValue(Words.word(consent.by())),
-                                        Words.time(consent.at())))
+                                        ConsentJson.ByEnum.fromValue(WireValues.word(consent.by())),
+                                        WireValues.time(consent.at())))
                 .bookedBy(consent == null ? null : booking.bookedBy())
                 .seriesId(booking.seriesId())
                 .charges(
@@ -124,13 +124,13 @@ class BookingWire {
     }
 
     private static RefusalJson refusal(TurnedDown refused) {
-        return new RefusalJson(RefusalJson.ReasonEnum.fromValue(Words.word(refused.why()))).note(refused.note());
+        return new RefusalJson(RefusalJson.ReasonEnum.fromValue(WireValues.word(refused.why()))).note(refused.note());
     }
 
     private static BookingPaymentJson payment(Payment payment) {
         return new BookingPaymentJson(
-                        BookingPaymentJson.PurposeEnum.fromValue(Words.word(payment.purpose())),
-                        PaymentMethodJson.fromValue(Words.word(payment.method())),
+                        BookingPaymentJson.PurposeEnum.fromValue(WireValues.word(payment.purpose())),
+                        PaymentMethodJson.fromValue(WireValues.word(payment.method())),
                         Prices.of(payment.amount()),
                         switch (payment.state()) {
                             case PaymentState.Pending _ -> BookingPaymentJson.StateEnum.PENDING;
@@ -145,7 +145,7 @@ class BookingWire {
                             case PaymentState.Released _, PaymentState.NeverHeld _ ->
                                 BookingPaymentJson.StateEnum.RELEASED;
                         })
-                .until(Words.timeOrNull(payment.extendsTo()))
+                .until(WireValues.timeOrNull(payment.extendsTo()))
                 .taken(payment.state() instanceof PaymentState.Captured(var _, Money taken) ? Prices.of(taken) : null);
     }
 
@@ -161,7 +161,7 @@ class BookingWire {
 
     static CancellationTermsJson wire(CancelTerms terms) {
         return new CancellationTermsJson(Prices.of(terms.refund()), Prices.of(terms.kept()), Prices.of(terms.deposit()))
-                .changesAt(Words.timeOrNull(terms.changesAt()));
+                .changesAt(WireValues.timeOrNull(terms.changesAt()));
     }
 
     /// What the caller agreed to; null if they do not mind.

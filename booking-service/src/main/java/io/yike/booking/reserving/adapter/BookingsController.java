@@ -26,7 +26,7 @@ import io.yike.kit.page.Page;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.net.URI;
 import java.time.OffsetDateTime;
 import java.util.Objects;
@@ -104,8 +104,8 @@ class BookingsController implements BookingsApi {
                 BookingRequests.own(caller, Role.KEEPER, "facility"),
                 state == null ? null : state.getValue(),
                 facilityId,
-                Words.instantOrNull("from", from),
-                Words.instantOrNull("until", until),
+                WireValues.instantOrNull("from", from),
+                WireValues.instantOrNull("until", until),
                 residentId);
         var page = Page.of(
                 limit,
@@ -151,7 +151,7 @@ class BookingsController implements BookingsApi {
         return payment == null
                 ? null
                 : new ConfirmBooking.Means(
-                        Words.constant(Method.class, payment.getMethod().getValue()),
+                        WireValues.constant(Method.class, payment.getMethod().getValue()),
                         Objects.requireNonNullElse(payment.getToken(), ""));
     }
 
@@ -166,7 +166,7 @@ class BookingsController implements BookingsApi {
     public ResponseEntity<BookingJson> refuseBooking(UUID bookingId, NewRefusalJson refusal) {
         sight.kept(bookingId);
         KeeperRefusal why =
-                Words.constant(KeeperRefusal.class, refusal.getReason().getValue());
+                WireValues.constant(KeeperRefusal.class, refusal.getReason().getValue());
         return ResponseEntity.ok(wire.wire(BookingProblems.decided(
                 changeBooking.change(bookingId, booking -> booking.refuse(why, refusal.getNote())))));
     }

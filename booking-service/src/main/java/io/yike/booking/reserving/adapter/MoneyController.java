@@ -19,7 +19,7 @@ import io.yike.contracts.booking.model.NewDamageJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.util.List;
 import java.util.Objects;
@@ -122,7 +122,7 @@ class MoneyController implements MoneyApi {
 
     private DamageJson wire(Damages.Damage damage) {
         Long kept = damage.kept();
-        return new DamageJson(damage.id(), damage.bookingId(), damage.description(), Words.time(damage.reportedAt()))
+        return new DamageJson(damage.id(), damage.bookingId(), damage.description(), WireValues.time(damage.reportedAt()))
                 .unitId(damage.unitId())
                 .photo(damage.photo())
                 .photoIds(damage.photoIds())

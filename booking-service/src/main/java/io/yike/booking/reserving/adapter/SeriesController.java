@@ -18,7 +18,7 @@ import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +66,7 @@ class SeriesController implements SeriesApi {
                 case SeriesDecision.NoneBooked(var why) -> throw BookingProblems.refused(why);
                 case SeriesDecision.BadRule(var why) ->
                     throw Refusals.rule(
-                            Words.word(why),
+                            WireValues.word(why),
                             switch (why) {
                                 case RECURRENCE_NOT_UNDERSTOOD -> "The rule is not understood";
                                 case RECURRENCE_WITHOUT_END -> "The rule has no end";
@@ -105,8 +105,8 @@ class SeriesController implements SeriesApi {
                 seriesId,
                 bookings.stream()
                         .map(booking -> new OccurrenceJson(
-                                        Words.time(booking.span().start()),
-                                        Words.time(booking.span().end()))
+                                        WireValues.time(booking.span().start()),
+                                        WireValues.time(booking.span().end()))
                                 .bookingId(booking.id())
                                 .state(BookingStateJson.fromValue(
                                         booking.state().word())))
@@ -115,8 +115,8 @@ class SeriesController implements SeriesApi {
 
     private static OccurrenceJson wire(BookSeries.Occurrence occurrence) {
         OccurrenceJson wire = new OccurrenceJson(
-                Words.time(occurrence.span().start()),
-                Words.time(occurrence.span().end()));
+                WireValues.time(occurrence.span().start()),
+                WireValues.time(occurrence.span().end()));
         return switch (occurrence.decision()) {
             case Decision.Changed(Booking booking, var _) -> wire.bookingId(booking.id());
             case Decision.Ignored(Booking booking) -> wire.bookingId(booking.id());

@@ -16,7 +16,7 @@ import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.net.URI;
 import java.util.List;
 import java.util.UUID;
@@ -49,7 +49,7 @@ class UnitsController implements UnitsApi {
         }
         Condition condition = wanted.getCondition() == null
                 ? Condition.GOOD
-                : Words.constant(Condition.class, wanted.getCondition().getValue());
+                : WireValues.constant(Condition.class, wanted.getCondition().getValue());
         return idempotency.once("addUnit", idempotencyKey, List.of(resourceId, wanted), UnitJson.class, () -> {
             var unit = keepUnit.add(items, wanted.getCode(), condition)
                     .orElseThrow(() -> Refusals.conflict("unit_code_taken", "Another unit has this code", "code"));
@@ -63,7 +63,7 @@ class UnitsController implements UnitsApi {
         caller.require(Role.KEEPER, Role.OPERATOR);
         var unit = keepUnit.find(unitId).orElseThrow(Refusals::notFound);
         Refusals.requireKeeper(caller, unit.facilityId());
-        keepUnit.edit(unit, Words.constant(Condition.class, edit.getCondition().getValue()), edit.getRetired())
+        keepUnit.edit(unit, WireValues.constant(Condition.class, edit.getCondition().getValue()), edit.getRetired())
                 .ifPresent(why -> {
                     throw switch (why) {
                         case UNIT_NEEDED -> Refusals.conflict("unit_needed", "Bookings need this unit", "retired");
@@ -78,7 +78,7 @@ class UnitsController implements UnitsApi {
                 unit.id(),
                 unit.resourceId(),
                 unit.code(),
-                ConditionJson.fromValue(Words.word(unit.condition())),
+                ConditionJson.fromValue(WireValues.word(unit.condition())),
                 unit.retired());
     }
 }

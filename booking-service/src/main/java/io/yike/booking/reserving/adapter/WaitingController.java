@@ -22,7 +22,7 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.net.URI;
 import java.util.Objects;
 import java.util.UUID;
@@ -65,7 +65,7 @@ class WaitingController implements WaitingApi {
             Resource resource = resources
                     .find(wanted.getResourceId())
                     .orElseThrow(() -> Refusals.rule("resource_unknown", "There is no such thing here", "resourceId"));
-            Span span = Span.find(Words.instant("start", wanted.getStart()), Words.instant("end", wanted.getEnd()))
+            Span span = Span.find(WireValues.instant("start", wanted.getStart()), WireValues.instant("end", wanted.getEnd()))
                     .orElseThrow(() -> Refusals.rule("end_before_start", "It ends before it begins", "end"));
             return switch (waitInLine.join(
                     facilities.find(resource.facilityId()).orElseThrow(),
@@ -120,11 +120,11 @@ class WaitingController implements WaitingApi {
                         waiting.id(),
                         waiting.resourceId(),
                         waiting.residentId(),
-                        Words.time(waiting.span().start()),
-                        Words.time(waiting.span().end()),
+                        WireValues.time(waiting.span().start()),
+                        WireValues.time(waiting.span().end()),
                         waiting.quantity(),
                         WaitingStateJson.fromValue(waiting.state().word()),
-                        Words.time(waiting.createdAt()))
+                        WireValues.time(waiting.createdAt()))
                 .bookingId(bookingId(waiting.state()));
     }
 

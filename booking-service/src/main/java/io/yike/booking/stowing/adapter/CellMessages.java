@@ -11,7 +11,7 @@ import io.yike.contracts.event.CellReleaseRequested;
 import io.yike.kit.deadline.DeadlineHandler;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -41,7 +41,7 @@ class CellMessages {
                 event.platformId(),
                 event.residentId(),
                 event.facilityId(),
-                Words.constant(CellSize.class, Words.word(event.size())),
+                WireValues.constant(CellSize.class, WireValues.word(event.size())),
                 event.near().lat(),
                 event.near().lng(),
                 event.until());

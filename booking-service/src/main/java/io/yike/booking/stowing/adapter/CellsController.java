@@ -43,7 +43,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -290,7 +290,7 @@ class CellsController implements CellsApi {
                         : hold.state().findEnd())
                 .orElseThrow(CellsController::noCode);
         String code = holds.readCode(holdId, use, now).orElseThrow(CellsController::noCode);
-        CellCodeJson answer = new CellCodeJson(code, wire(use), hold.place().label(), Words.time(validUntil));
+        CellCodeJson answer = new CellCodeJson(code, wire(use), hold.place().label(), WireValues.time(validUntil));
         if (holds.isLockSilent(holdId)) {
             answer.offlineCode(cells.offlineCode(hold.place().cellId()).orElse(null));
         }
@@ -354,11 +354,11 @@ class CellsController implements CellsApi {
     }
 
     private static CellSize size(CellSizeJson size) {
-        return Words.constant(CellSize.class, size.getValue());
+        return WireValues.constant(CellSize.class, size.getValue());
     }
 
     private static CellUseJson wire(CellUse use) {
-        return CellUseJson.fromValue(Words.word(use));
+        return CellUseJson.fromValue(WireValues.word(use));
     }
 
     private static CellOpeningJson opening(CellHold hold, CellUse use) {
@@ -370,7 +370,7 @@ class CellsController implements CellsApi {
                 cell.id(),
                 cell.facilityId(),
                 cell.label(),
-                CellSizeJson.fromValue(Words.word(cell.size())),
+                CellSizeJson.fromValue(WireValues.word(cell.size())),
                 cell.free(),
                 cell.retired());
     }
@@ -385,10 +385,10 @@ class CellsController implements CellsApi {
                         place.facilityName(),
                         new GeoPointJson(place.lat(), place.lng()).datum(GeoPointJson.DatumEnum.WGS84),
                         place.label(),
-                        CellSizeJson.fromValue(Words.word(place.size())),
+                        CellSizeJson.fromValue(WireValues.word(place.size())),
                         CellHoldStateJson.fromValue(hold.state().word()),
                         hold.collectors().stream().sorted().toList(),
-                        Words.time(hold.createdAt()))
+                        WireValues.time(hold.createdAt()))
                 .orderId(parties.orderId())
                 .platformId(parties.platformId())
                 .residentId(parties.residentId())
@@ -396,10 +396,10 @@ class CellsController implements CellsApi {
                 .reference(hold.reference())
                 .sent(parties.sent() ? true : null)
                 .opensAgainUntil(
-                        Words.timeOrNull(hold.state().findOpensAgainUntil().orElse(null)))
-                .endsAt(Words.timeOrNull(hold.state().findEnd().orElse(null)));
+                        WireValues.timeOrNull(hold.state().findOpensAgainUntil().orElse(null)))
+                .endsAt(WireValues.timeOrNull(hold.state().findEnd().orElse(null)));
         if (hold.state() instanceof CellHoldState.Released(var outcome)) {
-            wire.outcome(CellHoldJson.OutcomeEnum.fromValue(Words.word(outcome)));
+            wire.outcome(CellHoldJson.OutcomeEnum.fromValue(WireValues.word(outcome)));
         }
         return wire;
     }

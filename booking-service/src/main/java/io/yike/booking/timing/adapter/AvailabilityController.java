@@ -22,7 +22,7 @@ import io.yike.contracts.booking.model.TimeWindowJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.time.Span;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import java.time.Duration;
@@ -80,7 +80,7 @@ class AvailabilityController implements AvailabilityApi {
         }
         var search = new SearchResources.Search(
                 lat == null || lng == null ? null : place(lat, lng, datum, withinMetres),
-                kind == null ? null : Words.constant(Kind.class, kind.getValue()),
+                kind == null ? null : WireValues.constant(Kind.class, kind.getValue()),
                 feature == null ? Set.of() : Set.copyOf(feature),
                 from == null || until == null ? null : span(from, until, LONGEST_SEARCH),
                 minutes == null ? null : Duration.ofMinutes(minutes),
@@ -98,12 +98,12 @@ class AvailabilityController implements AvailabilityApi {
     }
 
     private static Nearby.Place place(double lat, double lng, DatumJson datum, int withinMetres) {
-        Coordinate point = Words.constant(Datum.class, datum.getValue()).toWgs84(lat, lng);
+        Coordinate point = WireValues.constant(Datum.class, datum.getValue()).toWgs84(lat, lng);
         return new Nearby.Place(point.latitude(), point.longitude(), withinMetres);
     }
 
     private static Span span(OffsetDateTime from, OffsetDateTime until, Duration longest) {
-        Span within = Span.find(Words.instant("from", from), Words.instant("until", until))
+        Span within = Span.find(WireValues.instant("from", from), WireValues.instant("until", until))
                 .orElseThrow(() -> Refusals.rule("range_empty", "The span ends before it begins", "until"));
         if (within.length().compareTo(longest) > 0) {
             throw Refusals.rule("range_too_large", "The span is too long", "until");
@@ -120,11 +120,11 @@ class AvailabilityController implements AvailabilityApi {
                         new GeoPointJson(
                                         found.facility().lat(), found.facility().lng())
                                 .datum(GeoPointJson.DatumEnum.WGS84),
-                        ResourceKindJson.fromValue(Words.word(found.resource().kind())),
+                        ResourceKindJson.fromValue(WireValues.word(found.resource().kind())),
                         found.resource().profile().name(),
                         found.resource().profile().features())
                 .distanceMetres(found.metres())
-                .free(free == null ? null : new TimeWindowJson(Words.time(free.start()), Words.time(free.end())));
+                .free(free == null ? null : new TimeWindowJson(WireValues.time(free.start()), WireValues.time(free.end())));
     }
 
     @Override
@@ -137,7 +137,7 @@ class AvailabilityController implements AvailabilityApi {
                 resourceId,
                 facility.zone().getId(),
                 findFreeTimes.free(facility, new FindFreeTimes.Wanted(resource, quantity), within).stream()
-                        .map(span -> new TimeWindowJson(Words.time(span.start()), Words.time(span.end())))
+                        .map(span -> new TimeWindowJson(WireValues.time(span.start()), WireValues.time(span.end())))
                         .toList()));
     }
 }

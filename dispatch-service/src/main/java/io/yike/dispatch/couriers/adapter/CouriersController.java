@@ -17,10 +17,10 @@ import io.yike.dispatch.couriers.RegisterCourier;
 import io.yike.dispatch.couriers.ReportPositions;
 import io.yike.dispatch.couriers.StartShift;
 import io.yike.dispatch.couriers.domain.Courier;
-import io.yike.dispatch.couriers.domain.Outfit;
+import io.yike.dispatch.couriers.domain.Equipment;
 import io.yike.dispatch.couriers.domain.Position;
 import io.yike.dispatch.couriers.domain.VehicleKind;
-import io.yike.dispatch.delivering.Doors;
+import io.yike.dispatch.delivering.DoorGeofence;
 import io.yike.dispatch.offering.EditCourier;
 import io.yike.dispatch.offering.EndShift;
 import io.yike.dispatch.offering.NextTasks;
@@ -39,7 +39,7 @@ import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -66,7 +66,7 @@ class CouriersController implements CouriersApi {
     private final EditCourier editCourier;
     private final ReportPositions reportPositions;
     private final FreshPositions positions;
-    private final Doors doors;
+    private final DoorGeofence doors;
     private final NextTasks nextTasks;
     private final WhereToWait whereToWait;
     private final Idempotency idempotency;
@@ -82,7 +82,7 @@ class CouriersController implements CouriersApi {
             EditCourier editCourier,
             ReportPositions reportPositions,
             FreshPositions positions,
-            Doors doors,
+            DoorGeofence doors,
             NextTasks nextTasks,
             WhereToWait whereToWait,
             Idempotency idempotency,
@@ -114,7 +114,7 @@ class CouriersController implements CouriersApi {
                     request.getPhone(),
                     fleetFor(caller, request.getFleetId()),
                     request.getCapacity() == null ? DEFAULT_CAPACITY : request.getCapacity(),
-                    outfit(Outfit.UNKNOWN, request.getVehicle(), request.getCoolBox()));
+                    outfit(Equipment.UNKNOWN, request.getVehicle(), request.getCoolBox()));
             return ResponseEntity.created(URI.create("/v1/couriers/" + courier.id()))
                     .eTag(EntityTag.of(courier.version()))
                     .body(answer(courier));
@@ -122,8 +122,8 @@ class CouriersController implements CouriersApi {
     }
 
     /// What nobody says stays as it was: clients of the first release say nothing of it.
-    private static Outfit outfit(Outfit before, @Nullable VehicleKindJson vehicle, @Nullable Boolean coolBox) {
-        return before.with(vehicle == null ? null : Words.constant(VehicleKind.class, vehicle.getValue()), coolBox);
+    private static Equipment outfit(Equipment before, @Nullable VehicleKindJson vehicle, @Nullable Boolean coolBox) {
+        return before.with(vehicle == null ? null : WireValues.constant(VehicleKind.class, vehicle.getValue()), coolBox);
     }
 
     private static @Nullable UUID fleetFor(Caller caller, @Nullable UUID wanted) {
@@ -216,7 +216,7 @@ class CouriersController implements CouriersApi {
 
     @Override
     public ResponseEntity<CourierJson> startShift(UUID courierId, @Nullable OffsetDateTime until) {
-        Instant end = Words.instantOrNull("until", until);
+        Instant end = WireValues.instantOrNull("until", until);
         if (end != null && !end.isAfter(clock.instant())) {
             throw new ProblemException(Problem.malformed("until", "out_of_range", "must lie ahead"));
         }
@@ -280,16 +280,16 @@ class CouriersController implements CouriersApi {
                         courier.capacity(),
                         courier.onShift(),
                         openDeliveries,
-                        Words.time(courier.registeredAt()))
+                        WireValues.time(courier.registeredAt()))
                 .phone(courier.phone())
                 .fleetId(courier.fleetId())
                 .retired(courier.retired())
-                .vehicle(vehicle == null ? null : VehicleKindJson.fromValue(Words.word(vehicle)))
+                .vehicle(vehicle == null ? null : VehicleKindJson.fromValue(WireValues.word(vehicle)))
                 .coolBox(courier.outfit().coolBox())
-                .shiftEndsAt(Words.timeOrNull(courier.shiftEndsAt()));
+                .shiftEndsAt(WireValues.timeOrNull(courier.shiftEndsAt()));
         Instant shiftStartedAt = courier.shiftStartedAt();
         if (shiftStartedAt != null) {
-            answer.shiftStartedAt(Words.time(shiftStartedAt));
+            answer.shiftStartedAt(WireValues.time(shiftStartedAt));
         }
         if (position != null) {
             answer.position(Wire.position(position, clock.instant()));

@@ -3,7 +3,7 @@ package io.yike.dispatch.couriers.adapter;
 import io.yike.dispatch.DispatchSettings;
 import io.yike.dispatch.couriers.NearbyCouriers;
 import io.yike.dispatch.couriers.Positions;
-import io.yike.dispatch.couriers.Seldom;
+import io.yike.dispatch.couriers.PerCourierThrottle;
 import io.yike.dispatch.couriers.domain.Position;
 import io.yike.travel.Coordinate;
 import java.time.Clock;
@@ -70,7 +70,7 @@ class RedisPositions implements Positions, NearbyCouriers {
     private final JdbcPositions lastKnown;
     private final DispatchSettings settings;
     private final Clock clock;
-    private final Seldom written = new Seldom();
+    private final PerCourierThrottle written = new PerCourierThrottle();
 
     RedisPositions(
             StringRedisTemplate redis,

@@ -19,7 +19,7 @@ public record Courier(
         @Nullable String phone,
         @Nullable UUID fleetId,
         int capacity,
-        Outfit outfit,
+        Equipment outfit,
         Instant registeredAt,
         @Nullable Instant shiftStartedAt,
         @Nullable Instant shiftEndsAt,
@@ -32,7 +32,7 @@ public record Courier(
     }
 
     public Courier edited(
-            String newName, @Nullable String newPhone, int newCapacity, Outfit newOutfit, boolean hasLeft) {
+            String newName, @Nullable String newPhone, int newCapacity, Equipment newOutfit, boolean hasLeft) {
         return new Courier(
                 id,
                 newName,

@@ -23,9 +23,9 @@ import io.yike.dispatch.delivering.Codes;
 import io.yike.dispatch.delivering.Deliveries;
 import io.yike.dispatch.delivering.Deliveries.Filter;
 import io.yike.dispatch.delivering.DeliveryAccess;
-import io.yike.dispatch.delivering.Doors;
+import io.yike.dispatch.delivering.DoorGeofence;
 import io.yike.dispatch.delivering.domain.Decision;
-import io.yike.dispatch.delivering.domain.Deed;
+import io.yike.dispatch.delivering.domain.ReportedTime;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryRefusal;
 import io.yike.dispatch.delivering.domain.DeliveryState;
@@ -48,7 +48,7 @@ import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +77,7 @@ class DeliveriesController implements DeliveriesApi {
     private final Codes codes;
     private final Recipients recipients;
     private final LockerCells lockerCells;
-    private final Doors doors;
+    private final DoorGeofence doors;
     private final RaiseIncident raiseIncident;
     private final DispatchSettings settings;
     private final TransactionTemplate transactions;
@@ -92,7 +92,7 @@ class DeliveriesController implements DeliveriesApi {
             Codes codes,
             Recipients recipients,
             LockerCells lockerCells,
-            Doors doors,
+            DoorGeofence doors,
             RaiseIncident raiseIncident,
             DispatchSettings settings,
             TransactionTemplate transactions,
@@ -120,7 +120,7 @@ class DeliveriesController implements DeliveriesApi {
             @Nullable DeliveryStateJson state,
             @Nullable String cursor,
             @Nullable Integer limit) {
-        DeliveryStatus status = state == null ? null : Words.constant(DeliveryStatus.class, state.getValue());
+        DeliveryStatus status = state == null ? null : WireValues.constant(DeliveryStatus.class, state.getValue());
         Filter filter = new Filter(access.owners(), orderId, courierId, storeId, status);
         Page<Delivery> page = Page.of(
                 limit,
@@ -143,8 +143,8 @@ class DeliveriesController implements DeliveriesApi {
                 deliveries.history(id).stream()
                         .map(change -> new DeliveryChangeJson(
                                         change.sequence(),
-                                        DeliveryStateJson.fromValue(Words.word(change.state())),
-                                        Words.time(change.at()),
+                                        DeliveryStateJson.fromValue(WireValues.word(change.state())),
+                                        WireValues.time(change.at()),
                                         change.actor())
                                 .reason(change.reason()))
                         .toList()));
@@ -205,7 +205,7 @@ class DeliveriesController implements DeliveriesApi {
                 now,
                 delivery -> delivery.atTheDoor().cellOpened(cell.holdId(), now)));
         Instant before = cell.openedAt();
-        return DeliveryWire.cell(cell, seen.errand()).openedAt(Words.time(before == null ? now : before));
+        return DeliveryWire.cell(cell, seen.errand()).openedAt(WireValues.time(before == null ? now : before));
     }
 
     private static LockerCell cellOf(Delivery delivery) {
@@ -266,7 +266,7 @@ class DeliveriesController implements DeliveriesApi {
     @Override
     public ResponseEntity<DeliveryJson> handOver(UUID deliveryId, HandOverJson request) {
         var handOver = new HandOver(
-                Words.constant(Proof.class, request.getProof().getValue()),
+                WireValues.constant(Proof.class, request.getProof().getValue()),
                 request.getRecipientCode(),
                 request.getPhotoId(),
                 DeliveryWire.collection(request.getCollected()));
@@ -287,7 +287,7 @@ class DeliveriesController implements DeliveriesApi {
     @Override
     public ResponseEntity<DeliveryJson> failDelivery(UUID deliveryId, FailureJson failure) {
         ReturnReason reason =
-                Words.constant(ReturnReason.class, failure.getReason().getValue());
+                WireValues.constant(ReturnReason.class, failure.getReason().getValue());
         GivenUp why = new GivenUp(
                 reason,
                 Boolean.TRUE.equals(failure.getOwnFault()) ? Fault.COURIER : reason.fault(),
@@ -309,7 +309,7 @@ class DeliveriesController implements DeliveriesApi {
     }
 
     /// An operator's word needs no positions. A photo that could not be sent from the door was taken by then.
-    private Evidence evidence(Delivery delivery, @Nullable UUID photoId, Deed deed) {
+    private Evidence evidence(Delivery delivery, @Nullable UUID photoId, ReportedTime deed) {
         Instant uploadedAt = photoId == null
                 ? null
                 : photos.find(delivery.id(), photoId).map(Photo::uploadedAt).orElse(null);
@@ -348,7 +348,7 @@ class DeliveriesController implements DeliveriesApi {
             UUID deliveryId,
             String codeField,
             @Nullable OffsetDateTime happenedAt,
-            BiFunction<Delivery, Deed, Decision> trigger) {
+            BiFunction<Delivery, ReportedTime, Decision> trigger) {
         return step(() -> access.carriedLocked(deliveryId), codeField, happenedAt, trigger);
     }
 
@@ -357,11 +357,11 @@ class DeliveriesController implements DeliveriesApi {
             Supplier<Delivery> lock,
             String codeField,
             @Nullable OffsetDateTime happenedAt,
-            BiFunction<Delivery, Deed, Decision> trigger) {
+            BiFunction<Delivery, ReportedTime, Decision> trigger) {
         Instant now = clock.instant();
         Step step = Objects.requireNonNull(transactions.execute(_ -> {
             var locked = lock.get();
-            Deed told = Deed.told(Words.instantOrNull("happenedAt", happenedAt), now)
+            ReportedTime told = ReportedTime.told(WireValues.instantOrNull("happenedAt", happenedAt), now)
                     .orElseThrow(() -> Refusals.problem(DeliveryRefusal.HAPPENED_AT_INVALID, codeField));
             Decision decision = carryOut(locked, told, trigger);
             locked.state()
@@ -381,9 +381,9 @@ class DeliveriesController implements DeliveriesApi {
     }
 
     /// What is repeated after later steps changes nothing, and need not have happened after them.
-    private Decision carryOut(Delivery locked, Deed told, BiFunction<Delivery, Deed, Decision> trigger) {
-        Optional<Deed> inOrder = told.after(locked.state().at());
-        Deed deed = inOrder.orElse(told);
+    private Decision carryOut(Delivery locked, ReportedTime told, BiFunction<Delivery, ReportedTime, Decision> trigger) {
+        Optional<ReportedTime> inOrder = told.after(locked.state().at());
+        ReportedTime deed = inOrder.orElse(told);
         return changeDelivery.change(locked, access.actor(locked), deed.at(), delivery -> {
             Decision decision = trigger.apply(delivery, deed);
             return inOrder.isEmpty() && decision instanceof Decision.Changed

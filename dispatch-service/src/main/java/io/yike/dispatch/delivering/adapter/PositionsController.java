@@ -9,7 +9,7 @@ import io.yike.dispatch.delivering.domain.DeliveryState.Bringing;
 import io.yike.dispatch.wire.Wire;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ class PositionsController implements PositionsApi {
             throw new ProblemException(Problem.conflict("not_on_the_way", "The bag is not on its way"));
         }
         Carriage carriage = bringing.carriage();
-        DeliveryPositionJson answer = new DeliveryPositionJson(deliveryId, Words.time(carriage.dropoffEta()));
+        DeliveryPositionJson answer = new DeliveryPositionJson(deliveryId, WireValues.time(carriage.dropoffEta()));
         Optional.ofNullable(positions.of(List.of(carriage.courierId())).get(carriage.courierId()))
                 .ifPresent(position -> answer.position(Wire.position(position, clock.instant())));
         return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(answer);

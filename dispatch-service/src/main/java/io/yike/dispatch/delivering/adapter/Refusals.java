@@ -4,7 +4,7 @@ import io.yike.dispatch.delivering.domain.DeliveryRefusal;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -15,7 +15,7 @@ final class Refusals {
 
     /// @param codeField the field of the request that carries a code
     static ProblemException problem(DeliveryRefusal refusal, String codeField) {
-        String code = Words.word(refusal);
+        String code = WireValues.word(refusal);
         return new ProblemException(
                 switch (refusal) {
                     case DELIVERY_STATE -> Problem.conflict(code, "Not possible in this state of the delivery");

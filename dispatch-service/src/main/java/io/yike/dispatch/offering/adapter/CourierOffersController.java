@@ -26,7 +26,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,7 +75,7 @@ class CourierOffersController implements CourierOffersApi {
                 Access.ids(caller, Role.FLEET),
                 courierId,
                 deliveryId,
-                state == null ? null : Words.constant(State.class, state.getValue()));
+                state == null ? null : WireValues.constant(State.class, state.getValue()));
         Page<CourierOffer> page = Page.of(
                 limit,
                 size -> offers.list(filter, Page.after(cursor), size),
@@ -100,7 +100,7 @@ class CourierOffersController implements CourierOffersApi {
     @Override
     public ResponseEntity<CourierOfferJson> declineCourierOffer(UUID offerId, CourierOfferDeclineJson request) {
         DeclineReason reason =
-                Words.constant(DeclineReason.class, request.getReason().getValue());
+                WireValues.constant(DeclineReason.class, request.getReason().getValue());
         var offer = declineOffer.decline(own(offerId).offer(), reason);
         if (offer.state() != State.DECLINED || offer.reason() != reason) {
             throw closed(offer.state());

@@ -10,7 +10,7 @@ import io.yike.dispatch.wire.Access;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -87,9 +87,9 @@ class PhotoAnswers {
                 photo.id(),
                 photo.type().contentType(),
                 photo.bytes(),
-                Words.time(photo.uploadedAt()),
+                WireValues.time(photo.uploadedAt()),
                 links.link(photo, now, lives),
-                Words.time(now.plus(lives)));
+                WireValues.time(now.plus(lives)));
     }
 
     /// The picture itself, for as long as its link lives.

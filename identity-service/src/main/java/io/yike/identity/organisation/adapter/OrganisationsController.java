@@ -23,7 +23,7 @@ import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +126,7 @@ class OrganisationsController implements OrganisationsApi {
                                 .map(Party::toString)
                                 .sorted()
                                 .toList(),
-                        Words.time(organisation.createdAt()))
-                .retiredAt(Words.timeOrNull(organisation.retiredAt()));
+                        WireValues.time(organisation.createdAt()))
+                .retiredAt(WireValues.timeOrNull(organisation.retiredAt()));
     }
 }

@@ -35,15 +35,15 @@ class OutboxRelayTest {
     private static final class ScriptedBus implements EventBus {
 
         private final List<PendingEvent> given = new ArrayList<>();
-        private final Function<PendingEvent, Telling> answer;
+        private final Function<PendingEvent, PublishResult> answer;
         private int declared;
 
-        ScriptedBus(Function<PendingEvent, Telling> answer) {
+        ScriptedBus(Function<PendingEvent, PublishResult> answer) {
             this.answer = answer;
         }
 
         @Override
-        public List<Telling> tell(List<PendingEvent> batch) {
+        public List<PublishResult> tell(List<PendingEvent> batch) {
             given.addAll(batch);
             return batch.stream().map(answer).toList();
         }
@@ -78,7 +78,7 @@ class OutboxRelayTest {
     @Test
     void deletesWhatWasTold() {
         append("thing.counted.v1", "a");
-        ScriptedBus bus = new ScriptedBus(event -> new Telling.Told());
+        ScriptedBus bus = new ScriptedBus(event -> new PublishResult.Told());
 
         assertThat(relay(bus).relay()).isEqualTo(new OutboxRelay.Round.Worked(1));
 
@@ -94,7 +94,7 @@ class OutboxRelayTest {
         });
         assertThatThrownBy(() -> relay(dying).relay()).hasMessageContaining("killed");
 
-        ScriptedBus next = new ScriptedBus(event -> new Telling.Told());
+        ScriptedBus next = new ScriptedBus(event -> new PublishResult.Told());
         relay(next).relay();
 
         assertThat(next.given)
@@ -107,7 +107,7 @@ class OutboxRelayTest {
     void keepsEverythingWhileTheBrokerIsAway() {
         append("thing.counted.v1", "a");
         append("thing.counted.v1", "b");
-        ScriptedBus away = new ScriptedBus(event -> new Telling.Unknown("connection refused"));
+        ScriptedBus away = new ScriptedBus(event -> new PublishResult.Unknown("connection refused"));
 
         assertThat(relay(away).relay()).isEqualTo(new OutboxRelay.Round.BrokerAway("connection refused"));
 
@@ -119,7 +119,7 @@ class OutboxRelayTest {
         append("thing.counted.v1", "refused");
         append("thing.counted.v1", "fine");
         ScriptedBus bus = new ScriptedBus(
-                event -> event.subject().equals("refused") ? new Telling.Refused("queue is full") : new Telling.Told());
+                event -> event.subject().equals("refused") ? new PublishResult.Refused("queue is full") : new PublishResult.Told());
 
         relay(bus).relay();
 
@@ -132,7 +132,7 @@ class OutboxRelayTest {
     @Test
     void keepsAnUnroutableEventThatSomebodyTakesAndDeclaresTheQueuesAgain() {
         append("thing.counted.v1", "a");
-        ScriptedBus bus = new ScriptedBus(event -> new Telling.Unroutable());
+        ScriptedBus bus = new ScriptedBus(event -> new PublishResult.Unroutable());
 
         relay(bus).relay();
 
@@ -143,7 +143,7 @@ class OutboxRelayTest {
     @Test
     void isDoneWithAnUnroutableEventThatNobodyTakes() {
         append("thing.whispered.v1", "a");
-        ScriptedBus bus = new ScriptedBus(event -> new Telling.Unroutable());
+        ScriptedBus bus = new ScriptedBus(event -> new PublishResult.Unroutable());
 
         relay(bus).relay();
 
@@ -163,12 +163,12 @@ class OutboxRelayTest {
             } catch (InterruptedException interrupted) {
                 throw new IllegalStateException(interrupted);
             }
-            return new Telling.Told();
+            return new PublishResult.Told();
         });
         Thread first = Thread.ofVirtual().start(() -> relay(slow).relay());
         assertThat(sending.await(10, TimeUnit.SECONDS)).isTrue();
 
-        ScriptedBus second = new ScriptedBus(event -> new Telling.Told());
+        ScriptedBus second = new ScriptedBus(event -> new PublishResult.Told());
         assertThat(relay(second).relay()).isEqualTo(new OutboxRelay.Round.Idle());
         finish.countDown();
         first.join();
@@ -181,7 +181,7 @@ class OutboxRelayTest {
     void countsWhatWaitsAndForHowLong() {
         append("thing.counted.v1", "a");
         clock.advance(Duration.ofSeconds(90));
-        OutboxRelay relay = relay(new ScriptedBus(event -> new Telling.Told()));
+        OutboxRelay relay = relay(new ScriptedBus(event -> new PublishResult.Told()));
 
         relay.observe("broker away");
 
@@ -195,7 +195,7 @@ class OutboxRelayTest {
     void publishesEventsAgainUnchangedAndInOrderAfterARestore() {
         append("thing.counted.v1", "a");
         append("thing.counted.v1", "b");
-        ScriptedBus before = new ScriptedBus(event -> new Telling.Told());
+        ScriptedBus before = new ScriptedBus(event -> new PublishResult.Told());
         relay(before).relay();
         append("thing.counted.v1", "unpublished");
 
@@ -203,7 +203,7 @@ class OutboxRelayTest {
         assertThat(afterRestore()).isZero();
 
         assertThat(waiting()).containsExactly("a", "b", "unpublished");
-        ScriptedBus after = new ScriptedBus(event -> new Telling.Told());
+        ScriptedBus after = new ScriptedBus(event -> new PublishResult.Told());
         relay(after).relay();
         assertThat(after.given).startsWith(before.given.toArray(PendingEvent[]::new));
     }
@@ -211,14 +211,14 @@ class OutboxRelayTest {
     @Test
     void keepsNoCopyOfAnEventThatReachedNoQueue() {
         append("thing.whispered.v1", "a");
-        relay(new ScriptedBus(event -> new Telling.Unroutable())).relay();
+        relay(new ScriptedBus(event -> new PublishResult.Unroutable())).relay();
 
         assertThat(afterRestore()).isZero();
     }
 
     @Test
     void keepsPublishedEventsForADay() {
-        OutboxRelay relay = relay(new ScriptedBus(event -> new Telling.Told()));
+        OutboxRelay relay = relay(new ScriptedBus(event -> new PublishResult.Told()));
         append("thing.counted.v1", "old");
         relay.relay();
         clock.advance(Duration.ofHours(2));
@@ -241,12 +241,12 @@ class OutboxRelayTest {
             outbox.append(new OutgoingEvent("thing.counted.v1", "theirs", 1, new Located(other, 41.1523, -8.6121)));
             outbox.append(new OutgoingEvent("thing.counted.v1", "b", 1, new Located(other, 41.1523, -8.6121)));
         });
-        relay(new ScriptedBus(event -> new Telling.Told())).relay();
+        relay(new ScriptedBus(event -> new PublishResult.Told())).relay();
 
         published.blurCoordinates(erased, List.of("theirs"));
 
         afterRestore();
-        ScriptedBus after = new ScriptedBus(event -> new Telling.Told());
+        ScriptedBus after = new ScriptedBus(event -> new PublishResult.Told());
         relay(after).relay();
         assertThat(after.given)
                 .extracting(event -> event.data().substring(event.data().indexOf("\"lat\"")))

@@ -6,7 +6,7 @@ import java.util.List;
 interface EventBus {
 
     /// The tellings, in the order of the events.
-    List<Telling> tell(List<PendingEvent> batch);
+    List<PublishResult> tell(List<PendingEvent> batch);
 
     /// Declares again what consumers need; after that an unroutable event may find its queue. What the broker
     /// refuses is logged, and the rest is declared all the same.

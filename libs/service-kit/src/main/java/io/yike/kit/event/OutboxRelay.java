@@ -139,7 +139,7 @@ final class OutboxRelay {
     }
 
     private Published publish(List<PendingEvent> batch) {
-        List<Telling> tellings = bus.tell(batch);
+        List<PublishResult> tellings = bus.tell(batch);
         List<UUID> done = new ArrayList<>(batch.size());
         List<UUID> queued = new ArrayList<>(batch.size());
         String away = null;
@@ -147,23 +147,23 @@ final class OutboxRelay {
         for (int i = 0; i < batch.size(); i++) {
             PendingEvent event = batch.get(i);
             switch (tellings.get(i)) {
-                case Telling.Told() -> {
+                case PublishResult.Told() -> {
                     done.add(event.id());
                     queued.add(event.id());
                     count(event, "told");
                 }
-                case Telling.Unroutable() -> {
+                case PublishResult.Unroutable() -> {
                     if (untold(event, "No queue is bound to " + event.type(), done)) {
                         queueMissing = true;
                     }
                 }
-                case Telling.Refused(String reason) -> {
+                case PublishResult.Refused(String reason) -> {
                     // Qpid refuses what it cannot route, and returns it only after that.
                     if (untold(event, reason, done)) {
                         queueMissing = true;
                     }
                 }
-                case Telling.Unknown(String reason) -> away = away == null ? reason : away;
+                case PublishResult.Unknown(String reason) -> away = away == null ? reason : away;
             }
         }
         delete(done, queued);

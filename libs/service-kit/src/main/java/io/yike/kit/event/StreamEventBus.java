@@ -64,9 +64,9 @@ final class StreamEventBus implements EventBus {
     }
 
     @Override
-    public List<Telling> tell(List<PendingEvent> batch) {
+    public List<PublishResult> tell(List<PendingEvent> batch) {
         long end = System.nanoTime() + confirmWithin.toNanos();
-        Map<UUID, Telling> tellings = new HashMap<>();
+        Map<UUID, PublishResult> tellings = new HashMap<>();
         for (List<PendingEvent> wave : waves(batch)) {
             boolean answered = tell(wave, end, tellings);
             if (!answered) {
@@ -74,7 +74,7 @@ final class StreamEventBus implements EventBus {
             }
         }
         return batch.stream()
-                .map(event -> tellings.getOrDefault(event.id(), new Telling.Unknown("Not sent after a failure")))
+                .map(event -> tellings.getOrDefault(event.id(), new PublishResult.Unknown("Not sent after a failure")))
                 .toList();
     }
 
@@ -95,7 +95,7 @@ final class StreamEventBus implements EventBus {
     }
 
     /// Whether the broker answered for each.
-    private boolean tell(List<PendingEvent> wave, long end, Map<UUID, Telling> tellings) {
+    private boolean tell(List<PendingEvent> wave, long end, Map<UUID, PublishResult> tellings) {
         Map<UUID, CorrelationData> sent = new LinkedHashMap<>();
         boolean answered = true;
         for (PendingEvent event : wave) {
@@ -103,16 +103,16 @@ final class StreamEventBus implements EventBus {
             try {
                 bridge.send(BINDING, message(event, correlation));
             } catch (AmqpException | MessagingException away) {
-                tellings.put(event.id(), new Telling.Unknown(String.valueOf(away.getMessage())));
+                tellings.put(event.id(), new PublishResult.Unknown(String.valueOf(away.getMessage())));
                 answered = false;
                 break;
             }
             sent.put(event.id(), correlation);
         }
         for (Map.Entry<UUID, CorrelationData> waiting : sent.entrySet()) {
-            Telling telling = await(waiting.getValue(), end - System.nanoTime());
+            PublishResult telling = await(waiting.getValue(), end - System.nanoTime());
             tellings.put(waiting.getKey(), telling);
-            answered &= !(telling instanceof Telling.Unknown);
+            answered &= !(telling instanceof PublishResult.Unknown);
         }
         return answered;
     }
@@ -159,20 +159,20 @@ final class StreamEventBus implements EventBus {
                 .build();
     }
 
-    private static Telling await(CorrelationData correlation, long nanos) {
+    private static PublishResult await(CorrelationData correlation, long nanos) {
         try {
             CorrelationData.Confirm confirm = correlation.getFuture().get(Math.max(nanos, 0), TimeUnit.NANOSECONDS);
             if (correlation.getReturned() != null) {
-                return new Telling.Unroutable();
+                return new PublishResult.Unroutable();
             }
-            return confirm.ack() ? new Telling.Told() : new Telling.Refused(orElse(confirm.reason(), "nack"));
+            return confirm.ack() ? new PublishResult.Told() : new PublishResult.Refused(orElse(confirm.reason(), "nack"));
         } catch (TimeoutException silent) {
-            return new Telling.Unknown("No confirm within the time limit");
+            return new PublishResult.Unknown("No confirm within the time limit");
         } catch (ExecutionException broken) {
-            return new Telling.Unknown(String.valueOf(broken.getCause()));
+            return new PublishResult.Unknown(String.valueOf(broken.getCause()));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return new Telling.Unknown("Stopped while waiting for the confirm");
+            return new PublishResult.Unknown("Stopped while waiting for the confirm");
         }
     }
 

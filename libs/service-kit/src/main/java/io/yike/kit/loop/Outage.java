@@ -1,7 +1,7 @@
 package io.yike.kit.loop;
 
 import io.yike.kit.http.ServiceUnavailable;
-import io.yike.kit.jdbc.ElsewhereOrLater;
+import io.yike.kit.jdbc.RetryableSqlStates;
 import io.yike.kit.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.AmqpException;
@@ -20,7 +20,7 @@ public final class Outage {
     /// Whether the same work may succeed later although nothing in it changes: lost connections, deadlocks and
     /// serialization failures, a peer that is down.
     public static boolean is(Throwable failure) {
-        if (ElsewhereOrLater.isBehind(failure)) {
+        if (RetryableSqlStates.isBehind(failure)) {
             return true;
         }
         for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {

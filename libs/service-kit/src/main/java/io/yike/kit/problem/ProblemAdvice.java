@@ -2,7 +2,7 @@ package io.yike.kit.problem;
 
 import io.yike.kit.http.BodyTooLarge;
 import io.yike.kit.http.ServiceUnavailable;
-import io.yike.kit.jdbc.ElsewhereOrLater;
+import io.yike.kit.jdbc.RetryableSqlStates;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,7 +92,7 @@ final class ProblemAdvice extends ResponseEntityExceptionHandler {
     /// A former primary that only reads says so in a way that Spring has no exception for.
     @ExceptionHandler
     @Nullable ResponseEntity<Object> unknownToSpring(UncategorizedSQLException failure, ServletWebRequest request) {
-        return ElsewhereOrLater.isBehind(failure) ? databaseAway(failure, request) : unforeseen(failure, request);
+        return RetryableSqlStates.isBehind(failure) ? databaseAway(failure, request) : unforeseen(failure, request);
     }
 
     /// Deadlocks and serialization failures: nothing happened, and the same request may succeed.

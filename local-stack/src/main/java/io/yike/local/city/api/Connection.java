@@ -25,7 +25,7 @@ public final class Connection implements AutoCloseable {
             .changeDefaultPropertyInclusion(
                     _ -> JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.NON_EMPTY))
             .build();
-    private final Patience patience = new Patience();
+    private final CancellableWait patience = new CancellableWait();
     private final AtomicInteger turn = new AtomicInteger();
     private final LongAdder pushedBack = new LongAdder();
 
@@ -73,7 +73,7 @@ public final class Connection implements AutoCloseable {
         return clock;
     }
 
-    Patience patience() {
+    CancellableWait patience() {
         return patience;
     }
 

@@ -97,7 +97,7 @@ public final class Catalogue {
     private Catalogue() {}
 
     static List<Item> of(long seed) {
-        var dice = Dice.of(seed, "catalogue");
+        var dice = SeededRandom.of(seed, "catalogue");
         var items = new ArrayList<Item>();
         for (var range : RANGES) {
             for (int name = 0; name < range.names().size(); name++) {

@@ -99,7 +99,7 @@ public record District(
     }
 
     private static Shop shop(long seed, int number, Streets streets, List<Item> catalogue) {
-        var dice = Dice.of(seed, "shop/" + number);
+        var dice = SeededRandom.of(seed, "shop/" + number);
         var address = streets.house(dice);
         var chain = CHAINS.get(number % CHAINS.size());
         var shelves = shelves(dice);
@@ -122,7 +122,7 @@ public record District(
                         Duration.ofMillis(dice.between(400, 2_500))));
     }
 
-    private static Set<Shelf> shelves(Dice dice) {
+    private static Set<Shelf> shelves(SeededRandom dice) {
         var shelves = EnumSet.of(Shelf.DRINKS, Shelf.SNACKS, Shelf.HOUSEHOLD);
         if (dice.hits(0.7)) {
             shelves.add(Shelf.BREAKFAST);
@@ -139,7 +139,7 @@ public record District(
         return shelves;
     }
 
-    private static Set<Service> services(Dice dice) {
+    private static Set<Service> services(SeededRandom dice) {
         var services = EnumSet.noneOf(Service.class);
         for (var service : Service.values()) {
             if (dice.hits(0.3)) {
@@ -150,7 +150,7 @@ public record District(
     }
 
     /// Most say how far; some draw a polygon, here a diamond about the shop.
-    private static Reach reach(Dice dice, Address address) {
+    private static Reach reach(SeededRandom dice, Address address) {
         int metres = 50 * dice.between(16, 34);
         if (dice.hits(0.8)) {
             return new Reach.Radius(metres);
@@ -165,7 +165,7 @@ public record District(
                 new Coordinate(at.latitude(), at.longitude() - east)));
     }
 
-    private static List<Stocked> stock(Dice dice, Set<Shelf> shelves, List<Item> catalogue) {
+    private static List<Stocked> stock(SeededRandom dice, Set<Shelf> shelves, List<Item> catalogue) {
         var stock = new ArrayList<Stocked>();
         for (var item : catalogue) {
             if (shelves.contains(item.shelf()) && dice.hits(item.scarce() ? 0.15 : 0.85)) {
@@ -179,7 +179,7 @@ public record District(
     }
 
     private static Rider rider(long seed, int number, Streets streets) {
-        var dice = Dice.of(seed, "rider/" + number);
+        var dice = SeededRandom.of(seed, "rider/" + number);
         return new Rider(
                 name(dice) + " " + (number + 1),
                 "+86190%08d".formatted(number + 1),
@@ -191,7 +191,7 @@ public record District(
     }
 
     private static Household household(long seed, int number, Streets streets) {
-        var dice = Dice.of(seed, "household/" + number);
+        var dice = SeededRandom.of(seed, "household/" + number);
         var house = streets.house(dice);
         return new Household(
                 name(dice),
@@ -202,7 +202,7 @@ public record District(
                         house.point()));
     }
 
-    private static String name(Dice dice) {
+    private static String name(SeededRandom dice) {
         return dice.oneOf(SURNAMES) + " " + dice.oneOf(GIVEN_NAMES);
     }
 }

@@ -55,7 +55,7 @@ public final class Streets {
 
     static Streets of(long seed) {
         var crossings = new Coordinate[STREETS][STREETS];
-        var dice = Dice.of(seed, "streets");
+        var dice = SeededRandom.of(seed, "streets");
         for (int row = 0; row < STREETS; row++) {
             for (int column = 0; column < STREETS; column++) {
                 double north = (row - (STREETS - 1) / 2.0) * BLOCK_METRES + dice.between(-JITTER_METRES, JITTER_METRES);
@@ -70,7 +70,7 @@ public final class Streets {
     }
 
     /// A house somewhere.
-    public Address house(Dice dice) {
+    public Address house(SeededRandom dice) {
         boolean eastward = dice.hits(0.5);
         int street = dice.between(0, STREETS - 1);
         int block = dice.between(0, STREETS - 2);

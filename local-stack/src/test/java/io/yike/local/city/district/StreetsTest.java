@@ -13,7 +13,7 @@ class StreetsTest {
 
     @Test
     void leadsFromDoorToDoorWithoutALargeDetour() {
-        var dice = Dice.of(7, "ways");
+        var dice = SeededRandom.of(7, "ways");
         for (int i = 0; i < 200; i++) {
             var from = streets.house(dice).point();
             var to = streets.house(dice).point();

@@ -4,7 +4,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.CancelReason;
 import io.yike.order.ordering.domain.Fault;
@@ -20,16 +20,16 @@ final class Cancelling {
     private Cancelling() {}
 
     static CancelReason reason(String word) {
-        return Words.constant(CancelReason.class, word);
+        return WireValues.constant(CancelReason.class, word);
     }
 
     static Fault fault(String word) {
-        return Words.constant(Fault.class, word);
+        return WireValues.constant(Fault.class, word);
     }
 
     /// What the caller would say without a better reason.
     static CancelReason plainReason(Order order, Caller caller) {
-        if (OwnershipSight.isBuyer(order, caller)) {
+        if (OrderAccess.isBuyer(order, caller)) {
             return CancelReason.CHANGED_MIND;
         }
         return caller.has(Role.OPERATOR) ? CancelReason.OTHER : CancelReason.ITEM_SOLD_OUT;
@@ -51,7 +51,7 @@ final class Cancelling {
             case ITEM_SOLD_OUT, STORE_CLOSED, STORE_TOO_BUSY, OTHER -> false;
         };
         boolean possible = reason != CancelReason.OTHER
-                && (buyersReason ? OwnershipSight.isBuyer(order, caller) : hasIt(order, caller));
+                && (buyersReason ? OrderAccess.isBuyer(order, caller) : hasIt(order, caller));
         if (!possible) {
             throw Wire.refused("reason_not_possible", "This reason is not the caller's to give", "reason");
         }
@@ -68,11 +68,11 @@ final class Cancelling {
 
     /// The store has accepted it; one that has merely been asked declines the offer instead.
     private static boolean hasIt(Order order, Caller caller) {
-        return !(order.state() instanceof OrderState.Offered) && OwnershipSight.isAtStoreOf(order, caller);
+        return !(order.state() instanceof OrderState.Offered) && OrderAccess.isAtStoreOf(order, caller);
     }
 
     static Actor actor(Order order, Caller caller) {
-        if (OwnershipSight.isBuyer(order, caller)) {
+        if (OrderAccess.isBuyer(order, caller)) {
             return Actor.of(order.buyer());
         }
         if (caller.has(Role.OPERATOR)) {

@@ -6,11 +6,11 @@ import io.yike.contracts.event.CellHoldReleased;
 import io.yike.contracts.event.CellOpened;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.RecordLocker;
 import io.yike.order.ordering.domain.LockerDrop.Alternative;
 import io.yike.order.ordering.domain.LockerDrop.Cell;
-import io.yike.order.wire.Facts;
+import io.yike.order.wire.EventValues;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -39,7 +39,7 @@ class CellMessages {
                                     granted.facilityId(),
                                     granted.facilityName(),
                                     granted.cell(),
-                                    Facts.coordinate(granted.point()))));
+                                    EventValues.coordinate(granted.point()))));
         });
     }
 
@@ -51,7 +51,7 @@ class CellMessages {
                     refused.orderId(),
                     refused.holdId(),
                     refused.facilityId(),
-                    Words.word(refused.reason()),
+                    WireValues.word(refused.reason()),
                     refused.alternatives().stream()
                             .map(other -> new Alternative(
                                     other.facilityId(), other.facilityName(), Math.toIntExact(other.distanceMetres())))
@@ -81,7 +81,7 @@ class CellMessages {
             };
             return orderId == null || !wasEmpty
                     ? EventOutcome.ignored("no order waits for it")
-                    : Decisions.outcome(recordLocker.lost(orderId, released.holdId(), Words.word(released.reason())));
+                    : Decisions.outcome(recordLocker.lost(orderId, released.holdId(), WireValues.word(released.reason())));
         });
     }
 }

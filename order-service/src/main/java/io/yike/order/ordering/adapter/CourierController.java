@@ -8,7 +8,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.Order;
@@ -22,10 +22,10 @@ import org.springframework.web.bind.annotation.RestController;
 class CourierController implements CourierApi {
 
     private final CourierPositions positions;
-    private final OwnershipSight sight;
+    private final OrderAccess sight;
     private final CurrentCaller currentCaller;
 
-    CourierController(CourierPositions positions, OwnershipSight sight, CurrentCaller currentCaller) {
+    CourierController(CourierPositions positions, OrderAccess sight, CurrentCaller currentCaller) {
         this.positions = positions;
         this.sight = sight;
         this.currentCaller = currentCaller;
@@ -38,7 +38,7 @@ class CourierController implements CourierApi {
         caller.require(Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.AGENT);
         Caller acting = sight.reader(orderId, caller);
         Order order = sight.get(orderId, acting);
-        if (!OwnershipSight.isBuyer(order, acting)) {
+        if (!OrderAccess.isBuyer(order, acting)) {
             throw new ProblemException(Problem.notFound());
         }
         return bagOnItsWay(order)
@@ -66,8 +66,8 @@ class CourierController implements CourierApi {
         var point = new CourierPositions.Point(
                 (store.latitude() + door.latitude()) / 2, (store.longitude() + door.longitude()) / 2);
         return Optional.of(new CourierPositions.Known(
-                Words.time(acceptance.promiseAt()),
-                new CourierPositions.Position(point, Words.time(order.updatedAt()))));
+                WireValues.time(acceptance.promiseAt()),
+                new CourierPositions.Position(point, WireValues.time(order.updatedAt()))));
     }
 
     private static CourierPositionJson view(UUID orderId, CourierPositions.Known known) {

@@ -3,7 +3,7 @@ package io.yike.order.ordering.adapter;
 import io.yike.kit.event.EventOutcome;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.OrderRefusal;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class Decisions {
             case Decision.Changed _ -> EventOutcome.applied();
             case Decision.Ignored(String why) -> EventOutcome.ignored(why);
             case Decision.Early(String why) -> EventOutcome.early(why);
-            case Decision.Forbidden(OrderRefusal refusal) -> EventOutcome.ignored(Words.word(refusal));
+            case Decision.Forbidden(OrderRefusal refusal) -> EventOutcome.ignored(WireValues.word(refusal));
         };
     }
 
@@ -38,6 +38,6 @@ final class Decisions {
             case NOT_READY -> "The store has not packed it yet";
             case TERMS_CHANGED -> "It costs more now";
         };
-        return new ProblemException(Problem.conflict(Words.word(refusal), title));
+        return new ProblemException(Problem.conflict(WireValues.word(refusal), title));
     }
 }

@@ -1,6 +1,6 @@
 package io.yike.order.ordering.adapter;
 
-import static io.yike.order.wire.Facts.as;
+import static io.yike.order.wire.EventValues.as;
 
 import io.yike.contracts.event.Collection;
 import io.yike.contracts.event.DeliveryAssigned;
@@ -18,12 +18,12 @@ import io.yike.contracts.event.DeliveryReturned;
 import io.yike.contracts.event.DeliveryReturning;
 import io.yike.contracts.event.DeliveryUnassigned;
 import io.yike.kit.event.EventHandler;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.ChangeOrder;
 import io.yike.order.ordering.domain.DeliveryStep;
 import io.yike.order.ordering.domain.DeliveryStep.What;
 import io.yike.order.ordering.domain.Fault;
-import io.yike.order.wire.Facts;
+import io.yike.order.wire.EventValues;
 import io.yike.payments.Money;
 import java.time.Instant;
 import java.util.UUID;
@@ -73,7 +73,7 @@ class DeliveryMessages {
                         told.orderId(),
                         told.deliveryId(),
                         told.at(),
-                        new What.Unassigned(told.courierId(), Words.word(told.reason()))));
+                        new What.Unassigned(told.courierId(), WireValues.word(told.reason()))));
     }
 
     @Bean
@@ -190,6 +190,6 @@ class DeliveryMessages {
     }
 
     private static @Nullable Money money(@Nullable Collection collected) {
-        return collected == null ? null : Facts.money(collected.amount());
+        return collected == null ? null : EventValues.money(collected.amount());
     }
 }

@@ -3,7 +3,7 @@ package io.yike.order.ordering.adapter;
 import io.yike.contracts.order.model.LockerAlternativeJson;
 import io.yike.contracts.order.model.LockerChoiceJson;
 import io.yike.contracts.order.model.LockerProgressJson;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.LockerDrops;
 import io.yike.order.ordering.domain.LockerDrop;
 import io.yike.order.ordering.domain.LockerDrop.Choice;
@@ -24,10 +24,10 @@ final class LockerViews {
         var ifFull = wire.getIfFull();
         return new Choice(
                 wire.getFacilityId(),
-                Words.constant(LockerDrop.Size.class, wire.getSize().getValue()),
+                WireValues.constant(LockerDrop.Size.class, wire.getSize().getValue()),
                 ifFull == null
                         ? LockerDrop.IfFull.ANOTHER_LOCKER
-                        : Words.constant(LockerDrop.IfFull.class, ifFull.getValue()));
+                        : WireValues.constant(LockerDrop.IfFull.class, ifFull.getValue()));
     }
 
     static LockerProgressJson view(LockerDrop drop) {
@@ -43,7 +43,7 @@ final class LockerViews {
         switch (drop.state()) {
             case State.AtDoor(String reason) -> view.reason(reason);
             case State.Choosing(List<LockerDrop.Alternative> alternatives, Instant until) ->
-                view.chooseUntil(Words.time(until))
+                view.chooseUntil(WireValues.time(until))
                         .alternatives(alternatives.stream()
                                 .map(other -> new LockerAlternativeJson(
                                         other.facilityId(), other.facilityName(), other.distanceMetres()))

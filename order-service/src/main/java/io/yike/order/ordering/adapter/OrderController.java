@@ -22,7 +22,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.mandates.Mandates;
 import io.yike.order.ordering.CancelOrder;
 import io.yike.order.ordering.OrderDraft;
@@ -77,7 +77,7 @@ class OrderController implements OrdersApi {
     private final PlaceOrder placeOrder;
     private final CancelOrder cancelOrder;
     private final Orders orders;
-    private final OwnershipSight sight;
+    private final OrderAccess sight;
     private final OrderViews views;
     private final JudgeBasket judgeBasket;
     private final PriceOrder priceOrder;
@@ -92,7 +92,7 @@ class OrderController implements OrdersApi {
             PlaceOrder placeOrder,
             CancelOrder cancelOrder,
             Orders orders,
-            OwnershipSight sight,
+            OrderAccess sight,
             OrderViews views,
             JudgeBasket judgeBasket,
             PriceOrder priceOrder,
@@ -162,7 +162,7 @@ class OrderController implements OrdersApi {
         Caller caller = sight.reader(orderId, readers());
         return ResponseEntity.ok(atOneMoment(() -> {
             var order = sight.get(orderId, caller);
-            return views.view(order, OwnershipSight.of(order, caller));
+            return views.view(order, OrderAccess.of(order, caller));
         }));
     }
 
@@ -203,7 +203,7 @@ class OrderController implements OrdersApi {
                 state == null
                         ? Set.of()
                         : state.stream()
-                                .map(status -> Words.constant(OrderStatus.class, status.getValue()))
+                                .map(status -> WireValues.constant(OrderStatus.class, status.getValue()))
                                 .collect(Collectors.toSet()),
                 fulfilment == null ? null : OrderForms.fulfilment(fulfilment.getValue()),
                 storeId,
@@ -218,7 +218,7 @@ class OrderController implements OrdersApi {
 
     private OrderPageJson page(OrderFilter filter, Integer limit, Caller caller) {
         var page = Page.of(limit, most -> orders.list(filter, most), order -> new Cursor(order.placedAt(), order.id()));
-        return new OrderPageJson(views.views(page.items(), order -> OwnershipSight.of(order, caller)))
+        return new OrderPageJson(views.views(page.items(), order -> OrderAccess.of(order, caller)))
                 .nextCursor(page.nextCursor());
     }
 
@@ -230,16 +230,16 @@ class OrderController implements OrdersApi {
         var fault = Cancelling.fault(order, caller, why, null);
         CancellationTermsJson terms = new CancellationTermsJson(
                 order.id(),
-                OrderStateJson.fromValue(Words.word(order.state().status())),
+                OrderStateJson.fromValue(WireValues.word(order.state().status())),
                 true,
-                CancelReasonJson.fromValue(Words.word(why)),
-                FaultJson.fromValue(Words.word(fault)),
+                CancelReasonJson.fromValue(WireValues.word(why)),
+                FaultJson.fromValue(WireValues.word(fault)),
                 Wire.money(Money.zero(order.total().currency())),
                 Wire.money(Money.zero(order.total().currency())));
         return ResponseEntity.ok(
                 switch (cancelOrder.quote(order, fault)) {
                     case CancelQuote.Possible(var whose, Money fee, Money refund) ->
-                        terms.fault(FaultJson.fromValue(Words.word(whose)))
+                        terms.fault(FaultJson.fromValue(WireValues.word(whose)))
                                 .fee(Wire.money(fee))
                                 .refund(Wire.money(refund));
                     case CancelQuote.NoLonger _ ->
@@ -299,7 +299,7 @@ class OrderController implements OrdersApi {
         Caller caller = currentCaller.get();
         caller.require(Role.PLATFORM, Role.RESIDENT);
         var seen = orders.find(orderId)
-                .filter(order -> OwnershipSight.isBuyer(order, caller))
+                .filter(order -> OrderAccess.isBuyer(order, caller))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
         UUID facilityId = request.getFacilityId();
         boolean toDoor = request.getTo() == LockerAnswerJson.ToEnum.DOOR;
@@ -332,12 +332,12 @@ class OrderController implements OrdersApi {
         return new CancellationJson(
                 orderId,
                 OrderStateJson.CANCELLED,
-                OrderStateJson.fromValue(Words.word(cancelled.from())),
+                OrderStateJson.fromValue(WireValues.word(cancelled.from())),
                 cancelled.ending().reason(),
-                FaultJson.fromValue(Words.word(cancelled.ending().fault())),
+                FaultJson.fromValue(WireValues.word(cancelled.ending().fault())),
                 Wire.money(cancelled.ending().fee()),
                 Wire.money(cancelled.ending().refund()),
-                Words.time(cancelled.cancelledAt()));
+                WireValues.time(cancelled.cancelledAt()));
     }
 
     private Caller readers() {

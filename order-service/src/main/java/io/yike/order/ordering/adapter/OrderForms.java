@@ -5,7 +5,7 @@ import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.OrderDraft;
 import io.yike.order.ordering.PlacingRefusal;
 import io.yike.order.ordering.domain.Agreement;
@@ -51,7 +51,7 @@ final class OrderForms {
                 buyer,
                 basket,
                 request.getQuoteId(),
-                Words.constant(
+                WireValues.constant(
                         PaymentMethod.class, request.getPayment().getMethod().getValue()),
                 request.getPayment().getToken(),
                 new Contacts(
@@ -60,7 +60,7 @@ final class OrderForms {
                                 : new Person(recipient.getName(), recipient.getPhone(), recipient.getNote()),
                         destination == null ? null : destination.getAddress(),
                         payer == null ? null : new Person(payer.getName(), payer.getPhone(), null)),
-                unreachable == null ? Unreachable.RETURN : Words.constant(Unreachable.class, unreachable.getValue()),
+                unreachable == null ? Unreachable.RETURN : WireValues.constant(Unreachable.class, unreachable.getValue()),
                 LockerViews.choice(request.getLocker()),
                 request.getReference(),
                 new Agreement(
@@ -93,7 +93,7 @@ final class OrderForms {
     }
 
     static Fulfilment fulfilment(String word) {
-        return Words.constant(Fulfilment.class, word);
+        return WireValues.constant(Fulfilment.class, word);
     }
 
     /// 409: the buyer agreed to less.
@@ -105,7 +105,7 @@ final class OrderForms {
 
     /// 422 with the rule's code.
     static ProblemException refused(PlacingRefusal refusal) {
-        return Wire.refused(Words.word(refusal.rule()), title(refusal.rule()), refusal.field());
+        return Wire.refused(WireValues.word(refusal.rule()), title(refusal.rule()), refusal.field());
     }
 
     private static String title(PlacingRefusal.Rule rule) {

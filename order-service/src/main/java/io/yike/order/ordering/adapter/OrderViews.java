@@ -17,7 +17,7 @@ import io.yike.contracts.order.model.UnreachableJson;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.LockerDrops;
 import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.Placing;
@@ -126,36 +126,36 @@ class OrderViews {
     private static OrderJson view(Order order) {
         var view = new OrderJson(
                         order.id(),
-                        KindJson.fromValue(Words.word(order.kind())),
-                        FulfilmentJson.fromValue(Words.word(order.fulfilment())),
-                        OrderStateJson.fromValue(Words.word(order.state().status())),
+                        KindJson.fromValue(WireValues.word(order.kind())),
+                        FulfilmentJson.fromValue(WireValues.word(order.fulfilment())),
+                        OrderStateJson.fromValue(WireValues.word(order.state().status())),
                         lines(order),
                         Wire.money(order.goods()),
                         Wire.money(order.deliveryFee()),
                         Wire.money(order.total()),
-                        UnreachableJson.fromValue(Words.word(order.unreachable())),
-                        Words.time(order.placedAt()),
-                        Words.time(order.updatedAt()))
+                        UnreachableJson.fromValue(WireValues.word(order.unreachable())),
+                        WireValues.time(order.placedAt()),
+                        WireValues.time(order.updatedAt()))
                 .platformId(order.buyer().platformId())
                 .reference(order.reference());
         order.state().findStoreId().ifPresent(view::storeId);
-        order.state().findReadyAt().map(Words::time).ifPresent(view::readyAt);
-        order.state().findEndedAt().map(Words::time).ifPresent(view::endedAt);
+        order.state().findReadyAt().map(WireValues::time).ifPresent(view::readyAt);
+        order.state().findEndedAt().map(WireValues::time).ifPresent(view::endedAt);
         order.state()
                 .findEnding()
                 .ifPresent(
-                        ending -> view.reason(ending.reason()).fault(FaultJson.fromValue(Words.word(ending.fault()))));
+                        ending -> view.reason(ending.reason()).fault(FaultJson.fromValue(WireValues.word(ending.fault()))));
         Window window = order.window();
         if (window != null) {
-            view.window(new TimeWindowJson(Words.time(window.start()), Words.time(window.end())));
+            view.window(new TimeWindowJson(WireValues.time(window.start()), WireValues.time(window.end())));
         }
         if (order.state() instanceof Offered(Offer offer, var _, var _)) {
-            view.storeName(offer.storeName()).promiseAt(Words.time(offer.promiseAt()));
+            view.storeName(offer.storeName()).promiseAt(WireValues.time(offer.promiseAt()));
         }
         order.state()
                 .findAcceptance()
                 .ifPresent(acceptance ->
-                        view.storeName(acceptance.storeName()).promiseAt(Words.time(acceptance.promiseAt())));
+                        view.storeName(acceptance.storeName()).promiseAt(WireValues.time(acceptance.promiseAt())));
         if (order.delivery() instanceof Delivery.Begun begun) {
             view.delivery(progress(begun));
         }
@@ -203,7 +203,7 @@ class OrderViews {
     private void noteReading(List<Order> whole, Map<UUID, Contacts> known) {
         Caller caller = currentCaller.get();
         List<UUID> ofOthers = whole.stream()
-                .filter(order -> !OwnershipSight.isBuyer(order, caller))
+                .filter(order -> !OrderAccess.isBuyer(order, caller))
                 .map(Order::id)
                 .filter(id -> !Objects.requireNonNull(known.get(id)).isEmpty())
                 .toList();
@@ -236,7 +236,7 @@ class OrderViews {
                         line.item().sku(),
                         line.item().quantity(),
                         Wire.money(line.item().unitPrice()),
-                        SubstitutionJson.fromValue(Words.word(line.item().substitution())))
+                        SubstitutionJson.fromValue(WireValues.word(line.item().substitution())))
                 .name(line.item().name())
                 .total(Wire.moneyOrNull(line.item().forAll()));
         order.state().findAcceptance().ifPresent(acceptance -> addFilled(view, acceptance));
@@ -255,7 +255,7 @@ class OrderViews {
 
     private static FilledLineJson filled(Filled line) {
         return new FilledLineJson(
-                        FilledLineJson.OutcomeEnum.fromValue(Words.word(line.outcome())),
+                        FilledLineJson.OutcomeEnum.fromValue(WireValues.word(line.outcome())),
                         line.sku(),
                         line.quantity(),
                         Wire.money(line.unitPrice()))
@@ -266,9 +266,9 @@ class OrderViews {
     private static DeliveryProgressJson progress(Delivery.Begun begun) {
         Instant pickupEta = begun.pickupEta();
         Instant dropoffEta = begun.dropoffEta();
-        return new DeliveryProgressJson(begun.id(), DeliveryProgressJson.StateEnum.fromValue(Words.word(begun.phase())))
+        return new DeliveryProgressJson(begun.id(), DeliveryProgressJson.StateEnum.fromValue(WireValues.word(begun.phase())))
                 .courierId(begun.courierId())
-                .pickupEta(pickupEta == null ? null : Words.time(pickupEta))
-                .dropoffEta(dropoffEta == null ? null : Words.time(dropoffEta));
+                .pickupEta(pickupEta == null ? null : WireValues.time(pickupEta))
+                .dropoffEta(dropoffEta == null ? null : WireValues.time(dropoffEta));
     }
 }

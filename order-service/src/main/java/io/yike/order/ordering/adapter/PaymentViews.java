@@ -3,7 +3,7 @@ package io.yike.order.ordering.adapter;
 import io.yike.contracts.order.model.PaymentJson;
 import io.yike.contracts.order.model.PaymentMethodJson;
 import io.yike.contracts.order.model.PaymentStatusJson;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.paying.domain.Payment;
 import io.yike.order.paying.domain.PaymentMethod;
 import io.yike.order.wire.Wire;
@@ -40,7 +40,7 @@ final class PaymentViews {
     private static PaymentMethodJson method(PaymentMethod method) {
         return method == PaymentMethod.SANDBOX
                 ? PaymentMethodJson.PROVIDER
-                : PaymentMethodJson.fromValue(Words.word(method));
+                : PaymentMethodJson.fromValue(WireValues.word(method));
     }
 
     private static PaymentJson captured(

@@ -12,7 +12,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.ordering.CollectOrder;
 import io.yike.order.ordering.Orders;
@@ -64,13 +64,13 @@ class PickupController implements PickupApi {
     public ResponseEntity<PickupCodeJson> getPickupCode(UUID orderId) {
         Caller caller = currentCaller.get();
         caller.require(Role.PLATFORM, Role.RESIDENT, Role.STORE);
-        Order order = own(orderId, found -> OwnershipSight.isBuyer(found, caller));
+        Order order = own(orderId, found -> OrderAccess.isBuyer(found, caller));
         var code = openCode(order);
-        var answer = new PickupCodeJson(orderId, code.digits(), code.triesLeft(), Words.time(code.issuedAt()));
+        var answer = new PickupCodeJson(orderId, code.digits(), code.triesLeft(), WireValues.time(code.issuedAt()));
         order.state()
                 .findReadyAt()
                 .map(ready -> order.collectBy(ready, settings.waits().pickup()))
-                .map(Words::time)
+                .map(WireValues::time)
                 .ifPresent(answer::collectBy);
         return ResponseEntity.ok(answer);
     }
@@ -101,7 +101,7 @@ class PickupController implements PickupApi {
                 () -> switch (reissuePickupCode.reissue(orderId, actor)) {
                     case ReissuePickupCode.Reissuing.Issued(var code) ->
                         ResponseEntity.ok(
-                                new PickupCodeIssuedJson(orderId, code.triesLeft(), Words.time(code.issuedAt())));
+                                new PickupCodeIssuedJson(orderId, code.triesLeft(), WireValues.time(code.issuedAt())));
                     case ReissuePickupCode.Reissuing.Forbidden(OrderRefusal refusal) ->
                         throw Decisions.problem(refusal);
                 });
@@ -115,7 +115,7 @@ class PickupController implements PickupApi {
         Actor store = Actor.store(order.state().findStoreId().orElseThrow());
         return switch (collectOrder.collect(orderId, request.getCode(), store)) {
             case CollectOrder.Collecting.Collected(Order collected) ->
-                ResponseEntity.ok(views.view(collected, OwnershipSight.of(collected, caller)));
+                ResponseEntity.ok(views.view(collected, OrderAccess.of(collected, caller)));
             case CollectOrder.Collecting.Forbidden(OrderRefusal refusal) -> throw Decisions.problem(refusal);
             case CollectOrder.Collecting.Locked _ ->
                 throw new ProblemException(Problem.conflict("code_locked", "Five wrong tries have locked the code"));
@@ -129,7 +129,7 @@ class PickupController implements PickupApi {
     }
 
     private static boolean hasIt(Order order, Caller caller) {
-        return !(order.state() instanceof OrderState.Offered) && OwnershipSight.isAtStoreOf(order, caller);
+        return !(order.state() instanceof OrderState.Offered) && OrderAccess.isAtStoreOf(order, caller);
     }
 
     private Order own(UUID orderId, Predicate<Order> mine) {

@@ -32,7 +32,7 @@ class RecipientController implements RecipientsApi {
     private final ReadRecipient readRecipient;
     private final CorrectHandOver correctHandOver;
     private final Orders orders;
-    private final OwnershipSight sight;
+    private final OrderAccess sight;
     private final CurrentCaller currentCaller;
     private final Clock clock;
 
@@ -40,7 +40,7 @@ class RecipientController implements RecipientsApi {
             ReadRecipient readRecipient,
             CorrectHandOver correctHandOver,
             Orders orders,
-            OwnershipSight sight,
+            OrderAccess sight,
             CurrentCaller currentCaller,
             Clock clock) {
         this.readRecipient = readRecipient;
@@ -97,10 +97,10 @@ class RecipientController implements RecipientsApi {
         caller.require(Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.AGENT);
         Caller acting = sight.reader(orderId, caller);
         Order order = sight.get(orderId, acting);
-        if (!OwnershipSight.isBuyer(order, acting)) {
+        if (!OrderAccess.isBuyer(order, acting)) {
             throw new ProblemException(Problem.notFound());
         }
-        if (!OwnershipSight.isBuyer(order, caller)) {
+        if (!OrderAccess.isBuyer(order, caller)) {
             orders.contactsRead(Set.of(orderId), caller.subject(), clock.instant());
         }
     }

@@ -22,7 +22,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.ClaimRefund;
 import io.yike.order.ordering.ClaimRefund.Claiming;
 import io.yike.order.ordering.ClaimRefund.Deciding;
@@ -87,8 +87,8 @@ class RefundController implements RefundsApi {
         var _ = known(orderId, _ -> true);
         Money amount = amount(request.getAmount());
         RefundReason reason =
-                Words.constant(RefundReason.class, request.getReason().getValue());
-        Fault fault = Words.constant(Fault.class, request.getFault().getValue());
+                WireValues.constant(RefundReason.class, request.getReason().getValue());
+        Fault fault = WireValues.constant(Fault.class, request.getFault().getValue());
         Actor operator = new Actor(Actor.Kind.OPERATOR, caller.subject());
         return idempotency.once(
                 "refundOrder",
@@ -106,7 +106,7 @@ class RefundController implements RefundsApi {
     public ResponseEntity<RefundListJson> listRefunds(UUID orderId) {
         Caller caller = currentCaller.get();
         caller.require(Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.OPERATOR);
-        var _ = known(orderId, order -> caller.has(Role.OPERATOR) || OwnershipSight.isBuyer(order, caller));
+        var _ = known(orderId, order -> caller.has(Role.OPERATOR) || OrderAccess.isBuyer(order, caller));
         return ResponseEntity.ok(new RefundListJson(refunds.list(orderId, MOST).stream()
                         .map(RefundController::view)
                         .toList())
@@ -118,13 +118,13 @@ class RefundController implements RefundsApi {
             String idempotencyKey, UUID orderId, NewRefundClaimJson request) {
         Caller caller = currentCaller.get();
         caller.require(Role.PLATFORM, Role.RESIDENT, Role.STORE);
-        Order order = known(orderId, found -> OwnershipSight.isBuyer(found, caller));
+        Order order = known(orderId, found -> OrderAccess.isBuyer(found, caller));
         Money amount = amount(request.getAmount());
         if (amount != null && !amount.currency().equals(order.total().currency())) {
             throw problem(RefundRefusal.CURRENCY_MISMATCH);
         }
         RefundReason reason =
-                Words.constant(RefundReason.class, request.getReason().getValue());
+                WireValues.constant(RefundReason.class, request.getReason().getValue());
         List<UUID> photoIds = request.getPhotoIds() == null ? List.of() : request.getPhotoIds();
         return idempotency.once(
                 "claimRefund",
@@ -185,7 +185,7 @@ class RefundController implements RefundsApi {
                     throw Wire.refused("fault_required", "Whoever is at fault bears it", "fault");
                 }
                 yield () -> claimRefund.grant(
-                        claimId, amount(request.getAmount()), Words.constant(Fault.class, fault.getValue()), operator);
+                        claimId, amount(request.getAmount()), WireValues.constant(Fault.class, fault.getValue()), operator);
             }
             case DECLINED -> {
                 if (answer == null) {
@@ -205,7 +205,7 @@ class RefundController implements RefundsApi {
     }
 
     private static ProblemException problem(RefundRefusal refusal) {
-        String code = Words.word(refusal);
+        String code = WireValues.word(refusal);
         return new ProblemException(
                 switch (refusal) {
                     case NOTHING_TO_REFUND -> Problem.conflict(code, "Nothing is left of what was taken");
@@ -227,18 +227,18 @@ class RefundController implements RefundsApi {
         RefundClaimJson view = new RefundClaimJson(
                         claim.id(),
                         claim.orderId(),
-                        RefundReasonJson.fromValue(Words.word(claim.reason())),
+                        RefundReasonJson.fromValue(WireValues.word(claim.reason())),
                         RefundClaimStateJson.OPEN,
-                        Words.time(claim.claimedAt()))
+                        WireValues.time(claim.claimedAt()))
                 .amount(Wire.moneyOrNull(claim.amount()))
                 .note(claim.note())
                 .photoIds(claim.photoIds());
         return switch (claim.state()) {
             case State.Open _ -> view;
             case State.Granted(UUID refundId, Instant at) ->
-                view.state(RefundClaimStateJson.GRANTED).refundId(refundId).decidedAt(Words.time(at));
+                view.state(RefundClaimStateJson.GRANTED).refundId(refundId).decidedAt(WireValues.time(at));
             case State.Declined(String answer, Instant at) ->
-                view.state(RefundClaimStateJson.DECLINED).answer(answer).decidedAt(Words.time(at));
+                view.state(RefundClaimStateJson.DECLINED).answer(answer).decidedAt(WireValues.time(at));
         };
     }
 
@@ -247,11 +247,11 @@ class RefundController implements RefundsApi {
                 refund.id(),
                 refund.orderId(),
                 Wire.money(refund.amount()),
-                RefundReasonJson.fromValue(Words.word(refund.reason())),
-                FaultJson.fromValue(Words.word(refund.fault())),
-                RefundStatusJson.fromValue(Words.word(refund.status())),
-                Words.time(refund.requestedAt()));
+                RefundReasonJson.fromValue(WireValues.word(refund.reason())),
+                FaultJson.fromValue(WireValues.word(refund.fault())),
+                RefundStatusJson.fromValue(WireValues.word(refund.status())),
+                WireValues.time(refund.requestedAt()));
         Instant settledAt = refund.settledAt();
-        return settledAt == null ? view : view.settledAt(Words.time(settledAt));
+        return settledAt == null ? view : view.settledAt(WireValues.time(settledAt));
     }
 }

@@ -11,7 +11,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.Order;
@@ -54,7 +54,7 @@ class SandboxController implements SandboxApi {
         Caller caller = currentCaller.get();
         caller.require(Role.PLATFORM);
         Order seen = orders.find(orderId)
-                .filter(order -> OwnershipSight.isBuyer(order, caller))
+                .filter(order -> OrderAccess.isBuyer(order, caller))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
         if (!seen.isTest()) {
             throw new ProblemException(Problem.conflict("not_a_test_order", "This is a real order"));
@@ -88,7 +88,7 @@ class SandboxController implements SandboxApi {
         }
         TestOutcomeJson outcome = wish.getOutcome();
         return new TestRun(
-                outcome == null ? Course.DELIVERED : Words.constant(Course.class, outcome.getValue()),
+                outcome == null ? Course.DELIVERED : WireValues.constant(Course.class, outcome.getValue()),
                 Boolean.TRUE.equals(wish.getPaused()));
     }
 
@@ -96,7 +96,7 @@ class SandboxController implements SandboxApi {
         return run == null
                 ? null
                 : new TestRunJson()
-                        .outcome(TestOutcomeJson.fromValue(Words.word(run.course())))
+                        .outcome(TestOutcomeJson.fromValue(WireValues.word(run.course())))
                         .paused(run.paused());
     }
 }

@@ -8,7 +8,7 @@ import io.yike.contracts.store.model.ServiceabilityJson;
 import io.yike.contracts.store.model.ServiceabilityQuestionJson;
 import io.yike.contracts.store.model.WantedLineJson;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.CounterStores;
 import io.yike.order.ordering.domain.Filled;
 import io.yike.order.ordering.domain.Line;
@@ -60,7 +60,7 @@ class StoreCounterStores implements CounterStores {
 
     private static ServiceabilityQuestionJson question(Order order, UUID storeId) {
         ServiceabilityQuestionJson question = new ServiceabilityQuestionJson(
-                        FulfilmentJson.fromValue(Words.word(order.fulfilment())),
+                        FulfilmentJson.fromValue(WireValues.word(order.fulfilment())),
                         order.lines().stream()
                                 .map(line -> new WantedLineJson(
                                         line.item().sku(), line.item().quantity()))

@@ -1,8 +1,8 @@
 package io.yike.order.ordering.adapter;
 
-import static io.yike.order.wire.Facts.as;
-import static io.yike.order.wire.Facts.coordinate;
-import static io.yike.order.wire.Facts.money;
+import static io.yike.order.wire.EventValues.as;
+import static io.yike.order.wire.EventValues.coordinate;
+import static io.yike.order.wire.EventValues.money;
 
 import io.yike.contracts.event.ReservedLine;
 import io.yike.contracts.event.StoreCounterReserved;

@@ -3,7 +3,7 @@ package io.yike.order.ordering.adapter;
 import io.yike.contracts.order.model.TakeBackJson;
 import io.yike.contracts.order.model.TakeBackJson.StateEnum;
 import io.yike.contracts.order.model.TimeWindowJson;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.renewing.TakeBack;
 import io.yike.order.renewing.TakeBack.State;
 import java.time.Instant;
@@ -21,7 +21,7 @@ final class TakeBackViews {
             case State.Booked(UUID pickupId, Instant start, Instant end) ->
                 new TakeBackJson(StateEnum.BOOKED)
                         .pickupId(pickupId)
-                        .window(new TimeWindowJson(Words.time(start), Words.time(end)));
+                        .window(new TimeWindowJson(WireValues.time(start), WireValues.time(end)));
             case State.Declined(String reason) -> new TakeBackJson(StateEnum.REFUSED).reason(reason);
             case State.Withdrawn() -> new TakeBackJson(StateEnum.WITHDRAWN);
         };

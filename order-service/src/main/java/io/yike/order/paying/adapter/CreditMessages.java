@@ -3,7 +3,7 @@ package io.yike.order.paying.adapter;
 import io.yike.contracts.event.CreditAnswered;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -18,8 +18,8 @@ class CreditMessages {
             return answers.take(
                             answer.stepId(),
                             answer.orderId(),
-                            Words.word(answer.outcome()),
-                            Words.wordOrNull(answer.reason()))
+                            WireValues.word(answer.outcome()),
+                            WireValues.wordOrNull(answer.reason()))
                     ? EventOutcome.applied()
                     : EventOutcome.ignored("nobody waits for this answer");
         });

@@ -5,10 +5,10 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.paying.Payments;
 import io.yike.order.paying.domain.Payment;
-import io.yike.order.wire.Facts;
+import io.yike.order.wire.EventValues;
 import io.yike.payments.Authorisation;
 import io.yike.payments.Money;
 import io.yike.payments.Movement;
@@ -157,8 +157,8 @@ class CreditPayments implements PaymentProvider {
                                 stepId,
                                 orderId,
                                 residentId,
-                                Words.constant(CreditAsked.Step.class, step),
-                                Facts.money(amount),
+                                WireValues.constant(CreditAsked.Step.class, step),
+                                EventValues.money(amount),
                                 now)));
             }
             Step known = find(orderId, step, about).orElseThrow();

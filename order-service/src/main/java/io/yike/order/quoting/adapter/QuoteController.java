@@ -15,7 +15,7 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Party;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.mandates.Mandates;
 import io.yike.order.quoting.JudgeBasket;
 import io.yike.order.quoting.QuoteBasket;
@@ -126,17 +126,17 @@ class QuoteController implements QuotesApi {
         var wire = new QuoteJson(
                 quote.id(),
                 quote.answer() instanceof Answer.Serviceable,
-                KindJson.fromValue(Words.word(basket.kind())),
-                FulfilmentJson.fromValue(Words.word(basket.fulfilment())),
+                KindJson.fromValue(WireValues.word(basket.kind())),
+                FulfilmentJson.fromValue(WireValues.word(basket.fulfilment())),
                 Wire.money(basket.goodsTotal()),
-                Words.time(quote.createdAt()),
-                Words.time(quote.expiresAt()));
+                WireValues.time(quote.createdAt()),
+                WireValues.time(quote.expiresAt()));
         return switch (quote.answer()) {
             case Answer.NotServiceable(String reason) -> wire.reason(reason);
             case Answer.Serviceable serviceable ->
                 wire.distanceMetres(Math.toIntExact(serviceable.metres()))
                         .promiseSeconds(Math.toIntExact(serviceable.promiseSeconds()))
-                        .promiseAt(Words.time(serviceable.promise()))
+                        .promiseAt(WireValues.time(serviceable.promise()))
                         .lines(basket.lines().stream()
                                 .map(line -> new QuotedLineJson(
                                                 line.sku(), line.quantity(), Wire.money(line.unitPrice()))

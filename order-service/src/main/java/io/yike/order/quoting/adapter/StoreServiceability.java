@@ -10,7 +10,7 @@ import io.yike.contracts.store.model.ServiceabilityQuestionJson;
 import io.yike.contracts.store.model.TimeWindowJson;
 import io.yike.contracts.store.model.WantedLineJson;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.SandboxSettings;
 import io.yike.order.quoting.Serviceability;
@@ -108,7 +108,7 @@ class StoreServiceability implements Serviceability {
     /// and says by itself what a store may ask.
     private static WantedLineJson line(Wanted wanted, WantedLine line) {
         WantedLineJson asked = new WantedLineJson(line.sku(), line.quantity())
-                .substitution(WantedLineJson.SubstitutionEnum.fromValue(Words.word(line.substitution())));
+                .substitution(WantedLineJson.SubstitutionEnum.fromValue(WireValues.word(line.substitution())));
         Money most = wanted.pricedBy() == PricedBy.PLATFORM ? line.storePriceAtMost() : line.named();
         return most == null || wanted.storeId() != null
                 ? asked
@@ -117,7 +117,7 @@ class StoreServiceability implements Serviceability {
 
     private static ServiceabilityQuestionJson question(Wanted wanted) {
         ServiceabilityQuestionJson question = new ServiceabilityQuestionJson(
-                FulfilmentJson.fromValue(Words.word(wanted.fulfilment())),
+                FulfilmentJson.fromValue(WireValues.word(wanted.fulfilment())),
                 wanted.lines().stream().map(line -> line(wanted, line)).toList());
         Coordinate destination = wanted.destination();
         if (destination != null) {

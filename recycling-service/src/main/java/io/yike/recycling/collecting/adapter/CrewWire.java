@@ -17,7 +17,7 @@ import io.yike.contracts.recycling.model.UnplannedWhyJson;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.problem.Stripped;
 import io.yike.kit.time.Opening;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.collecting.DriveRoute;
 import io.yike.recycling.collecting.KeepShift;
 import io.yike.recycling.collecting.RegisterCrew;
@@ -46,7 +46,7 @@ final class CrewWire {
 
     static PlantJson answer(Plant plant) {
         return new PlantJson(plant.id(), plant.name(), Wire.point(plant.place()))
-                .retiredAt(Words.timeOrNull(plant.retiredAt()));
+                .retiredAt(WireValues.timeOrNull(plant.retiredAt()));
     }
 
     static RegisterCrew.Wanted wanted(NewCrewJson request) {
@@ -60,26 +60,26 @@ final class CrewWire {
                 Wire.coordinate(request.getDepot()),
                 request.getPlantId(),
                 Wire.opening("shiftStart", request.getShiftStart(), request.getShiftEnd()),
-                breakStart == null ? 0 : Words.minute(breakStart),
+                breakStart == null ? 0 : WireValues.minute(breakStart),
                 breakMinutes == null ? 0 : breakMinutes,
                 request.getMaxKilograms(),
                 request.getMaxLitres(),
                 request.getMaterials().stream().map(Wire::material).collect(Collectors.toUnmodifiableSet()),
                 request.getSkills().stream()
-                        .map(skill -> Words.constant(Skill.class, skill.getValue()))
+                        .map(skill -> WireValues.constant(Skill.class, skill.getValue()))
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
     static ProblemException refusal(RegisterCrew.CrewFault reason) {
         return switch (reason) {
-            case SHIFT_ENDS_FIRST -> Wire.rule(Words.word(reason), "The shift ends before it begins", "shiftEnd");
+            case SHIFT_ENDS_FIRST -> Wire.rule(WireValues.word(reason), "The shift ends before it begins", "shiftEnd");
             case STALE -> Wire.stale();
-            case SHIFT_UNDER_WAY -> Wire.conflict(Words.word(reason), "The crew is at work");
-            case CREW_LOADED -> Wire.conflict(Words.word(reason), "The vehicle is loaded");
-            case BREAK_OUTSIDE_SHIFT -> Wire.rule(Words.word(reason), "The break is outside the shift", "breakStart");
-            case PLANT_UNKNOWN -> Wire.rule(Words.word(reason), "No such plant", "plantId");
+            case SHIFT_UNDER_WAY -> Wire.conflict(WireValues.word(reason), "The crew is at work");
+            case CREW_LOADED -> Wire.conflict(WireValues.word(reason), "The vehicle is loaded");
+            case BREAK_OUTSIDE_SHIFT -> Wire.rule(WireValues.word(reason), "The break is outside the shift", "breakStart");
+            case PLANT_UNKNOWN -> Wire.rule(WireValues.word(reason), "No such plant", "plantId");
             case NOTHING_LOADED ->
-                Wire.rule(Words.word(reason), "The crew needs a material or a pickup skill", "materials");
+                Wire.rule(WireValues.word(reason), "The crew needs a material or a pickup skill", "materials");
         };
     }
 
@@ -89,31 +89,31 @@ final class CrewWire {
                         crew.name(),
                         Wire.point(crew.depot()),
                         crew.plantId(),
-                        Words.clock(crew.shift().opensMinute()),
-                        Words.clock(crew.shift().closesMinute()),
+                        WireValues.clock(crew.shift().opensMinute()),
+                        WireValues.clock(crew.shift().closesMinute()),
                         crew.maxKilograms(),
                         crew.maxLitres(),
                         crew.materials().stream().sorted().map(Wire::material).toList(),
                         crew.skills().stream()
                                 .sorted()
-                                .map(skill -> CrewSkillJson.fromValue(Words.word(skill)))
+                                .map(skill -> CrewSkillJson.fromValue(WireValues.word(skill)))
                                 .toList(),
-                        CrewJson.ShiftEnum.fromValue(Words.word(shift)))
-                .retiredAt(Words.timeOrNull(crew.retiredAt()));
+                        CrewJson.ShiftEnum.fromValue(WireValues.word(shift)))
+                .retiredAt(WireValues.timeOrNull(crew.retiredAt()));
         return crew.breakMinutes() == 0
                 ? answer
-                : answer.breakStart(Words.clock(crew.breakStart() % Opening.MINUTES_PER_DAY))
+                : answer.breakStart(WireValues.clock(crew.breakStart() % Opening.MINUTES_PER_DAY))
                         .breakMinutes(crew.breakMinutes());
     }
 
     static ProblemException refusal(KeepShift.ShiftRefusal reason) {
         return switch (reason) {
-            case SHIFT_ENDED -> Wire.conflict(Words.word(reason), "The shift has ended");
-            case SHIFT_NOT_STARTED -> Wire.conflict(Words.word(reason), "The shift has not started");
-            case STOP_UNDER_WAY -> Wire.conflict(Words.word(reason), "The crew is at a stop");
-            case CREW_LOADED -> Wire.conflict(Words.word(reason), "The vehicle is loaded");
-            case NOTHING_LOADED -> Wire.conflict(Words.word(reason), "Nothing is loaded");
-            case CREW_RETIRED -> Wire.conflict(Words.word(reason), "The crew is retired");
+            case SHIFT_ENDED -> Wire.conflict(WireValues.word(reason), "The shift has ended");
+            case SHIFT_NOT_STARTED -> Wire.conflict(WireValues.word(reason), "The shift has not started");
+            case STOP_UNDER_WAY -> Wire.conflict(WireValues.word(reason), "The crew is at a stop");
+            case CREW_LOADED -> Wire.conflict(WireValues.word(reason), "The vehicle is loaded");
+            case NOTHING_LOADED -> Wire.conflict(WireValues.word(reason), "Nothing is loaded");
+            case CREW_RETIRED -> Wire.conflict(WireValues.word(reason), "The crew is retired");
             case HAPPENED_AT_INVALID -> Wire.notThen();
         };
     }
@@ -129,7 +129,7 @@ final class CrewWire {
         for (int index = 0; index < listed.size(); index++) {
             RefusedLoadJson one = listed.get(index);
             WasteStream stream =
-                    Words.constant(WasteStream.class, one.getStream().getValue());
+                    WireValues.constant(WasteStream.class, one.getStream().getValue());
             var left = new RecordCustody.RefusedGoods(
                     one.getWeightGrams(), Stripped.text(one.getReason(), "refused[" + index + "].reason"));
             if (refused.put(stream, left) != null) {
@@ -141,31 +141,31 @@ final class CrewWire {
 
     static long indexOf(UnloadReportJson request, WasteStream stream) {
         return listed(request).stream()
-                .takeWhile(one -> !one.getStream().getValue().equals(Words.word(stream)))
+                .takeWhile(one -> !one.getStream().getValue().equals(WireValues.word(stream)))
                 .count();
     }
 
     static CollectionJobJson answer(CollectionJob job) {
         CollectionJobJson answer = new CollectionJobJson(
                         job.id(),
-                        CollectionJobStateJson.fromValue(Words.word(job.state())),
+                        CollectionJobStateJson.fromValue(WireValues.word(job.state())),
                         job.urgency(),
                         job.loads().stream()
                                 .map(load -> new CollectionCauseJson(
                                         Wire.material(load.material()),
-                                        CollectionCauseJson.CauseEnum.fromValue(Words.word(load.cause()))))
+                                        CollectionCauseJson.CauseEnum.fromValue(WireValues.word(load.cause()))))
                                 .toList(),
-                        Words.time(job.raisedAt()))
+                        WireValues.time(job.raisedAt()))
                 .pointId(job.pointId())
                 .pickupId(job.pickupId());
         var why = job.unplanned();
         return why == null || job.state() != JobState.OPEN
                 ? answer
-                : answer.unplanned(UnplannedWhyJson.fromValue(Words.word(why)));
+                : answer.unplanned(UnplannedWhyJson.fromValue(WireValues.word(why)));
     }
 
     static ProblemException refusal(DriveRoute.StopRefusal reason) {
-        String code = Words.word(reason);
+        String code = WireValues.word(reason);
         return switch (reason) {
             case STOP_FINISHED -> Wire.conflict(code, "The stop is already finished");
             case CREW_ELSEWHERE -> Wire.conflict(code, "The crew is at another stop");
@@ -193,8 +193,8 @@ final class CrewWire {
                         stop.crewId(),
                         Wire.point(stop.place()),
                         stop.materials().stream().map(Wire::material).toList(),
-                        Words.time(stop.plannedAt()),
-                        StopJson.StateEnum.fromValue(Words.word(stop.state())))
+                        WireValues.time(stop.plannedAt()),
+                        StopJson.StateEnum.fromValue(WireValues.word(stop.state())))
                 .pointId(stop.pointId())
                 .pickupId(stop.pickupId())
                 .reason(stop.reason())
@@ -202,7 +202,7 @@ final class CrewWire {
                 .photoIds(stop.photoIds());
         var outcome = stop.outcome();
         if (outcome != null) {
-            answer.outcome(StopOutcomeJson.fromValue(Words.word(outcome))).weightGrams(stop.grams());
+            answer.outcome(StopOutcomeJson.fromValue(WireValues.word(outcome))).weightGrams(stop.grams());
         }
         if (point != null) {
             answer.name(point.name());
@@ -218,7 +218,7 @@ final class CrewWire {
                     .standing(new StandingJson(
                             standing.floor(),
                             standing.lift(),
-                            StandingJson.WhereEnum.fromValue(Words.word(standing.where())),
+                            StandingJson.WhereEnum.fromValue(WireValues.word(standing.where())),
                             standing.assisted()))
                     .items(pickup.lines().stream()
                             .map(line -> new StopItemJson(line.number(), line.name(), line.quantity())

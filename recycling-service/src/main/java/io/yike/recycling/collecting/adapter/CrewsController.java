@@ -28,7 +28,7 @@ import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.collecting.Crews;
 import io.yike.recycling.collecting.DriveRoute;
@@ -269,7 +269,7 @@ class CrewsController implements CrewsApi {
                         Wire.happened(request.getHappenedAt(), clock.instant()))) {
                     case KeepShift.Answer.Unloaded(Loaded loaded, Instant at) ->
                         ResponseEntity.ok(new UnloadingJson(
-                                crewId, crew.plantId(), loaded.grams() / 1000, loaded.litres(), Words.time(at)));
+                                crewId, crew.plantId(), loaded.grams() / 1000, loaded.litres(), WireValues.time(at)));
                     case KeepShift.Answer.MoreThanLoaded(WasteStream stream) ->
                         throw Wire.rule(
                                 "more_than_loaded",
@@ -311,7 +311,7 @@ class CrewsController implements CrewsApi {
     public ResponseEntity<CollectionJobPageJson> listCollectionJobs(
             @Nullable CollectionJobStateJson state, @Nullable String cursor, @Nullable Integer limit) {
         currentCaller.get().require(Role.OPERATOR);
-        JobState wanted = state == null ? null : Words.constant(JobState.class, state.getValue());
+        JobState wanted = state == null ? null : WireValues.constant(JobState.class, state.getValue());
         var page = Page.of(
                 limit,
                 size -> jobs.list(wanted, Page.after(cursor), size),
@@ -337,7 +337,7 @@ class CrewsController implements CrewsApi {
                                                 .toList(),
                                         left.stream()
                                                 .map(one -> new UnplannedJobJson(
-                                                        one.jobId(), UnplannedWhyJson.fromValue(Words.word(one.why()))))
+                                                        one.jobId(), UnplannedWhyJson.fromValue(WireValues.word(one.why()))))
                                                 .toList()));
                 });
     }
@@ -358,7 +358,7 @@ class CrewsController implements CrewsApi {
         return receipt(driveRoute.finish(
                 own,
                 new DriveRoute.Found(
-                        Words.constant(Ending.class, report.getOutcome().getValue()),
+                        WireValues.constant(Ending.class, report.getOutcome().getValue()),
                         report.getWeightGrams(),
                         refusedLines == null ? Set.of() : Set.copyOf(refusedLines),
                         reason == null ? null : Stripped.text(reason, "reason"),

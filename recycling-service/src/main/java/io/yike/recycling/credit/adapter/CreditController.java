@@ -6,7 +6,7 @@ import io.yike.contracts.recycling.model.CreditEntryPageJson;
 import io.yike.contracts.recycling.model.CreditJson;
 import io.yike.kit.page.Page;
 import io.yike.kit.security.CurrentCaller;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.credit.Credits;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
@@ -47,7 +47,7 @@ class CreditController implements CreditApi {
                                 entry.kind(),
                                 entry.reference(),
                                 Wire.money(entry.amount()),
-                                Words.time(entry.at())))
+                                WireValues.time(entry.at())))
                         .toList())
                 .nextCursor(page.nextCursor()));
     }

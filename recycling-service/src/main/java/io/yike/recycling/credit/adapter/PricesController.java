@@ -10,7 +10,7 @@ import io.yike.contracts.recycling.model.NewMaterialPriceJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.credit.Prices;
@@ -108,8 +108,8 @@ class PricesController implements PricesApi {
 
     private static MaterialPriceJson answer(Price price) {
         return new MaterialPriceJson(
-                        Wire.material(price.material()), Wire.money(price.perKilogram()), Words.time(price.validFrom()))
+                        Wire.material(price.material()), Wire.money(price.perKilogram()), WireValues.time(price.validFrom()))
                 .perPiece(price.perPiece().isZero() ? null : Wire.money(price.perPiece()))
-                .validUntil(Words.timeOrNull(price.validUntil()));
+                .validUntil(WireValues.timeOrNull(price.validUntil()));
     }
 }

@@ -1,6 +1,6 @@
 package io.yike.recycling.custody.adapter;
 
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.custody.domain.CustodyEntry;
 import io.yike.recycling.pickups.domain.Pickup;
 import java.time.ZoneId;
@@ -27,7 +27,7 @@ final class CertificatePage {
                     .append("</td><td>")
                     .append(text(entry.taker().name()))
                     .append("</td><td>")
-                    .append(text(entry.item() == null ? Words.word(entry.stream()) : entry.item()))
+                    .append(text(entry.item() == null ? WireValues.word(entry.stream()) : entry.item()))
                     .append("</td><td>")
                     .append(entry.acceptedGrams() / 1000.0)
                     .append(" kg</td><td>")

@@ -16,7 +16,7 @@ import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.collecting.Crews;
 import io.yike.recycling.custody.Custody;
@@ -129,7 +129,7 @@ class CustodyController implements CustodyApi {
                 plantId,
                 custody.balance(own(plantId)).stream()
                         .map(one -> new StreamBalanceJson(
-                                WasteStreamJson.fromValue(Words.word(one.stream())),
+                                WasteStreamJson.fromValue(WireValues.word(one.stream())),
                                 one.in(),
                                 one.out(),
                                 one.stock(),
@@ -154,9 +154,9 @@ class CustodyController implements CustodyApi {
         caller.require(Role.PLANT, Role.OPERATOR);
         return idempotency.once("recordHandOver", idempotencyKey, request, CustodyEntryJson.class, () -> {
             Holder giver = new Holder(
-                    Words.constant(Holder.Kind.class, request.getGiverKind().getValue()), request.getGiverId());
+                    WireValues.constant(Holder.Kind.class, request.getGiverKind().getValue()), request.getGiverId());
             Holder taker = new Holder(
-                    Words.constant(Holder.Kind.class, request.getTakerKind().getValue()), request.getTakerId());
+                    WireValues.constant(Holder.Kind.class, request.getTakerKind().getValue()), request.getTakerId());
             if (!caller.has(Role.OPERATOR)
                     && (giver.kind() != Holder.Kind.PLANT || !caller.is(Role.PLANT, giver.id()))) {
                 throw Access.notFound();
@@ -184,7 +184,7 @@ class CustodyController implements CustodyApi {
                             giver,
                             taker,
                             new Goods(
-                                    Words.constant(
+                                    WireValues.constant(
                                             WasteStream.class,
                                             request.getStream().getValue()),
                                     null,
@@ -205,11 +205,11 @@ class CustodyController implements CustodyApi {
                         entry.id(),
                         entry.giver().name(),
                         entry.taker().name(),
-                        WasteStreamJson.fromValue(Words.word(entry.stream())),
+                        WasteStreamJson.fromValue(WireValues.word(entry.stream())),
                         entry.acceptedGrams(),
                         entry.refusedGrams(),
                         Wire.point(entry.place()),
-                        Words.time(entry.at()),
+                        WireValues.time(entry.at()),
                         entry.parents().stream()
                                 .map(parent -> new CustodyParentJson(parent.entryId(), parent.hash()))
                                 .toList(),

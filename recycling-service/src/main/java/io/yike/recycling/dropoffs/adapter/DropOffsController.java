@@ -21,7 +21,7 @@ import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.dropoffs.CorrectWeighIn;
 import io.yike.recycling.dropoffs.DropOffAnswer;
 import io.yike.recycling.dropoffs.DropOffs;
@@ -121,7 +121,7 @@ class DropOffsController implements DropOffsApi {
     }
 
     private static ProblemException refusal(DropOffRefusal why) {
-        String code = Words.word(why);
+        String code = WireValues.word(why);
         return switch (why) {
             case POINT_UNKNOWN -> Wire.rule(code, "No such point", "pointId");
             case MATERIAL_UNKNOWN -> Wire.rule(code, "The point does not accept this material", "material");
@@ -163,7 +163,7 @@ class DropOffsController implements DropOffsApi {
         return ResponseEntity.ok(new BinOpeningJson(
                 dropOff.id(),
                 Wire.material(points.getBin(dropOff.binId()).material()),
-                Words.time(dropOff.expiresAt())));
+                WireValues.time(dropOff.expiresAt())));
     }
 
     private UUID known(UUID deviceId) {
@@ -195,7 +195,7 @@ class DropOffsController implements DropOffsApi {
         Caller caller = currentCaller.get();
         caller.require(Role.RESIDENT, Role.OPERATOR);
         Set<UUID> residents = caller.has(Role.OPERATOR) ? null : Access.ids(caller, Role.RESIDENT);
-        var wanted = state == null ? null : Words.constant(WeighInState.class, state.getValue());
+        var wanted = state == null ? null : WireValues.constant(WeighInState.class, state.getValue());
         var page = Page.of(
                 limit,
                 size -> weighIns.list(residents, wanted, Page.after(cursor), size),
@@ -250,8 +250,8 @@ class DropOffsController implements DropOffsApi {
                 bin.pointId(),
                 Wire.material(bin.material()),
                 DropOffJson.StateEnum.fromValue(dropOff.state().code()),
-                Words.time(dropOff.createdAt()),
-                Words.time(dropOff.expiresAt()));
+                WireValues.time(dropOff.createdAt()),
+                WireValues.time(dropOff.expiresAt()));
         if (dropOff.state() instanceof DropOffState.Awaiting && caller.is(Role.RESIDENT, dropOff.residentId())) {
             answer.code(dropOff.code());
         }
@@ -268,13 +268,13 @@ class DropOffsController implements DropOffsApi {
                 weighIn.weightGrams(),
                 Wire.money(weighIn.perKilogram()),
                 Wire.money(weighIn.credited()),
-                WeighInStateJson.fromValue(Words.word(weighIn.state())),
+                WeighInStateJson.fromValue(WireValues.word(weighIn.state())),
                 weighIn.reasons().stream()
                         .sorted()
-                        .map(reason -> HoldReasonJson.fromValue(Words.word(reason)))
+                        .map(reason -> HoldReasonJson.fromValue(WireValues.word(reason)))
                         .toList(),
-                Words.time(weighIn.weighedAt()),
-                Words.time(weighIn.recordedAt()),
+                WireValues.time(weighIn.weighedAt()),
+                WireValues.time(weighIn.recordedAt()),
                 weighIn.changes().stream()
                         .map(change -> new WeighInChangeJson(
                                         change.id(),
@@ -283,7 +283,7 @@ class DropOffsController implements DropOffsApi {
                                         Wire.money(change.creditedBefore()),
                                         Wire.money(change.creditedAfter()),
                                         change.reason(),
-                                        Words.time(change.at()))
+                                        WireValues.time(change.at()))
                                 .piecesBefore(change.piecesBefore())
                                 .piecesAfter(change.piecesAfter()))
                         .toList());

@@ -18,7 +18,7 @@ import io.yike.contracts.recycling.model.TimeWindowJson;
 import io.yike.contracts.recycling.model.WishedItemJson;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.problem.Stripped;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.payments.PaymentState;
 import io.yike.recycling.paying.ProviderPayment;
@@ -56,18 +56,18 @@ final class PickupWire {
         return new PickupItemJson(
                         item.code(),
                         item.name(),
-                        PickupItemKindJson.fromValue(Words.word(item.kind())),
+                        PickupItemKindJson.fromValue(WireValues.word(item.kind())),
                         item.litres(),
                         item.grams(),
                         item.twoPersons(),
                         item.terms().entrySet().stream()
                                 .sorted(Map.Entry.comparingByKey())
                                 .map(terms -> new PickupTermsJson(
-                                        PickupConditionJson.fromValue(Words.word(terms.getKey())),
+                                        PickupConditionJson.fromValue(WireValues.word(terms.getKey())),
                                         Wire.money(terms.getValue().price()),
                                         Wire.money(terms.getValue().credit())))
                                 .toList())
-                .retiredAt(Words.timeOrNull(item.retiredAt()));
+                .retiredAt(WireValues.timeOrNull(item.retiredAt()));
     }
 
     static Door door(@Nullable String address, @Nullable String contact, @Nullable List<UUID> photoIds) {
@@ -79,20 +79,20 @@ final class PickupWire {
 
     static ProblemException refusal(OpenSlot.SlotFault reason, String startField, String endField) {
         return switch (reason) {
-            case SLOT_IN_PAST -> Wire.rule(Words.word(reason), "The slot must start in the future", startField);
-            case SLOT_TOO_SHORT -> Wire.rule(Words.word(reason), "The slot must last 30 minutes to 24 hours", endField);
-            case SLOT_TOO_FAR -> Wire.rule(Words.word(reason), "The slot is too far ahead", startField);
+            case SLOT_IN_PAST -> Wire.rule(WireValues.word(reason), "The slot must start in the future", startField);
+            case SLOT_TOO_SHORT -> Wire.rule(WireValues.word(reason), "The slot must last 30 minutes to 24 hours", endField);
+            case SLOT_TOO_FAR -> Wire.rule(WireValues.word(reason), "The slot is too far ahead", startField);
         };
     }
 
     static PickupSlotJson answer(Slot slot, Duration lead) {
         return new PickupSlotJson(
                         slot.id(), window(slot.start(), slot.end()), slot.capacity(), slot.free(), slot.closed())
-                .bookableUntil(Words.time(slot.start().minus(lead)));
+                .bookableUntil(WireValues.time(slot.start().minus(lead)));
     }
 
     private static TimeWindowJson window(Instant start, Instant end) {
-        return new TimeWindowJson(Words.time(start), Words.time(end));
+        return new TimeWindowJson(WireValues.time(start), WireValues.time(end));
     }
 
     static PickupQuoteJson answer(Quote quote) {
@@ -102,7 +102,7 @@ final class PickupWire {
                                 line.number(),
                                 line.code(),
                                 line.name(),
-                                PickupConditionJson.fromValue(Words.word(line.condition())),
+                                PickupConditionJson.fromValue(WireValues.word(line.condition())),
                                 line.quantity(),
                                 Wire.money(line.price()),
                                 Wire.money(line.credit())))
@@ -120,7 +120,7 @@ final class PickupWire {
             List<String> photos = item.getPhotos();
             wished.add(new Wished(
                     item.getCode(),
-                    Words.constant(Condition.class, item.getCondition().getValue()),
+                    WireValues.constant(Condition.class, item.getCondition().getValue()),
                     item.getQuantity(),
                     photos == null ? List.of() : photos));
         }
@@ -132,7 +132,7 @@ final class PickupWire {
         return new Standing(
                 given.getFloor(),
                 given.getLift(),
-                Words.constant(Where.class, given.getWhere().getValue()),
+                WireValues.constant(Where.class, given.getWhere().getValue()),
                 given.getAssisted(),
                 note == null || note.isBlank() ? null : note.strip());
     }
@@ -162,7 +162,7 @@ final class PickupWire {
 
     /// @param item index of the wished item that it is about, if it is about one
     static ProblemException refusal(PickupRefusal why, @Nullable Integer item) {
-        String code = Words.word(why);
+        String code = WireValues.word(why);
         return switch (why) {
             case SLOT_UNKNOWN -> Wire.rule(code, "No such slot", "slotId");
             case SLOT_TOO_SOON -> Wire.rule(code, "The slot starts too soon or has started", "slotId");
@@ -231,17 +231,17 @@ final class PickupWire {
                         Wire.money(pickup.price()),
                         Wire.money(pickup.credit()),
                         PickupStateJson.fromValue(state.code()),
-                        Words.time(pickup.createdAt()))
+                        WireValues.time(pickup.createdAt()))
                 .address(pickup.door().address())
                 .contact(pickup.door().contact())
                 .photoIds(pickup.door().photoIds())
-                .endedAt(Words.timeOrNull(state.endedAt()));
-        pickup.payment().ifPresent(payment -> answer.payment(PickupPaymentJson.fromValue(Words.word(payment))));
+                .endedAt(WireValues.timeOrNull(state.endedAt()));
+        pickup.payment().ifPresent(payment -> answer.payment(PickupPaymentJson.fromValue(WireValues.word(payment))));
         if (state instanceof PickupState.Held(Instant until)) {
-            answer.heldUntil(Words.time(until));
+            answer.heldUntil(WireValues.time(until));
         }
         if (state instanceof PickupState.NotCollected(Payment _, var reason, Instant _)) {
-            answer.reason(PickupJson.ReasonEnum.fromValue(Words.word(reason)));
+            answer.reason(PickupJson.ReasonEnum.fromValue(WireValues.word(reason)));
         }
         if (state instanceof PickupState.Cancelled(Payment _, var why, Instant _)) {
             switch (why) {
@@ -259,7 +259,7 @@ final class PickupWire {
         return new StandingJson(
                         standing.floor(),
                         standing.lift(),
-                        StandingJson.WhereEnum.fromValue(Words.word(standing.where())),
+                        StandingJson.WhereEnum.fromValue(WireValues.word(standing.where())),
                         standing.assisted())
                 .note(standing.note());
     }
@@ -274,7 +274,7 @@ final class PickupWire {
                         line.number(),
                         line.code(),
                         line.name(),
-                        PickupConditionJson.fromValue(Words.word(line.condition())),
+                        PickupConditionJson.fromValue(WireValues.word(line.condition())),
                         line.quantity(),
                         Wire.money(line.price()),
                         Wire.money(line.credit()),

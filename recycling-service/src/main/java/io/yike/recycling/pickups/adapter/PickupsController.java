@@ -33,7 +33,7 @@ import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.payments.steps.Payments;
 import io.yike.recycling.RecyclingSettings;
@@ -149,7 +149,7 @@ class PickupsController implements PickupsApi {
             PickupTermsJson given = request.getTerms().get(index);
             String field = "terms[" + index + "]";
             Condition condition =
-                    Words.constant(Condition.class, given.getCondition().getValue());
+                    WireValues.constant(Condition.class, given.getCondition().getValue());
             Money price = amount(given.getPrice(), field + ".price");
             Money credit = amount(given.getCredit(), field + ".credit");
             if (price.isPositive() && credit.isPositive()) {
@@ -162,7 +162,7 @@ class PickupsController implements PickupsApi {
         CatalogueItem item = new CatalogueItem(
                 itemCode,
                 Stripped.text(request.getName(), "name"),
-                Words.constant(ItemKind.class, request.getKind().getValue()),
+                WireValues.constant(ItemKind.class, request.getKind().getValue()),
                 request.getLitres(),
                 request.getWeightGrams(),
                 request.getTwoPersons(),
@@ -356,7 +356,7 @@ class PickupsController implements PickupsApi {
         caller.require(Role.RESIDENT, Role.AGENT);
         Pickup own =
                 pickups.find(pickupId).filter(pickup -> isOf(pickup, caller)).orElseThrow(Access::notFound);
-        Payment payment = Words.constant(Payment.class, request.getPayment().getValue());
+        Payment payment = WireValues.constant(Payment.class, request.getPayment().getValue());
         if (payment != Payment.AT_DOOR && !caller.is(Role.RESIDENT, own.residentId())) {
             throw PickupWire.refusal(PickupRefusal.PAYMENT_METHOD_NOT_OFFERED, null);
         }
@@ -364,7 +364,7 @@ class PickupsController implements PickupsApi {
         // The slot was named before: now it is in the way of a step, not a fault of the request.
         if (confirmed instanceof PickupAnswer.Denied(PickupRefusal why, Integer _)
                 && why == PickupRefusal.SLOT_TOO_SOON) {
-            throw Wire.conflict(Words.word(why), "The slot is no longer available");
+            throw Wire.conflict(WireValues.word(why), "The slot is no longer available");
         }
         return ResponseEntity.ok(answer(granted(confirmed)));
     }
@@ -390,7 +390,7 @@ class PickupsController implements PickupsApi {
         var terms = cancelPickup.terms(own(pickupId));
         return ResponseEntity.ok(
                 new CancelTermsJson(terms.cancellable(), Wire.money(terms.refund()), Wire.money(terms.fee()))
-                        .freeUntil(Words.timeOrNull(terms.freeUntil())));
+                        .freeUntil(WireValues.timeOrNull(terms.freeUntil())));
     }
 
     @Override

@@ -21,7 +21,7 @@ import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.credit.Prices;
 import io.yike.recycling.forecast.Forecast;
 import io.yike.recycling.points.Points;
@@ -216,8 +216,8 @@ class PointsController implements PointsApi {
     private RecyclingDeviceJson answer(Device device) {
         Bin bin = points.getBin(device.binId());
         return new RecyclingDeviceJson(
-                        device.id(), bin.pointId(), Wire.material(bin.material()), Words.time(device.registeredAt()))
-                .retiredAt(Words.timeOrNull(device.retiredAt()));
+                        device.id(), bin.pointId(), Wire.material(bin.material()), WireValues.time(device.registeredAt()))
+                .retiredAt(WireValues.timeOrNull(device.retiredAt()));
     }
 
     private List<Device> devices(List<RecyclingPoint> listed) {
@@ -261,8 +261,8 @@ class PointsController implements PointsApi {
                                         .opensByCode(equipment.opensByCode(bin)))
                                 .toList(),
                         hours(point.hours()),
-                        Words.time(point.registeredAt()))
-                .retiredAt(Words.timeOrNull(point.retiredAt()));
+                        WireValues.time(point.registeredAt()))
+                .retiredAt(WireValues.timeOrNull(point.retiredAt()));
     }
 
     /// What is older than a bin is believed stays out of the answer: an old figure would be taken for a new one.
@@ -271,7 +271,7 @@ class PointsController implements PointsApi {
         BinStreamJson stream =
                 new BinStreamJson(Wire.material(bin.material()), bin.volumeLitres(), BinStreamJson.StateEnum.UNKNOWN);
         state.ifPresent(it -> {
-            stream.lastReportedAt(Words.time(it.lastMeasuredAt()));
+            stream.lastReportedAt(WireValues.time(it.lastMeasuredAt()));
             stream.ageSeconds(
                     Math.max(0, Duration.between(it.lastMeasuredAt(), now).toSeconds()));
         });
@@ -280,9 +280,9 @@ class PointsController implements PointsApi {
         state.flatMap(it -> it.weightAt(now)).ifPresent(stream::weightGrams);
         state.flatMap(forecast)
                 .ifPresent(it -> stream.fullAt(new FullAtJson(
-                        Words.time(it.fullAt()),
-                        Words.time(it.earliest()),
-                        Words.time(it.latest()),
+                        WireValues.time(it.fullAt()),
+                        WireValues.time(it.earliest()),
+                        WireValues.time(it.latest()),
                         it.errorPercent(),
                         it.hoursKnown())));
         return stream;
@@ -294,8 +294,8 @@ class PointsController implements PointsApi {
                 .flatMap(day -> day.getValue().stream()
                         .map(opening -> new PointHoursJson(
                                 Wire.day(day.getKey()),
-                                Words.clock(opening.opensMinute()),
-                                Words.clock(opening.closesMinute()))))
+                                WireValues.clock(opening.opensMinute()),
+                                WireValues.clock(opening.closesMinute()))))
                 .toList();
     }
 }

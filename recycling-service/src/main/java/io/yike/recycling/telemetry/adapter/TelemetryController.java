@@ -17,7 +17,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.points.Points;
 import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.Device;
@@ -78,7 +78,7 @@ class TelemetryController implements TelemetryApi {
                         "All readings were rejected",
                         refused.stream()
                                 .limit(MOST_NAMED)
-                                .map(one -> new FieldProblem(field(one), Words.word(one.fault()), null))
+                                .map(one -> new FieldProblem(field(one), WireValues.word(one.fault()), null))
                                 .toArray(FieldProblem[]::new)));
             case Answer.Taken taken ->
                 ResponseEntity.ok(new ReadingsReceiptJson(
@@ -86,7 +86,7 @@ class TelemetryController implements TelemetryApi {
                         taken.repeated(),
                         taken.refused().stream()
                                 .limit(MOST_NAMED)
-                                .map(one -> new RefusedReadingJson(field(one), Words.word(one.fault())))
+                                .map(one -> new RefusedReadingJson(field(one), WireValues.word(one.fault())))
                                 .toList(),
                         taken.clockOff().toSeconds()));
         };
@@ -127,7 +127,7 @@ class TelemetryController implements TelemetryApi {
                 refused -> new Cursor(refused.lastAt(), refused.id()));
         return ResponseEntity.ok(new RefusedTelemetryPageJson(page.items().stream()
                         .map(refused -> new RefusedTelemetryJson(
-                                        refused.code(), refused.count(), Words.time(refused.lastAt()))
+                                        refused.code(), refused.count(), WireValues.time(refused.lastAt()))
                                 .deviceId(refused.deviceId()))
                         .toList())
                 .nextCursor(page.nextCursor()));
@@ -151,8 +151,8 @@ class TelemetryController implements TelemetryApi {
                         alarm.id(),
                         bin.pointId(),
                         Wire.material(bin.material()),
-                        AlarmJson.KindEnum.fromValue(Words.word(alarm.kind())),
-                        Words.time(alarm.raisedAt()))
-                .clearedAt(Words.timeOrNull(alarm.clearedAt()));
+                        AlarmJson.KindEnum.fromValue(WireValues.word(alarm.kind())),
+                        WireValues.time(alarm.raisedAt()))
+                .clearedAt(WireValues.timeOrNull(alarm.clearedAt()));
     }
 }

@@ -1,9 +1,9 @@
 package io.yike.store.registering.adapter;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.timeOrNull;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.timeOrNull;
+import static io.yike.kit.wire.WireValues.word;
 import static io.yike.store.wire.Wire.coordinate;
 import static io.yike.store.wire.Wire.point;
 import static io.yike.store.wire.Wire.refused;
@@ -29,7 +29,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
-import io.yike.kit.wire.Words;
+import io.yike.kit.wire.WireValues;
 import io.yike.store.registering.Claims;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Capability;
@@ -214,11 +214,11 @@ final class StoreWire {
     }
 
     private static Opening opening(String opens, String closes, String field) {
-        int opensMinute = Words.minute(opens);
+        int opensMinute = WireValues.minute(opens);
         if (opensMinute == Opening.MINUTES_PER_DAY) {
             throw new ProblemException(Problem.malformed(field, "malformed", "24:00 ends a day and begins none"));
         }
-        return new Opening(opensMinute, Words.minute(closes));
+        return new Opening(opensMinute, WireValues.minute(closes));
     }
 
     private static HoursJson hours(OpeningHours hours) {
@@ -228,8 +228,8 @@ final class StoreWire {
                     .getOrDefault(day, List.of())
                     .forEach(opening -> weekly.add(new WeeklyOpeningJson(
                             DayJson.valueOf(day.name()),
-                            Words.clock(opening.opensMinute()),
-                            Words.clock(opening.closesMinute()))));
+                            WireValues.clock(opening.opensMinute()),
+                            WireValues.clock(opening.closesMinute()))));
         }
         HoursJson wire = new HoursJson(weekly);
         if (!hours.exceptions().isEmpty()) {
@@ -239,7 +239,7 @@ final class StoreWire {
                             entry.getKey(),
                             entry.getValue().stream()
                                     .map(opening -> new OpeningJson(
-                                            Words.clock(opening.opensMinute()), Words.clock(opening.closesMinute())))
+                                            WireValues.clock(opening.opensMinute()), WireValues.clock(opening.closesMinute())))
                                     .toList()))
                     .toList());
         }

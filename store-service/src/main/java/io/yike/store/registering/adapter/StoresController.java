@@ -1,6 +1,6 @@
 package io.yike.store.registering.adapter;
 
-import static io.yike.kit.wire.Words.constant;
+import static io.yike.kit.wire.WireValues.constant;
 import static io.yike.store.wire.Wire.refused;
 import static io.yike.store.wire.Wire.stale;
 

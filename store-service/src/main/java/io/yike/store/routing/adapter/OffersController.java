@@ -1,10 +1,10 @@
 package io.yike.store.routing.adapter;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.instantOrNull;
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.timeOrNull;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.instantOrNull;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.timeOrNull;
+import static io.yike.kit.wire.WireValues.word;
 import static io.yike.store.wire.Wire.money;
 
 import io.yike.contracts.store.api.OffersApi;

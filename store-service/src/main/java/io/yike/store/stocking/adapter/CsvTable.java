@@ -1,6 +1,6 @@
 package io.yike.store.stocking.adapter;
 
-import static io.yike.kit.wire.Words.wordOrNull;
+import static io.yike.kit.wire.WireValues.wordOrNull;
 
 import io.yike.store.stocking.domain.Description;
 import io.yike.store.stocking.domain.Item;

@@ -1,8 +1,8 @@
 package io.yike.store.stocking.adapter;
 
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.timeOrNull;
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.timeOrNull;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.contracts.store.model.ImportChangesJson;
 import io.yike.contracts.store.model.ImportErrorJson;

@@ -1,6 +1,6 @@
 package io.yike.store.stocking.adapter;
 
-import static io.yike.kit.wire.Words.constant;
+import static io.yike.kit.wire.WireValues.constant;
 
 import io.yike.contracts.store.api.ImportsApi;
 import io.yike.contracts.store.model.ItemImportJson;

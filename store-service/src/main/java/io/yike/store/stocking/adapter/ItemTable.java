@@ -1,6 +1,6 @@
 package io.yike.store.stocking.adapter;
 
-import static io.yike.kit.wire.Words.word;
+import static io.yike.kit.wire.WireValues.word;
 
 import io.yike.payments.Money;
 import io.yike.store.stocking.ImportLines;

@@ -1,9 +1,9 @@
 package io.yike.store.stocking.adapter;
 
-import static io.yike.kit.wire.Words.constant;
-import static io.yike.kit.wire.Words.instantOrNull;
-import static io.yike.kit.wire.Words.time;
-import static io.yike.kit.wire.Words.timeOrNull;
+import static io.yike.kit.wire.WireValues.constant;
+import static io.yike.kit.wire.WireValues.instantOrNull;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.timeOrNull;
 
 import io.yike.contracts.store.api.ItemsApi;
 import io.yike.contracts.store.model.ItemAvailabilityChangeJson;

@@ -13,5 +13,5 @@ public record FeedPage(List<Seen> events, long next, boolean more) {
     }
 
     /// An event, and how much of it the party may know.
-    public record Seen(PublicEvent event, Sight sight) {}
+    public record Seen(PublicEvent event, Visibility sight) {}
 }

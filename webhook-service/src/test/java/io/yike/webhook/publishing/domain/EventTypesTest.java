@@ -72,7 +72,7 @@ class EventTypesTest {
         Set<String> fields = new TreeSet<>();
         fields(schema, fields);
 
-        assertThat(fields).isNotEmpty().allMatch(FieldSight::isDecided);
+        assertThat(fields).isNotEmpty().allMatch(FieldVisibility::isDecided);
     }
 
     /// What the gateway tells integrators: whom an event is told to, and which fields its schema cannot promise
@@ -90,18 +90,18 @@ class EventTypesTest {
             EventType told = EventType.find(type).orElseThrow();
             Set<String> promised = new TreeSet<>();
             required(read(type + ".schema.json"), promised);
-            promised.removeIf(field -> sights(told).stream().allMatch(sight -> FieldSight.mayKnow(field, sight)));
+            promised.removeIf(field -> sights(told).stream().allMatch(sight -> FieldVisibility.mayKnow(field, sight)));
 
             assertThat(texts(outside.at("/" + type + "/toldTo"))).as(type).isEqualTo(told.toldTo());
             assertThat(texts(outside.at("/" + type + "/notToAll"))).as(type).containsExactlyElementsOf(promised);
         }
     }
 
-    private static Set<Sight> sights(EventType type) {
+    private static Set<Visibility> sights(EventType type) {
         return switch (type.concern()) {
-            case ORDER -> Set.of(Sight.BUYER, Sight.STORE);
-            case DELIVERY -> Set.of(Sight.BUYER, Sight.STORE, Sight.CARRIER);
-            default -> Set.of(Sight.WHOLE);
+            case ORDER -> Set.of(Visibility.BUYER, Visibility.STORE);
+            case DELIVERY -> Set.of(Visibility.BUYER, Visibility.STORE, Visibility.CARRIER);
+            default -> Set.of(Visibility.WHOLE);
         };
     }
 
