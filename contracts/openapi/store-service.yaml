@@ -352,6 +352,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/RestrictedCategories'}
               example: {groups: [{licence: alcohol, categories: ['*wine', 'vinho*']}], exceptions: [cooking wine]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}

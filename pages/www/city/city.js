@@ -2,12 +2,13 @@
 import { logOut } from '../shared/api.js';
 import { followAddress, go, link, view } from '../shared/address.js';
 import { questionPart } from '../shared/deed.js';
-import { html, icon, lostNote, nothing, show } from '../shared/draw.js';
+import { html, icon, lostNote, nothing, setTitle, show } from '../shared/draw.js';
 import { enter } from '../shared/enter.js';
 import { keepFresh } from '../shared/fresh.js';
+import { languageSwitch } from '../shared/languages.js';
 import { later } from '../shared/later.js';
 import { line } from '../shared/line.js';
-import { isChinese, say, switchLanguage } from '../shared/words.js';
+import { say } from '../shared/words.js';
 import { isOpen, setupPage } from './setup/setup.js';
 import { words } from './words.js';
 
@@ -58,11 +59,11 @@ function page() {
   const waiting = countStuck(({ stuckThings }) => stuckThings().length);
   document.body.classList.toggle('plan', here === '' || here === 'missing');
   const title = TABS.find(([name]) => name === here)?.[2] ?? 'places';
-  document.title = `${words.tabs[title]} · ${say.yike}`;
+  setTitle(words.tabs[title]);
   return html`<header class="bar">${icon('mark', 'mark')}<h1>${words.city}</h1>
     <nav class="tabs" aria-label=${say.pages}>${TABS.map(([name, picture, text]) => html`
       <a href=${link({ view: name }, {})} aria-current=${name === here ? 'page' : nothing}>${icon(picture)}${words.tabs[text]}${name === 'stuck' && waiting ? html`<i>${waiting}</i>` : nothing}</a>`)}</nav>
-    <button class="plain" lang=${isChinese ? 'en' : 'zh-CN'} @click=${switchLanguage}>${say.otherLanguage}</button>
+    ${languageSwitch()}
     <button class="plain" @click=${logOut}>${say.logOut}</button>
   </header>
   ${lostNote(line, say.lineLost)}

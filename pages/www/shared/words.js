@@ -50,7 +50,6 @@ export function chooseSize(next) { localStorage.setItem('size', next); dress(); 
 export function chooseLight(next) { localStorage.setItem('light', next); dress(); }
 /** @param {string} next */
 export function chooseLanguage(next) { keepForAll('YIKE_LANG', next); location.reload(); }
-export const switchLanguage = () => chooseLanguage(isChinese ? 'en' : 'zh');
 
 /** A failure that says what is wrong in the words of whoever reads it. */
 export class Sentence extends Error {}

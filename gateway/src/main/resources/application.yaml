@@ -93,7 +93,7 @@ yike:
     languages: ${YIKE_LANGUAGES:zh,en}
     centre: ${YIKE_CENTRE:}
     bounds: ${YIKE_BOUNDS:}
-    datum: ${YIKE_DATUM:wgs84}
+    datum: ${YIKE_DATUM:}
   log-format: ${YIKE_LOG_FORMAT:text}
   otlp-endpoint: ${YIKE_OTLP_ENDPOINT:}
   gateway:

@@ -4,8 +4,6 @@ export const many = (/** @type {number} */ count, /** @type {string} */ one, /**
 /** @type {typeof import('./zh.js').default} */
 export default {
   language: 'en',
-  otherLanguage: '中文',
-  otherLanguageCode: 'zh-CN',
   comma: ', ',
   yike: 'Yike',
   back: 'Back',

@@ -1,8 +1,6 @@
 /// 中文。en.js 里的键和这里一样。
 export default {
   language: 'zh-CN',
-  otherLanguage: 'English',
-  otherLanguageCode: 'en',
   comma: '，',
   yike: '一刻',
   back: '返回',

@@ -58,15 +58,17 @@ public record CityFacts(
     /// @throws InvalidSetting naming the key of the first invalid value
     public static CityFacts read(UnaryOperator<String> settings) {
         Optional<Bounds> bounds = text(settings, "bounds").map(CityFacts::bounds);
+        String country = country(text(settings, "country").orElse("CN"));
         return new CityFacts(
                 text(settings, "name").orElse(""),
-                country(text(settings, "country").orElse("CN")),
+                country,
                 currency(text(settings, "currency").orElse("CNY")),
                 zone(text(settings, "zone").orElse("Asia/Shanghai")),
                 languages(text(settings, "languages").orElse("zh,en")),
                 text(settings, "centre").map(CityFacts::centre).or(() -> bounds.map(Bounds::centre)),
                 bounds,
-                datum(text(settings, "datum").orElse("wgs84")));
+                // Maps of mainland China show GCJ-02, so that is what people copy from them.
+                datum(text(settings, "datum").orElse(country.equals("CN") ? "gcj02" : "wgs84")));
     }
 
     /// Digits of the currency's minor unit: 2 for EUR, 0 for JPY, 3 for KWD.

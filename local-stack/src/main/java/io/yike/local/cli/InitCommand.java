@@ -2,6 +2,7 @@ package io.yike.local.cli;
 
 import io.yike.facts.CityFacts;
 import io.yike.facts.InvalidSetting;
+import io.yike.local.backup.RestoreBackup;
 import io.yike.local.engine.Folders;
 import io.yike.local.settings.Countries;
 import io.yike.local.settings.Setting;
@@ -41,6 +42,9 @@ import picocli.CommandLine.Spec;
 final class InitCommand implements Callable<Integer> {
 
     private static final String EXTRACT = "map/streets.osm.pbf";
+
+    /// The default of `server.memory`, in bytes: an extract that would not fit is refused now.
+    private static final long DEFAULT_HEAP = 1500L << 20;
 
     @Mixin
     private DataOption data = new DataOption();
@@ -106,6 +110,7 @@ final class InitCommand implements Callable<Integer> {
     }
 
     private void checkKind(DataFolder folder) throws IOException, StartFailed {
+        RestoreBackup.refuseUnfinished(folder);
         FolderKind kind = FolderKind.of(folder);
         if (Files.exists(folder.of(Settings.FILE))) {
             throw new StartFailed(folder.of(Settings.FILE) + " already exists; edit it, or name another folder");
@@ -125,7 +130,7 @@ final class InitCommand implements Callable<Integer> {
         ask(prompts, Setting.CURRENCY, currency, "Currency", storedCurrency.or(() -> Countries.currency(code)));
         ask(prompts, Setting.ZONE, zone, "Time zone", Countries.zone(code));
         values.put(Setting.LANGUAGES, Countries.languages(code));
-        values.put(Setting.DATUM, Countries.datum(code));
+        values.put(Setting.DATUM, CityFacts.read(fact -> fact.equals("country") ? code : "").datum());
     }
 
     private void askAddress(Prompts prompts) throws IOException {
@@ -171,7 +176,7 @@ final class InitCommand implements Callable<Integer> {
             throw new IllegalArgumentException("there is no file " + file);
         }
         try {
-            ExtractSummary map = ExtractSummary.of(file);
+            ExtractSummary map = ExtractSummary.of(file, DEFAULT_HEAP);
             values.put(Setting.STREETS, EXTRACT);
             values.put(Setting.CENTRE, "%.5f,%.5f".formatted(map.centreLat(), map.centreLng()));
             values.put(

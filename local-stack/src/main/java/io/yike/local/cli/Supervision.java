@@ -1,5 +1,6 @@
 package io.yike.local.cli;
 
+import io.yike.local.backup.RestoreBackup;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.FolderKind;
 import io.yike.local.stack.Leftovers;
@@ -35,6 +36,7 @@ public record Supervision(DataFolder folder, Console console, Runnable stop) {
 
     private int run(SupervisorLock lock, Work work) throws IOException, StartFailed {
         try (lock) {
+            RestoreBackup.refuseUnfinished(folder);
             lock.sign(folder);
             // What was said of an earlier stack is not true of this one.
             Files.deleteIfExists(folder.of(ANNOUNCEMENT));

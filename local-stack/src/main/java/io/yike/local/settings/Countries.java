@@ -35,11 +35,6 @@ public final class Countries {
                 .orElse("en");
     }
 
-    /// Maps of mainland China show GCJ-02, so that is what people copy from them.
-    public static String datum(String country) {
-        return country.equals("CN") ? "gcj02" : "wgs84";
-    }
-
     /// Whether the starting tariffs fit the currency. If not, the operator must review them.
     public static boolean hasTariffs(Currency currency) {
         return TABLE.containsKey(currency.getCurrencyCode());

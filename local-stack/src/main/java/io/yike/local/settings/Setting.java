@@ -33,8 +33,8 @@ public enum Setting {
             "city.datum",
             "YIKE_DATUM",
             Check.TEXT,
-            "wgs84",
-            "The datum that forms suggest for typed coordinates: wgs84, gcj02 or bd09."),
+            "",
+            "The datum that forms suggest for typed coordinates: wgs84, gcj02 (the default in China) or bd09."),
     STREETS(
             "map.streets",
             "YIKE_STREETS",

@@ -28,6 +28,8 @@ public record DataFolder(Path root) {
             "programs",
             "training",
             "cache",
+            "restoring",
+            "restore.unfinished",
             "folder.properties",
             "secrets.properties",
             "announcement.txt",

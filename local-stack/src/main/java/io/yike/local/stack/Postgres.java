@@ -42,7 +42,7 @@ record Postgres(PostgresServer server, Optional<PostgresEngine> engine, String p
         }
         if (Files.exists(data.of("postgresql"))) {
             throw new StartFailed("postgresql.url is set, but this city's data is in " + data.of("postgresql")
-                    + ". To move it, back it up without that key and restore it into a new folder that has the key.");
+                    + ". To move it, back it up without that key, then restore it into a new folder with --settings.");
         }
         var server = new PostgresServer(url.get(), settings.get(Setting.POSTGRESQL_USER), secrets.get("postgresql"));
         try {

@@ -49,6 +49,7 @@ public final class Leaks implements InvariantCheck {
     /// Where events are, as they were told.
     private static final Map<String, String> EVERYWHERE = Map.of(
             "outbox_event", "select data || coalesce(last_error, '') from outbox_event",
+            "outbox_published", "select data from outbox_published",
             "parked_event", "select body || reason from parked_event",
             "dead_letter", "select body || error from dead_letter");
 
