@@ -30,7 +30,7 @@ class Housekeeping {
         return Deadlines.every(
                 Duration.ofHours(1),
                 "forget-deleted-endpoints",
-                now ->
-                    log.debug("Purged {} deleted endpoints", endpoints.forgetDeleted(now.minus(settings.keepFor()))));
+                now -> log.debug(
+                        "Purged {} deleted endpoints", endpoints.forgetDeleted(now.minus(settings.keepFor()))));
     }
 }

@@ -160,7 +160,9 @@ public class Bookings {
                 .param("end", Row.utc(booking.span().end()))
                 .param("people", booking.people())
                 .param("state", booking.state().word())
-                .param("heldUntil", WireValues.timeOrNull(booking.state().findUntil().orElse(null)))
+                .param(
+                        "heldUntil",
+                        WireValues.timeOrNull(booking.state().findUntil().orElse(null)))
                 .param("version", booking.version())
                 .param("bookedBy", booking.bookedBy())
                 .param("consent", consent == null ? null : WireValues.word(consent.by()))
@@ -221,7 +223,9 @@ public class Bookings {
                 .param("start", Row.utc(booking.span().start()))
                 .param("end", Row.utc(booking.span().end()))
                 .param("state", booking.state().word())
-                .param("heldUntil", WireValues.timeOrNull(booking.state().findUntil().orElse(null)))
+                .param(
+                        "heldUntil",
+                        WireValues.timeOrNull(booking.state().findUntil().orElse(null)))
                 .params(charges(booking))
                 .param(
                         "kept",
@@ -323,7 +327,8 @@ public class Bookings {
                 row.text("booked_by"),
                 consent.isEmpty()
                         ? null
-                        : new Consent(WireValues.constant(Consent.By.class, consent.get()), row.instant("consented_at")),
+                        : new Consent(
+                                WireValues.constant(Consent.By.class, consent.get()), row.instant("consented_at")),
                 row.findUuid("series_id").orElse(null),
                 charges(row),
                 row.number("version"),

@@ -108,12 +108,13 @@ class ClaimUnits {
                     .filter(claim -> claim.resourceId().equals(leaf.getKey())
                             && !claim.bookingId().equals(bookingId))
                     .toList();
-            List<Claim> all = new ArrayList<>(
-                    UnitAllocation.around(leaf.getValue().stream().map(Claim::blocked).toList(), ofLeaf));
+            List<Claim> all = new ArrayList<>(UnitAllocation.around(
+                    leaf.getValue().stream().map(Claim::blocked).toList(), ofLeaf));
             Map<UUID, Claim> before = new LinkedHashMap<>();
             all.forEach(claim -> before.put(claim.id(), claim));
             all.addAll(leaf.getValue());
-            Optional<List<Claim>> seated = UnitAllocation.of(ground.units().getOrDefault(leaf.getKey(), List.of()), all);
+            Optional<List<Claim>> seated =
+                    UnitAllocation.of(ground.units().getOrDefault(leaf.getKey(), List.of()), all);
             if (seated.isEmpty()) {
                 return Optional.empty();
             }

@@ -14,7 +14,6 @@ import io.yike.city.projects.Surveys;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.rules.Rules;
 import io.yike.city.rules.Rules.Tier;
-import io.yike.city.rules.Rules.Words;
 import io.yike.city.walking.CityMap.Pace;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;

@@ -171,7 +171,8 @@ public class ApplyListing {
     }
 
     /// What it is beside, as others know, stays.
-    private static Profile merged(Profile before, ListingUpdate word, List<String> categories, Others others, Rules rules) {
+    private static Profile merged(
+            Profile before, ListingUpdate word, List<String> categories, Others others, Rules rules) {
         Listed listed = word.listed();
         Set<String> all = new LinkedHashSet<>(categories);
         all.addAll(others.categories());

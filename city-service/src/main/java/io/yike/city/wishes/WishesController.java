@@ -3,9 +3,9 @@ package io.yike.city.wishes;
 import static io.yike.kit.wire.WireValues.time;
 
 import io.yike.city.rules.Rulebooks;
+import io.yike.city.wire.ActingResident;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.ActingResident;
 import io.yike.city.wishes.MakeWish.Joined;
 import io.yike.city.wishes.Wishes.Wish;
 import io.yike.contracts.city.api.WishesApi;

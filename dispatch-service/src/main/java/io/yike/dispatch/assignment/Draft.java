@@ -131,8 +131,9 @@ final class Draft {
         long[] distance = new long[courierOf.length];
         for (int other = 0; other < distance.length; other++) {
             long way = board.ways.millis(board.place[2 * centre], board.place[2 * other]);
-            distance[other] =
-                    way == TravelTimeMatrix.NONE ? Board.NEVER : way + Math.abs(board.time[2 * centre] - board.time[2 * other]) / 2;
+            distance[other] = way == TravelTimeMatrix.NONE
+                    ? Board.NEVER
+                    : way + Math.abs(board.time[2 * centre] - board.time[2 * other]) / 2;
         }
         return IntStream.range(0, distance.length)
                 .boxed()

@@ -26,7 +26,8 @@ public record Situation(
         earlier = List.copyOf(earlier);
     }
 
-    public Situation(Instant now, List<WaitingDelivery> deliveries, List<AvailableCourier> couriers, TravelTimeMatrix ways) {
+    public Situation(
+            Instant now, List<WaitingDelivery> deliveries, List<AvailableCourier> couriers, TravelTimeMatrix ways) {
         this(now, deliveries, couriers, ways, List.of(), List.of());
     }
 

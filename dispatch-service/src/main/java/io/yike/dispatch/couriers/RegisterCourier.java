@@ -24,7 +24,8 @@ public class RegisterCourier {
     }
 
     @Transactional
-    public Courier register(String name, @Nullable String phone, @Nullable UUID fleetId, int capacity, Equipment outfit) {
+    public Courier register(
+            String name, @Nullable String phone, @Nullable UUID fleetId, int capacity, Equipment outfit) {
         Courier courier = new Courier(
                 ids.next(), name, phone, fleetId, capacity, outfit, clock.instant(), null, null, null, false, 0);
         couriers.add(courier);

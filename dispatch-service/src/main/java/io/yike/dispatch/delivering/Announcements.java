@@ -90,7 +90,11 @@ final class Announcements {
                         sequence,
                         new DeliveryReturned(id, orderId, at, WireValues.word(why.reason()), fault(why.fault())));
             case DeliveryEvent.Cancelled(var why) ->
-                told(DeliveryCancelled.TYPE, id, sequence, new DeliveryCancelled(id, orderId, at, WireValues.word(why)));
+                told(
+                        DeliveryCancelled.TYPE,
+                        id,
+                        sequence,
+                        new DeliveryCancelled(id, orderId, at, WireValues.word(why)));
             case DeliveryEvent.CourierWanted _ ->
                 told(DeliveryCourierWanted.TYPE, id, sequence, new DeliveryCourierWanted(id, orderId, at));
             case DeliveryEvent.NoCourier _ ->

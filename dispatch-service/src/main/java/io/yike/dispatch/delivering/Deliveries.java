@@ -147,7 +147,10 @@ public class Deliveries {
                 .param("reason", columns.reason())
                 .param("fault", columns.fault())
                 .param("calledAt", WireValues.timeOrNull(columns.calledAt()), Types.TIMESTAMP_WITH_TIMEZONE)
-                .param("unreachableFrom", WireValues.timeOrNull(columns.unreachableFrom()), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param(
+                        "unreachableFrom",
+                        WireValues.timeOrNull(columns.unreachableFrom()),
+                        Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("changedAt", Row.utc(delivery.state().at()))
                 .param("told", events.size())
                 .param("redirection", delivery.errand().redirection())

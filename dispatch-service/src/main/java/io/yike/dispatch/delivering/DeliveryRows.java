@@ -59,7 +59,8 @@ final class DeliveryRows {
                 case AtDropoff atDropoff ->
                     new StateColumns(null, null, null, null, null, null, atDropoff.unreachableFrom());
                 case Delivered delivered ->
-                    new StateColumns(null, WireValues.word(delivered.proof()), delivered.photoId(), null, null, null, null);
+                    new StateColumns(
+                            null, WireValues.word(delivered.proof()), delivered.photoId(), null, null, null, null);
                 case Returning returning -> of(returning.why());
                 case Returned returned -> of(returned.why());
                 case Cancelled cancelled ->
@@ -69,7 +70,13 @@ final class DeliveryRows {
 
         private static StateColumns of(GivenUp why) {
             return new StateColumns(
-                    null, null, why.photoId(), WireValues.word(why.reason()), WireValues.word(why.fault()), why.calledAt(), null);
+                    null,
+                    null,
+                    why.photoId(),
+                    WireValues.word(why.reason()),
+                    WireValues.word(why.fault()),
+                    why.calledAt(),
+                    null);
         }
     }
 
@@ -148,7 +155,8 @@ final class DeliveryRows {
     /// Before faults were written down, the reason alone said whose it was.
     private static GivenUp givenUp(Row row) throws SQLException {
         ReturnReason reason = WireValues.constant(ReturnReason.class, row.text("reason"));
-        Fault fault = WireValues.constantOrNull(Fault.class, row.findText("fault").orElse(null));
+        Fault fault =
+                WireValues.constantOrNull(Fault.class, row.findText("fault").orElse(null));
         return new GivenUp(
                 reason,
                 fault == null ? reason.fault() : fault,

@@ -72,8 +72,8 @@ class IncidentsController implements IncidentsApi {
     @Override
     public ResponseEntity<IncidentJson> resolveIncident(UUID incidentId, IncidentResolutionJson request) {
         currentCaller.get().require(Role.OPERATOR);
-        IncidentDecision decision =
-                WireValues.constant(IncidentDecision.class, request.getDecision().getValue());
+        IncidentDecision decision = WireValues.constant(
+                IncidentDecision.class, request.getDecision().getValue());
         Fault fault = request.getFault() == null
                 ? Fault.COURIER
                 : WireValues.constant(Fault.class, request.getFault().getValue());

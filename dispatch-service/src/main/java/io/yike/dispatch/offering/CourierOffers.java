@@ -194,7 +194,8 @@ public class CourierOffers {
                 row.findText("beside")
                         .map(beside -> List.of(JSON.readValue(beside, Beside[].class)))
                         .orElse(List.of()),
-                WireValues.constantOrNull(DeclineReason.class, row.findText("reason").orElse(null)),
+                WireValues.constantOrNull(
+                        DeclineReason.class, row.findText("reason").orElse(null)),
                 row.instant("offered_at"),
                 row.instant("expires_at"),
                 row.findInstant("answered_at").orElse(null));

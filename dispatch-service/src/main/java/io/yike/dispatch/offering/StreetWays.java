@@ -1,8 +1,8 @@
 package io.yike.dispatch.offering;
 
 import io.yike.dispatch.DispatchSettings.Carrier;
-import io.yike.dispatch.assignment.Vehicle;
 import io.yike.dispatch.assignment.TravelTimeMatrix;
+import io.yike.dispatch.assignment.Vehicle;
 import io.yike.dispatch.couriers.domain.Courier;
 import io.yike.dispatch.couriers.domain.VehicleKind;
 import io.yike.travel.Coordinate;

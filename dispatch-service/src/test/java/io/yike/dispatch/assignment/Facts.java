@@ -48,7 +48,8 @@ final class Facts {
             });
             couriers.add(new AvailableCourier(rider.id(), place, at(rider.freeAt()), rider.askable(), 1, List.of()));
         }
-        return new Situation(NOW, deliveries, couriers, (from, to) -> ways.getOrDefault(List.of(from, to), TravelTimeMatrix.NONE));
+        return new Situation(
+                NOW, deliveries, couriers, (from, to) -> ways.getOrDefault(List.of(from, to), TravelTimeMatrix.NONE));
     }
 
     static Situation street(List<WaitingDelivery> deliveries, List<AvailableCourier> couriers) {

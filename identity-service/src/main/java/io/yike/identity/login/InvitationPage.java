@@ -92,7 +92,9 @@ final class InvitationPage extends OncePerRequestFilter {
         if (fault == null) {
             // The browser posts the same form to the login, which checks the password as always.
             LoginPages.redirect(
-                    response, HttpStatus.TEMPORARY_REDIRECT, "/login?" + LoginRedirect.next(landing(invitation.role())));
+                    response,
+                    HttpStatus.TEMPORARY_REDIRECT,
+                    "/login?" + LoginRedirect.next(landing(invitation.role())));
         } else {
             show(request, response, invitation, fault);
         }

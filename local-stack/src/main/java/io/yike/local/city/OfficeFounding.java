@@ -10,8 +10,8 @@ import io.yike.contracts.city.model.SpaceJson;
 import io.yike.contracts.city.model.WordsJson;
 import io.yike.local.city.api.ApiClient;
 import io.yike.local.city.district.Address;
-import io.yike.local.city.district.SeededRandom;
 import io.yike.local.city.district.District;
+import io.yike.local.city.district.SeededRandom;
 import io.yike.travel.Coordinate;
 import java.util.Locale;
 import java.util.Map;
@@ -133,7 +133,8 @@ final class OfficeFounding {
                                                 "老城%s%d号店".formatted(kind, number),
                                                 kind,
                                                 district.streets()
-                                                        .house(SeededRandom.of(district.seed(), "outlet/" + kind + number))))))
+                                                        .house(SeededRandom.of(
+                                                                district.seed(), "outlet/" + kind + number))))))
                 .collect(Collectors.joining("\n", "网点名称,业态,详细地址,纬度,经度,经营面积,是否连锁\n", "\n"));
     }
 

@@ -2,8 +2,8 @@ package io.yike.local.city;
 
 import io.yike.local.ClientCredentials;
 import io.yike.local.city.api.ApiClient;
-import io.yike.local.city.api.Connection;
 import io.yike.local.city.api.CancellableWait;
+import io.yike.local.city.api.Connection;
 import io.yike.local.city.district.District;
 import io.yike.local.city.district.Rider;
 import io.yike.local.city.district.Rider.Fleet;

@@ -130,7 +130,9 @@ final class InitCommand implements Callable<Integer> {
         ask(prompts, Setting.CURRENCY, currency, "Currency", storedCurrency.or(() -> Countries.currency(code)));
         ask(prompts, Setting.ZONE, zone, "Time zone", Countries.zone(code));
         values.put(Setting.LANGUAGES, Countries.languages(code));
-        values.put(Setting.DATUM, CityFacts.read(fact -> fact.equals("country") ? code : "").datum());
+        values.put(
+                Setting.DATUM,
+                CityFacts.read(fact -> fact.equals("country") ? code : "").datum());
     }
 
     private void askAddress(Prompts prompts) throws IOException {

@@ -122,8 +122,8 @@ class PrivacyController implements PrivacyApi {
                 limit,
                 most -> readings.list(orderId, residentId, Page.after(cursor), most),
                 reading -> new Cursor(reading.readAt(), reading.id()));
-        return ResponseEntity.ok(new RecipientReadingPageJson(page.map(reading ->
-                        new RecipientReadingJson(reading.orderId(), reading.reader(), WireValues.time(reading.readAt()))))
+        return ResponseEntity.ok(new RecipientReadingPageJson(page.map(reading -> new RecipientReadingJson(
+                        reading.orderId(), reading.reader(), WireValues.time(reading.readAt()))))
                 .nextCursor(page.nextCursor()));
     }
 

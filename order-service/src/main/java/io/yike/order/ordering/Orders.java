@@ -233,7 +233,9 @@ public class Orders {
                         owners == null ? new UUID[0] : owners.residents().toArray(UUID[]::new))
                 .param("stores", owners == null ? new UUID[0] : owners.stores().toArray(UUID[]::new))
                 .param("allStatuses", filter.statuses().isEmpty())
-                .param("statuses", filter.statuses().stream().map(WireValues::word).toArray(String[]::new))
+                .param(
+                        "statuses",
+                        filter.statuses().stream().map(WireValues::word).toArray(String[]::new))
                 .param("fulfilment", filter.fulfilment() == null ? null : WireValues.word(filter.fulfilment()))
                 .param("storeId", filter.storeId())
                 .param("platformId", filter.platformId())

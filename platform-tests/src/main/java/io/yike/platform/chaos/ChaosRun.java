@@ -1,11 +1,11 @@
 package io.yike.platform.chaos;
 
-import io.yike.local.stack.Layout;
 import io.yike.local.DemoCity;
 import io.yike.local.StackAddresses;
 import io.yike.local.city.SyntheticCity;
 import io.yike.local.city.api.CancellableWait;
 import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.Layout;
 import io.yike.local.stack.LocalStack;
 import io.yike.local.stack.Narrator;
 import io.yike.local.stack.Secrets;
@@ -88,7 +88,8 @@ public final class ChaosRun {
         this.clock = clock;
         this.lines = narrator::note;
         this.recoveries = new Recoveries(narrator, clock);
-        this.stack = new LocalStack(checkout, data, new Layout.Separate(trial.instances()), environment, recoveries, links);
+        this.stack =
+                new LocalStack(checkout, data, new Layout.Separate(trial.instances()), environment, recoveries, links);
     }
 
     /// Leaves the stack running; [#stop()] ends it.

@@ -10,8 +10,8 @@ import io.yike.local.engine.Folders;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Layout;
 import io.yike.local.stack.LocalStack;
-import io.yike.local.stack.Wiring;
 import io.yike.local.stack.StartFailed;
+import io.yike.local.stack.Wiring;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -67,7 +67,8 @@ public final class FuzzCommand implements AddedCommand {
 
     private FuzzReport run(DataFolder folder) throws IOException, StartFailed {
         console.line("Yike starts; data in " + folder.root());
-        var stack = new LocalStack(DataOption.checkout(), folder, Layout.QUICK, System.getenv(), console, Wiring.DIRECT);
+        var stack =
+                new LocalStack(DataOption.checkout(), folder, Layout.QUICK, System.getenv(), console, Wiring.DIRECT);
         started.set(stack);
         var addresses = stack.start();
         try (var city = new SyntheticCity(addresses, seed, Clock.systemUTC())) {

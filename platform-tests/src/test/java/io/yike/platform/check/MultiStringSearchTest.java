@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class MultiStringSearchTest {
 
-    private final MultiStringSearch needles =
-            new MultiStringSearch(List.of("+8613800000000", "88 Ninghai Road, room 502", "十字路口便利店旁的小区三号楼"), List.of("480215"));
+    private final MultiStringSearch needles = new MultiStringSearch(
+            List.of("+8613800000000", "88 Ninghai Road, room 502", "十字路口便利店旁的小区三号楼"), List.of("480215"));
 
     @Test
     void findsTextsWhereverTheyStand() {

@@ -100,8 +100,8 @@ public class Custody {
                 """)
                 .param("kind", WireValues.word(holder.kind()))
                 .param("id", holder.id())
-                .query(Row.to(
-                        row -> new StockOf(WireValues.constant(WasteStream.class, row.text("stream")), row.number("grams"))))
+                .query(Row.to(row ->
+                        new StockOf(WireValues.constant(WasteStream.class, row.text("stream")), row.number("grams"))))
                 .list()
                 .forEach(one -> stock.put(one.stream(), one.grams()));
         return stock;

@@ -347,7 +347,9 @@ public class Pickups {
             case "collected" -> new PickupState.Collected(payment, row.instant("ended_at"));
             case "not_collected" ->
                 new PickupState.NotCollected(
-                        payment, WireValues.constant(PickupState.InVain.class, row.text("reason")), row.instant("ended_at"));
+                        payment,
+                        WireValues.constant(PickupState.InVain.class, row.text("reason")),
+                        row.instant("ended_at"));
             case "cancelled" ->
                 new PickupState.Cancelled(
                         payment,

@@ -96,7 +96,7 @@ public class RecordPickupOutcome {
                     PickupState.Missed _,
                     PickupState.Cancelled _,
                     PickupState.Expired _ ->
-                        throw new IllegalStateException("The pickup's state is not the result of a crew outcome");
+                throw new IllegalStateException("The pickup's state is not the result of a crew outcome");
         }
         deadlines.clear(PickupTimesOut.KIND, ended.id().toString());
         deadlines.clear(PickupIsNear.KIND, ended.id().toString());

@@ -102,7 +102,8 @@ public final class Wire {
     ///
     /// @throws ProblemException 422 if it cannot have been then
     public static Instant happened(@Nullable OffsetDateTime said, Instant now) {
-        return HappenedAt.find(WireValues.instantOrNull("happenedAt", said), now).orElseThrow(Wire::notThen);
+        return HappenedAt.find(WireValues.instantOrNull("happenedAt", said), now)
+                .orElseThrow(Wire::notThen);
     }
 
     public static ProblemException notThen() {

@@ -174,7 +174,8 @@ public final class Ranking {
         List<Candidate> decide() {
             List<StraightLineEstimate> best = hopeful.sorted();
             if (hopeful.isFull()) {
-                List<StraightLineEstimate> nearer = missed(MOST_NEARER, best.getFirst().metres());
+                List<StraightLineEstimate> nearer =
+                        missed(MOST_NEARER, best.getFirst().metres());
                 return Ranking.this.decide(wanted, best, nearer, null, Math.min(eligible, most - nearer.size()), most);
             }
             List<StraightLineEstimate> unable = missed(most, Double.POSITIVE_INFINITY);
@@ -239,7 +240,8 @@ public final class Ranking {
         @Override
         void meet(Outlet outlet, double metres, boolean mayServe) {
             StraightLineEstimate sketch = mayServe ? sketch(wanted, outlet, metres) : null;
-            if ((sketch != null && sketch.reason() == null) || !StraightLineEstimate.isReached(wanted, outlet.store(), metres)) {
+            if ((sketch != null && sketch.reason() == null)
+                    || !StraightLineEstimate.isReached(wanted, outlet.store(), metres)) {
                 return;
             }
             // Near ones are met first, so this is close to the end.
@@ -261,7 +263,8 @@ public final class Ranking {
         List<StraightLineEstimate> sorted() {
             List<StraightLineEstimate> sketches = new ArrayList<>(nearestFirst.size());
             for (Miss miss : nearestFirst) {
-                StraightLineEstimate sketch = miss.sketch() == null ? sketch(wanted, miss.outlet(), miss.metres()) : miss.sketch();
+                StraightLineEstimate sketch =
+                        miss.sketch() == null ? sketch(wanted, miss.outlet(), miss.metres()) : miss.sketch();
                 if (sketch.reason() != null) {
                     sketches.add(sketch);
                 }
@@ -417,7 +420,12 @@ public final class Ranking {
             case DELIVERY -> couriers.expectedArrival(profile.point()).toSeconds();
         };
         return new StraightLineEstimate(
-                outlet, metres, courier, travel, StraightLineEstimate.promised(wanted, profile, courier, travel), Goods.UNSEEN);
+                outlet,
+                metres,
+                courier,
+                travel,
+                StraightLineEstimate.promised(wanted, profile, courier, travel),
+                Goods.UNSEEN);
     }
 
     /// Whether the store may sell an item with these needs at that time.
@@ -444,7 +452,8 @@ public final class Ranking {
     private static final class Foremost {
 
         private final int most;
-        private final PriorityQueue<StraightLineEstimate> lastOnTop = new PriorityQueue<>(StraightLineEstimate.BEST_FIRST.reversed());
+        private final PriorityQueue<StraightLineEstimate> lastOnTop =
+                new PriorityQueue<>(StraightLineEstimate.BEST_FIRST.reversed());
 
         Foremost(int most) {
             this.most = most;

@@ -11,14 +11,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A store judged by the straight line.
-record StraightLineEstimate(Outlet outlet, double metres, long courierSeconds, long travelSeconds, long promiseSeconds, Goods goods) {
+record StraightLineEstimate(
+        Outlet outlet, double metres, long courierSeconds, long travelSeconds, long promiseSeconds, Goods goods) {
 
-    static final Comparator<StraightLineEstimate> BEST_FIRST = Comparator.comparingInt(StraightLineEstimate::missingPieces)
+    static final Comparator<StraightLineEstimate> BEST_FIRST = Comparator.comparingInt(
+                    StraightLineEstimate::missingPieces)
             .thenComparingLong(StraightLineEstimate::promiseSeconds)
             .thenComparingDouble(StraightLineEstimate::metres)
             .thenComparing(sketch -> sketch.store().id());
 
-    private static final Comparator<StraightLineEstimate> NEAREST_FIRST = Comparator.comparingDouble(StraightLineEstimate::metres)
+    private static final Comparator<StraightLineEstimate> NEAREST_FIRST = Comparator.comparingDouble(
+                    StraightLineEstimate::metres)
             .thenComparing(sketch -> sketch.store().id());
 
     /// With what the store has, or what speaks against it.

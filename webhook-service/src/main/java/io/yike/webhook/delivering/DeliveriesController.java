@@ -162,8 +162,7 @@ class DeliveriesController implements DeliveriesApi {
                     case ENDPOINT_DISABLED ->
                         new ProblemException(Problem.conflict("endpoint_disabled", "The endpoint is disabled"));
                     case TOO_MANY_RESENDS ->
-                        new ProblemException(
-                                Problem.conflict("too_many_resends", "Too many resends are queued"));
+                        new ProblemException(Problem.conflict("too_many_resends", "Too many resends are queued"));
                     case RANGE_TOO_LARGE ->
                         Parties.refused("range_too_large", "The time range has too many events", "until");
                 };

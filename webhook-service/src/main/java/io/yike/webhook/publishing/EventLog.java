@@ -6,9 +6,9 @@ import io.yike.webhook.publishing.domain.FeedPage;
 import io.yike.webhook.publishing.domain.FeedPage.Seen;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.PublicEvent;
-import io.yike.webhook.publishing.domain.Visibility;
 import io.yike.webhook.publishing.domain.Recipient;
 import io.yike.webhook.publishing.domain.Types;
+import io.yike.webhook.publishing.domain.Visibility;
 import io.yike.webhook.wire.LikePatterns;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -97,7 +97,9 @@ public class EventLog {
                         audience.stream().map(told -> told.party().toString()).toArray(String[]::new))
                 .param(
                         "sights",
-                        audience.stream().map(told -> WireValues.word(told.sight())).toArray(String[]::new))
+                        audience.stream()
+                                .map(told -> WireValues.word(told.sight()))
+                                .toArray(String[]::new))
                 .param("now", Row.utc(now))
                 .update();
         // What another instance's transaction committed is found by looking.

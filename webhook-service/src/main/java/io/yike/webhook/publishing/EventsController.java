@@ -96,12 +96,7 @@ class EventsController implements EventsApi {
         long after = FeedCursor.parse(reader, cursor);
         if (log.isExpired(after)) {
             throw new ProblemException(new Problem(
-                    410,
-                    "cursor_expired",
-                    "The cursor is older than the retention period",
-                    null,
-                    List.of(),
-                    null));
+                    410, "cursor_expired", "The cursor is older than the retention period", null, List.of(), null));
         }
         return after;
     }

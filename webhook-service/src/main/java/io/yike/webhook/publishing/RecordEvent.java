@@ -7,9 +7,9 @@ import io.yike.webhook.publishing.domain.KnownDelivery;
 import io.yike.webhook.publishing.domain.KnownOrder;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.PublicEvent;
+import io.yike.webhook.publishing.domain.Recipient;
 import io.yike.webhook.publishing.domain.Recording;
 import io.yike.webhook.publishing.domain.Visibility;
-import io.yike.webhook.publishing.domain.Recipient;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,8 @@ public class RecordEvent {
             case OWNER ->
                 add(
                         event,
-                        List.of(new Recipient(Party.parse(String.valueOf(event.data().get("party"))), Visibility.WHOLE)));
+                        List.of(new Recipient(
+                                Party.parse(String.valueOf(event.data().get("party"))), Visibility.WHOLE)));
         };
     }
 

@@ -30,7 +30,8 @@ final class EndpointWire {
                 .description(endpoint.target().description())
                 .failingSince(WireValues.timeOrNull(failingSince));
         if (endpoint.state() instanceof EndpointState.Disabled(var why, Instant at)) {
-            wire.disabled(new DisabledJson(DisabledJson.ReasonEnum.fromValue(WireValues.word(why)), WireValues.time(at)));
+            wire.disabled(
+                    new DisabledJson(DisabledJson.ReasonEnum.fromValue(WireValues.word(why)), WireValues.time(at)));
         }
         return wire;
     }

@@ -7,9 +7,9 @@ import io.yike.webhook.publishing.domain.KnownDelivery;
 import io.yike.webhook.publishing.domain.KnownOrder;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.PublicEvent;
+import io.yike.webhook.publishing.domain.Recipient;
 import io.yike.webhook.publishing.domain.Recording;
 import io.yike.webhook.publishing.domain.Visibility;
-import io.yike.webhook.publishing.domain.Recipient;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -88,11 +88,16 @@ class RecordEventTest {
         Map<Party, Visibility> first = told(EventType.STORE_OFFER_MADE, 1, Map.of("orderId", ORDER, "storeId", STORE));
         Map<Party, Visibility> declined =
                 told(EventType.STORE_OFFER_DECLINED, 2, Map.of("orderId", ORDER, "storeId", STORE));
-        Map<Party, Visibility> next = told(EventType.STORE_OFFER_MADE, 3, Map.of("orderId", ORDER, "storeId", OTHER_STORE));
+        Map<Party, Visibility> next =
+                told(EventType.STORE_OFFER_MADE, 3, Map.of("orderId", ORDER, "storeId", OTHER_STORE));
 
-        assertThat(first).containsEntry(Party.store(STORE), Visibility.STORE).doesNotContainKey(Party.store(OTHER_STORE));
+        assertThat(first)
+                .containsEntry(Party.store(STORE), Visibility.STORE)
+                .doesNotContainKey(Party.store(OTHER_STORE));
         assertThat(declined).containsEntry(Party.store(STORE), Visibility.STORE);
-        assertThat(next).containsEntry(Party.store(OTHER_STORE), Visibility.STORE).doesNotContainKey(Party.store(STORE));
+        assertThat(next)
+                .containsEntry(Party.store(OTHER_STORE), Visibility.STORE)
+                .doesNotContainKey(Party.store(STORE));
     }
 
     @Test

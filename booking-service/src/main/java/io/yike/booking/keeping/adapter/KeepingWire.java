@@ -130,7 +130,9 @@ final class KeepingWire {
         for (int i = 0; i < week.size(); i++) {
             WeeklyOpeningJson opening = week.get(i);
             weekly.computeIfAbsent(
-                            WireValues.constant(DayOfWeek.class, opening.getDay().getValue()), _ -> new ArrayList<>())
+                            WireValues.constant(
+                                    DayOfWeek.class, opening.getDay().getValue()),
+                            _ -> new ArrayList<>())
                     .add(opening(opening.getFrom(), opening.getTo(), "hours.weekly[" + i + "]"));
         }
         Map<LocalDate, List<Opening>> exceptions = new HashMap<>();

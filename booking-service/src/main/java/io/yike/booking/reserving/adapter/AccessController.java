@@ -140,8 +140,8 @@ class AccessController implements AccessApi {
     public ResponseEntity<OpeningJson> openDoor(UUID bookingId) {
         return switch (openDoor.openFromAfar(sight.own(bookingId).id())) {
             case Remote.Open(var booking) ->
-                ResponseEntity.ok(
-                        new OpeningJson(booking.id(), WireValues.time(booking.span().end())));
+                ResponseEntity.ok(new OpeningJson(
+                        booking.id(), WireValues.time(booking.span().end())));
             case Remote.NoCode() -> throw Refusals.conflict("no_access_code", "There is no code now");
             case Remote.NoLock() -> throw Refusals.conflict("no_lock", "It has no lock");
             case Remote.LockRefuses() -> throw Refusals.conflict("lock_refuses", "The lock does not open");
@@ -161,8 +161,8 @@ class AccessController implements AccessApi {
                 .orElseThrow(Refusals::notFound);
         return switch (openDoor.open(resource.id(), opening.getCode())) {
             case Answer.Open(var booking) ->
-                ResponseEntity.ok(
-                        new OpeningJson(booking.id(), WireValues.time(booking.span().end())));
+                ResponseEntity.ok(new OpeningJson(
+                        booking.id(), WireValues.time(booking.span().end())));
             case Answer.Wrong() -> throw Refusals.rule("code_wrong", "The code does not open this now", "code");
             case Answer.Locked(Instant until) -> throw Refusals.doorLocked(until, clock.instant());
         };

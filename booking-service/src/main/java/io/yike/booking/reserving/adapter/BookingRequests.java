@@ -53,7 +53,8 @@ final class BookingRequests {
                 forThemselves || consent == null
                         ? null
                         : new Consent(
-                                WireValues.constant(Consent.By.class, consent.getBy().getValue()),
+                                WireValues.constant(
+                                        Consent.By.class, consent.getBy().getValue()),
                                 WireValues.instant("consent.at", consent.getAt())),
                 mayBookAt);
     }

@@ -122,7 +122,8 @@ class MoneyController implements MoneyApi {
 
     private DamageJson wire(Damages.Damage damage) {
         Long kept = damage.kept();
-        return new DamageJson(damage.id(), damage.bookingId(), damage.description(), WireValues.time(damage.reportedAt()))
+        return new DamageJson(
+                        damage.id(), damage.bookingId(), damage.description(), WireValues.time(damage.reportedAt()))
                 .unitId(damage.unitId())
                 .photo(damage.photo())
                 .photoIds(damage.photoIds())

@@ -63,7 +63,10 @@ class UnitsController implements UnitsApi {
         caller.require(Role.KEEPER, Role.OPERATOR);
         var unit = keepUnit.find(unitId).orElseThrow(Refusals::notFound);
         Refusals.requireKeeper(caller, unit.facilityId());
-        keepUnit.edit(unit, WireValues.constant(Condition.class, edit.getCondition().getValue()), edit.getRetired())
+        keepUnit.edit(
+                        unit,
+                        WireValues.constant(Condition.class, edit.getCondition().getValue()),
+                        edit.getRetired())
                 .ifPresent(why -> {
                     throw switch (why) {
                         case UNIT_NEEDED -> Refusals.conflict("unit_needed", "Bookings need this unit", "retired");

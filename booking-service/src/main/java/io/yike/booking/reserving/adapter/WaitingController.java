@@ -65,7 +65,8 @@ class WaitingController implements WaitingApi {
             Resource resource = resources
                     .find(wanted.getResourceId())
                     .orElseThrow(() -> Refusals.rule("resource_unknown", "There is no such thing here", "resourceId"));
-            Span span = Span.find(WireValues.instant("start", wanted.getStart()), WireValues.instant("end", wanted.getEnd()))
+            Span span = Span.find(
+                            WireValues.instant("start", wanted.getStart()), WireValues.instant("end", wanted.getEnd()))
                     .orElseThrow(() -> Refusals.rule("end_before_start", "It ends before it begins", "end"));
             return switch (waitInLine.join(
                     facilities.find(resource.facilityId()).orElseThrow(),

@@ -120,11 +120,15 @@ class AvailabilityController implements AvailabilityApi {
                         new GeoPointJson(
                                         found.facility().lat(), found.facility().lng())
                                 .datum(GeoPointJson.DatumEnum.WGS84),
-                        ResourceKindJson.fromValue(WireValues.word(found.resource().kind())),
+                        ResourceKindJson.fromValue(
+                                WireValues.word(found.resource().kind())),
                         found.resource().profile().name(),
                         found.resource().profile().features())
                 .distanceMetres(found.metres())
-                .free(free == null ? null : new TimeWindowJson(WireValues.time(free.start()), WireValues.time(free.end())));
+                .free(
+                        free == null
+                                ? null
+                                : new TimeWindowJson(WireValues.time(free.start()), WireValues.time(free.end())));
     }
 
     @Override

@@ -123,7 +123,8 @@ class CouriersController implements CouriersApi {
 
     /// What nobody says stays as it was: clients of the first release say nothing of it.
     private static Equipment outfit(Equipment before, @Nullable VehicleKindJson vehicle, @Nullable Boolean coolBox) {
-        return before.with(vehicle == null ? null : WireValues.constant(VehicleKind.class, vehicle.getValue()), coolBox);
+        return before.with(
+                vehicle == null ? null : WireValues.constant(VehicleKind.class, vehicle.getValue()), coolBox);
     }
 
     private static @Nullable UUID fleetFor(Caller caller, @Nullable UUID wanted) {

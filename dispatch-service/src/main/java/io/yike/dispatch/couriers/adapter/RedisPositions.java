@@ -2,8 +2,8 @@ package io.yike.dispatch.couriers.adapter;
 
 import io.yike.dispatch.DispatchSettings;
 import io.yike.dispatch.couriers.NearbyCouriers;
-import io.yike.dispatch.couriers.Positions;
 import io.yike.dispatch.couriers.PerCourierThrottle;
+import io.yike.dispatch.couriers.Positions;
 import io.yike.dispatch.couriers.domain.Position;
 import io.yike.travel.Coordinate;
 import java.time.Clock;

@@ -25,7 +25,6 @@ import io.yike.dispatch.delivering.Deliveries.Filter;
 import io.yike.dispatch.delivering.DeliveryAccess;
 import io.yike.dispatch.delivering.DoorGeofence;
 import io.yike.dispatch.delivering.domain.Decision;
-import io.yike.dispatch.delivering.domain.ReportedTime;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryRefusal;
 import io.yike.dispatch.delivering.domain.DeliveryState;
@@ -38,6 +37,7 @@ import io.yike.dispatch.delivering.domain.HandOver;
 import io.yike.dispatch.delivering.domain.IncidentReason;
 import io.yike.dispatch.delivering.domain.LockerCell;
 import io.yike.dispatch.delivering.domain.Proof;
+import io.yike.dispatch.delivering.domain.ReportedTime;
 import io.yike.dispatch.delivering.domain.ReturnReason;
 import io.yike.dispatch.incidents.RaiseIncident;
 import io.yike.dispatch.proof.Photos;
@@ -381,7 +381,8 @@ class DeliveriesController implements DeliveriesApi {
     }
 
     /// What is repeated after later steps changes nothing, and need not have happened after them.
-    private Decision carryOut(Delivery locked, ReportedTime told, BiFunction<Delivery, ReportedTime, Decision> trigger) {
+    private Decision carryOut(
+            Delivery locked, ReportedTime told, BiFunction<Delivery, ReportedTime, Decision> trigger) {
         Optional<ReportedTime> inOrder = told.after(locked.state().at());
         ReportedTime deed = inOrder.orElse(told);
         return changeDelivery.change(locked, access.actor(locked), deed.at(), delivery -> {

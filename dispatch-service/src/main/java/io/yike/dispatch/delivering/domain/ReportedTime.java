@@ -31,7 +31,9 @@ public record ReportedTime(Instant at, Instant toldAt) {
         if (!at.isBefore(before)) {
             return Optional.of(this);
         }
-        return at.isBefore(before.minus(CLOCKS_DIFFER)) ? Optional.empty() : Optional.of(new ReportedTime(before, toldAt));
+        return at.isBefore(before.minus(CLOCKS_DIFFER))
+                ? Optional.empty()
+                : Optional.of(new ReportedTime(before, toldAt));
     }
 
     public boolean isToldLater() {

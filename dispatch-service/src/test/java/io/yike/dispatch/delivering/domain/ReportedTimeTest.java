@@ -22,7 +22,8 @@ class ReportedTimeTest {
     @Test
     void aClockThatIsOffALittleIsNoFault() {
         assertThat(ReportedTime.told(NOW.plus(MINUTE), NOW)).contains(new ReportedTime(NOW, NOW));
-        assertThat(new ReportedTime(NOW, NOW).after(NOW.plus(MINUTE))).contains(new ReportedTime(NOW.plus(MINUTE), NOW));
+        assertThat(new ReportedTime(NOW, NOW).after(NOW.plus(MINUTE)))
+                .contains(new ReportedTime(NOW.plus(MINUTE), NOW));
     }
 
     @Test

@@ -118,8 +118,9 @@ class OutboxRelayTest {
     void doesNotHoldUpOthersBehindAnEventThatIsRefused() {
         append("thing.counted.v1", "refused");
         append("thing.counted.v1", "fine");
-        ScriptedBus bus = new ScriptedBus(
-                event -> event.subject().equals("refused") ? new PublishResult.Refused("queue is full") : new PublishResult.Told());
+        ScriptedBus bus = new ScriptedBus(event -> event.subject().equals("refused")
+                ? new PublishResult.Refused("queue is full")
+                : new PublishResult.Told());
 
         relay(bus).relay();
 

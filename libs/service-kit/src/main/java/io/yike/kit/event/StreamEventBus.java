@@ -165,7 +165,9 @@ final class StreamEventBus implements EventBus {
             if (correlation.getReturned() != null) {
                 return new PublishResult.Unroutable();
             }
-            return confirm.ack() ? new PublishResult.Told() : new PublishResult.Refused(orElse(confirm.reason(), "nack"));
+            return confirm.ack()
+                    ? new PublishResult.Told()
+                    : new PublishResult.Refused(orElse(confirm.reason(), "nack"));
         } catch (TimeoutException silent) {
             return new PublishResult.Unknown("No confirm within the time limit");
         } catch (ExecutionException broken) {

@@ -81,7 +81,8 @@ class CellMessages {
             };
             return orderId == null || !wasEmpty
                     ? EventOutcome.ignored("no order waits for it")
-                    : Decisions.outcome(recordLocker.lost(orderId, released.holdId(), WireValues.word(released.reason())));
+                    : Decisions.outcome(
+                            recordLocker.lost(orderId, released.holdId(), WireValues.word(released.reason())));
         });
     }
 }

@@ -60,7 +60,9 @@ final class OrderForms {
                                 : new Person(recipient.getName(), recipient.getPhone(), recipient.getNote()),
                         destination == null ? null : destination.getAddress(),
                         payer == null ? null : new Person(payer.getName(), payer.getPhone(), null)),
-                unreachable == null ? Unreachable.RETURN : WireValues.constant(Unreachable.class, unreachable.getValue()),
+                unreachable == null
+                        ? Unreachable.RETURN
+                        : WireValues.constant(Unreachable.class, unreachable.getValue()),
                 LockerViews.choice(request.getLocker()),
                 request.getReference(),
                 new Agreement(

@@ -143,8 +143,8 @@ class OrderViews {
         order.state().findEndedAt().map(WireValues::time).ifPresent(view::endedAt);
         order.state()
                 .findEnding()
-                .ifPresent(
-                        ending -> view.reason(ending.reason()).fault(FaultJson.fromValue(WireValues.word(ending.fault()))));
+                .ifPresent(ending ->
+                        view.reason(ending.reason()).fault(FaultJson.fromValue(WireValues.word(ending.fault()))));
         Window window = order.window();
         if (window != null) {
             view.window(new TimeWindowJson(WireValues.time(window.start()), WireValues.time(window.end())));
@@ -266,7 +266,8 @@ class OrderViews {
     private static DeliveryProgressJson progress(Delivery.Begun begun) {
         Instant pickupEta = begun.pickupEta();
         Instant dropoffEta = begun.dropoffEta();
-        return new DeliveryProgressJson(begun.id(), DeliveryProgressJson.StateEnum.fromValue(WireValues.word(begun.phase())))
+        return new DeliveryProgressJson(
+                        begun.id(), DeliveryProgressJson.StateEnum.fromValue(WireValues.word(begun.phase())))
                 .courierId(begun.courierId())
                 .pickupEta(pickupEta == null ? null : WireValues.time(pickupEta))
                 .dropoffEta(dropoffEta == null ? null : WireValues.time(dropoffEta));

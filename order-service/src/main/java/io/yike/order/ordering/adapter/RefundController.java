@@ -185,7 +185,10 @@ class RefundController implements RefundsApi {
                     throw Wire.refused("fault_required", "Whoever is at fault bears it", "fault");
                 }
                 yield () -> claimRefund.grant(
-                        claimId, amount(request.getAmount()), WireValues.constant(Fault.class, fault.getValue()), operator);
+                        claimId,
+                        amount(request.getAmount()),
+                        WireValues.constant(Fault.class, fault.getValue()),
+                        operator);
             }
             case DECLINED -> {
                 if (answer == null) {

@@ -76,7 +76,8 @@ final class CrewWire {
             case STALE -> Wire.stale();
             case SHIFT_UNDER_WAY -> Wire.conflict(WireValues.word(reason), "The crew is at work");
             case CREW_LOADED -> Wire.conflict(WireValues.word(reason), "The vehicle is loaded");
-            case BREAK_OUTSIDE_SHIFT -> Wire.rule(WireValues.word(reason), "The break is outside the shift", "breakStart");
+            case BREAK_OUTSIDE_SHIFT ->
+                Wire.rule(WireValues.word(reason), "The break is outside the shift", "breakStart");
             case PLANT_UNKNOWN -> Wire.rule(WireValues.word(reason), "No such plant", "plantId");
             case NOTHING_LOADED ->
                 Wire.rule(WireValues.word(reason), "The crew needs a material or a pickup skill", "materials");

@@ -158,9 +158,9 @@ class CrewsController implements CrewsApi {
     public ResponseEntity<PlantJson> retirePlant(UUID plantId) {
         currentCaller.get().require(Role.OPERATOR);
         UUID known = crews.findPlant(plantId).orElseThrow(Access::notFound).id();
-        return read(
-                registerCrew.retirePlant(known).orElseThrow(() ->
-                    Wire.conflict("plant_in_use", "Crews still unload at the plant")));
+        return read(registerCrew
+                .retirePlant(known)
+                .orElseThrow(() -> Wire.conflict("plant_in_use", "Crews still unload at the plant")));
     }
 
     @Override
@@ -337,7 +337,8 @@ class CrewsController implements CrewsApi {
                                                 .toList(),
                                         left.stream()
                                                 .map(one -> new UnplannedJobJson(
-                                                        one.jobId(), UnplannedWhyJson.fromValue(WireValues.word(one.why()))))
+                                                        one.jobId(),
+                                                        UnplannedWhyJson.fromValue(WireValues.word(one.why()))))
                                                 .toList()));
                 });
     }

@@ -108,7 +108,9 @@ class PricesController implements PricesApi {
 
     private static MaterialPriceJson answer(Price price) {
         return new MaterialPriceJson(
-                        Wire.material(price.material()), Wire.money(price.perKilogram()), WireValues.time(price.validFrom()))
+                        Wire.material(price.material()),
+                        Wire.money(price.perKilogram()),
+                        WireValues.time(price.validFrom()))
                 .perPiece(price.perPiece().isZero() ? null : Wire.money(price.perPiece()))
                 .validUntil(WireValues.timeOrNull(price.validUntil()));
     }

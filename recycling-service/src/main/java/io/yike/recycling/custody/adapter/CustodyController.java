@@ -154,9 +154,13 @@ class CustodyController implements CustodyApi {
         caller.require(Role.PLANT, Role.OPERATOR);
         return idempotency.once("recordHandOver", idempotencyKey, request, CustodyEntryJson.class, () -> {
             Holder giver = new Holder(
-                    WireValues.constant(Holder.Kind.class, request.getGiverKind().getValue()), request.getGiverId());
+                    WireValues.constant(
+                            Holder.Kind.class, request.getGiverKind().getValue()),
+                    request.getGiverId());
             Holder taker = new Holder(
-                    WireValues.constant(Holder.Kind.class, request.getTakerKind().getValue()), request.getTakerId());
+                    WireValues.constant(
+                            Holder.Kind.class, request.getTakerKind().getValue()),
+                    request.getTakerId());
             if (!caller.has(Role.OPERATOR)
                     && (giver.kind() != Holder.Kind.PLANT || !caller.is(Role.PLANT, giver.id()))) {
                 throw Access.notFound();

@@ -80,7 +80,8 @@ final class PickupWire {
     static ProblemException refusal(OpenSlot.SlotFault reason, String startField, String endField) {
         return switch (reason) {
             case SLOT_IN_PAST -> Wire.rule(WireValues.word(reason), "The slot must start in the future", startField);
-            case SLOT_TOO_SHORT -> Wire.rule(WireValues.word(reason), "The slot must last 30 minutes to 24 hours", endField);
+            case SLOT_TOO_SHORT ->
+                Wire.rule(WireValues.word(reason), "The slot must last 30 minutes to 24 hours", endField);
             case SLOT_TOO_FAR -> Wire.rule(WireValues.word(reason), "The slot is too far ahead", startField);
         };
     }

@@ -356,7 +356,8 @@ class PickupsController implements PickupsApi {
         caller.require(Role.RESIDENT, Role.AGENT);
         Pickup own =
                 pickups.find(pickupId).filter(pickup -> isOf(pickup, caller)).orElseThrow(Access::notFound);
-        Payment payment = WireValues.constant(Payment.class, request.getPayment().getValue());
+        Payment payment =
+                WireValues.constant(Payment.class, request.getPayment().getValue());
         if (payment != Payment.AT_DOOR && !caller.is(Role.RESIDENT, own.residentId())) {
             throw PickupWire.refusal(PickupRefusal.PAYMENT_METHOD_NOT_OFFERED, null);
         }

@@ -106,8 +106,7 @@ class PointsController implements PointsApi {
                             .eTag(EntityTag.of(point.version()))
                             .body(answer(point, Map.of(), equipment(List.of(point)), _ -> Optional.empty()));
                 case RegisterPoint.Answer.MaterialTwice(int index) ->
-                    throw Wire.rule(
-                            "material_twice", "A material is listed twice", "streams[" + index + "].material");
+                    throw Wire.rule("material_twice", "A material is listed twice", "streams[" + index + "].material");
             };
         });
     }
@@ -190,9 +189,8 @@ class PointsController implements PointsApi {
                 () -> {
                     var device = registerDevice
                             .register(point, Wire.material(request.getMaterial()))
-                            .orElseThrow(() ->
-                                    Wire.rule(
-                                            "material_unknown", "The point does not accept this material", "material"));
+                            .orElseThrow(() -> Wire.rule(
+                                    "material_unknown", "The point does not accept this material", "material"));
                     return ResponseEntity.created(URI.create("/v1/devices/" + device.id()))
                             .body(answer(device));
                 });
@@ -216,7 +214,10 @@ class PointsController implements PointsApi {
     private RecyclingDeviceJson answer(Device device) {
         Bin bin = points.getBin(device.binId());
         return new RecyclingDeviceJson(
-                        device.id(), bin.pointId(), Wire.material(bin.material()), WireValues.time(device.registeredAt()))
+                        device.id(),
+                        bin.pointId(),
+                        Wire.material(bin.material()),
+                        WireValues.time(device.registeredAt()))
                 .retiredAt(WireValues.timeOrNull(device.retiredAt()));
     }
 

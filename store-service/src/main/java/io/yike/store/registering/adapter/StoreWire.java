@@ -239,7 +239,8 @@ final class StoreWire {
                             entry.getKey(),
                             entry.getValue().stream()
                                     .map(opening -> new OpeningJson(
-                                            WireValues.clock(opening.opensMinute()), WireValues.clock(opening.closesMinute())))
+                                            WireValues.clock(opening.opensMinute()),
+                                            WireValues.clock(opening.closesMinute())))
                                     .toList()))
                     .toList());
         }

@@ -37,7 +37,9 @@ public final class Audience {
     /// @param resident null once they are forgotten
     public static List<Recipient> ofBooking(@Nullable UUID resident, UUID facility) {
         Recipient house = new Recipient(Party.facility(facility), Visibility.WHOLE);
-        return resident == null ? List.of(house) : List.of(new Recipient(Party.resident(resident), Visibility.WHOLE), house);
+        return resident == null
+                ? List.of(house)
+                : List.of(new Recipient(Party.resident(resident), Visibility.WHOLE), house);
     }
 
     /// Of what the city does and finds.

@@ -34,7 +34,9 @@ public final class FieldVisibility {
                 EnumSet.allOf(Visibility.class),
                 "at attempt automatic decision fault from proof reason acceptedAt authorisedAt cancelledAt completedAt disabledAt expiresAt failingSince offeredAt placedAt readyAt refundedAt returnedAt unfulfilledAt changedAt");
         // What is to come.
-        known(EnumSet.allOf(Visibility.class), "dropoffEta pickupEta promiseAt routeUntil unreachable window start end");
+        known(
+                EnumSet.allOf(Visibility.class),
+                "dropoffEta pickupEta promiseAt routeUntil unreachable window start end");
         // Parts of places and of money at the door, where those may be known at all.
         known(EnumSet.allOf(Visibility.class), "lat lng method");
         // The buyer, where they live, and how they pay.

@@ -24,7 +24,8 @@ class FieldVisibilityTest {
 
     @Test
     void hidesWhereTheBuyerLivesAndHowTheyPayFromTheStore() {
-        assertThat(FieldVisibility.project(ACCEPTED, Visibility.STORE)).containsOnlyKeys("orderId", "lines", "storeTotal");
+        assertThat(FieldVisibility.project(ACCEPTED, Visibility.STORE))
+                .containsOnlyKeys("orderId", "lines", "storeTotal");
     }
 
     @Test
@@ -38,7 +39,8 @@ class FieldVisibilityTest {
 
     @Test
     void tellsACarrierWhatIsToBeCollectedButNotWhoseItIs() {
-        assertThat(FieldVisibility.project(ACCEPTED, Visibility.CARRIER)).containsOnlyKeys("orderId", "collect", "lines");
+        assertThat(FieldVisibility.project(ACCEPTED, Visibility.CARRIER))
+                .containsOnlyKeys("orderId", "collect", "lines");
     }
 
     @Test
