@@ -1,93 +1,93 @@
 identity-service:
   sendCode:
-    public: whoever signs up or forgot a password has no token
+    public: a person who signs up or resets a password has no token
   signUp:
-    public: the code that was sent is the permission
+    public: the verification code authorises the request
   resetPassword:
-    public: the code that was sent is the permission
+    public: the verification code authorises the request
   createResident:
-    own: {platform: registers them for itself}
+    own: {platform: registers its own residents}
   getResidentRecord:
-    any: {service: puts together what a resident asks for}
+    any: {service: assembles the data export of a resident}
   createMandate:
-    own: {platform: asks for itself, agent: asks for itself}
+    own: {platform: requests it in its own name, agent: requests it in its own name}
   listMandates:
     own: {platform: is the holder, agent: is the holder, resident: is the resident}
-    any: {operator: answers for who acts for whom, service: shows a resident's things to those who may}
+    any: {operator: oversees mandates, service: checks who may access the data of a resident}
   getMandate:
     own: {platform: is the holder, agent: is the holder, resident: is the resident}
-    any: {operator: answers for who acts for whom, service: shows a resident's things to those who may, keeper: reads who asks before the resident agrees at the counter}
+    any: {operator: oversees mandates, service: checks who may access the data of a resident, keeper: checks the requester before the resident consents at the counter}
   confirmMandate:
-    own: {platform: has the code, agent: has the code, resident: is the resident}
-    any: {operator: has the resident before them, keeper: has the resident before them}
+    own: {platform: has the verification code, agent: has the verification code, resident: is the resident}
+    any: {operator: sees the resident in person, keeper: sees the resident in person}
   endMandate:
     own: {platform: is the holder, agent: is the holder, resident: is the resident}
-    any: {operator: ends what is misused}
+    any: {operator: ends misused mandates}
   listEndedTokens:
-    public: the gateway has no token; ids only, and not open to the outside
+    public: the gateway has no token; the route is internal and returns only ids
   createOrganisation:
-    any: {operator: 'lets platforms, chains and fleets in'}
+    any: {operator: 'admits platforms, chains and fleets'}
   listOrganisations:
     own: {platform: is the organisation, chain: is the organisation, fleet: is the organisation}
-    any: {operator: keeps the organisations}
+    any: {operator: manages organisations}
   getOrganisation:
     own: {platform: is the organisation, chain: is the organisation, fleet: is the organisation}
-    any: {operator: keeps the organisations}
+    any: {operator: manages organisations}
   editOrganisation:
-    any: {operator: decides which parties an organisation may give}
+    any: {operator: decides which parties an organisation may assign}
   createClient:
-    own: {platform: of its organisation and party, chain: of its organisation and parties, fleet: of its organisation and parties}
-    any: {operator: makes clients for whoever is new}
+    own: {platform: within its own organisation and party, chain: within its own organisation and parties, fleet: within its own organisation and parties}
+    any: {operator: creates clients for new organisations}
   listClients:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: closes what is misused}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: disables misused accounts}
   getClient:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: closes what is misused}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: disables misused accounts}
   editClient:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: closes what is misused}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: disables misused accounts}
   rotateClientSecret:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: helps whoever lost a secret}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: replaces lost secrets}
   createUser:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: makes users for whoever is new}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: creates accounts for new users}
   listUsers:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: closes what is misused}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: disables misused accounts}
   getUser:
-    own: {self: is the user, platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: closes what is misused}
+    own: {self: is the user, platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: disables misused accounts}
   editUser:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: closes what is misused}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: disables misused accounts}
   setPassword:
-    own: {self: is the user and knows the current one, platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: lets in again whoever forgot it}
+    own: {self: is the user and knows the current password, platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: resets forgotten passwords}
   endSignIns:
-    own: {self: is the user, platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: closes what is misused}
+    own: {self: is the user, platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: disables misused accounts}
   endSignIn:
     own: {self: is the user}
   createMembership:
-    own: {platform: its own client or user and a role that it gives, chain: its own client or user and a role that it gives, fleet: its own client or user and a role that it gives}
-    any: {operator: gives every role}
+    own: {platform: for its own client or user and a role that it may assign, chain: for its own client or user and a role that it may assign, fleet: for its own client or user and a role that it may assign}
+    any: {operator: assigns any role}
   listMemberships:
-    own: {platform: of its clients and users, chain: of its clients and users, fleet: of its clients and users}
-    any: {operator: sees who may do what}
+    own: {platform: for its own clients and users, chain: for its own clients and users, fleet: for its own clients and users}
+    any: {operator: reviews permissions}
   endMembership:
-    own: {platform: that it could have given, chain: that it could have given, fleet: that it could have given}
-    any: {operator: takes every role}
+    own: {platform: for a role that it may assign, chain: for a role that it may assign, fleet: for a role that it may assign}
+    any: {operator: removes any role}
   createInvitation:
-    own: {platform: for a role and party that it may give, chain: for a role and party that it may give, fleet: for a role and party that it may give}
-    any: {operator: gives every role}
+    own: {platform: for a role and party that it may assign, chain: for a role and party that it may assign, fleet: for a role and party that it may assign}
+    any: {operator: assigns any role}
   listInvitations:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
     any: {operator: sees which links are open}
   revokeInvitation:
-    own: {platform: of its organisation, chain: of its organisation, fleet: of its organisation}
-    any: {operator: revokes links that went astray}
+    own: {platform: within its own organisation, chain: within its own organisation, fleet: within its own organisation}
+    any: {operator: revokes lost or leaked links}
   createApplication:
     own: {self: applies in their own name}
   listApplications:

@@ -1,76 +1,76 @@
 order-service:
   createQuote:
-    own: {platform: asks for itself, resident: asks for themselves, store: asks for its counter, agent: 'acts for the resident, who has agreed'}
+    own: {platform: requests it in its own name, resident: requests it in their own name, store: requests it for its counter, agent: has a mandate from the resident}
   getQuote:
-    own: {platform: asked for it, resident: asked for it, store: asked for it, agent: 'acts for the resident, who has agreed'}
-    any: {operator: answers for what a buyer was told}
+    own: {platform: requested the quote, resident: requested the quote, store: requested the quote, agent: has a mandate from the resident}
+    any: {operator: handles questions about quotes}
   placeOrder:
-    own: {platform: buys, resident: buys, store: took it at its counter, agent: 'acts for the resident, who has agreed'}
+    own: {platform: is the buyer, resident: is the buyer, store: the order is from its counter, agent: has a mandate from the resident}
   listOrders:
-    own: {platform: bought them, resident: they are theirs, store: 'took them at its counter, is asked or has them', agent: 'acts for the resident, who has agreed'}
-    any: {operator: answers for every order}
+    own: {platform: is the buyer, resident: the orders are for this resident, store: 'the orders are from its counter, offered to it or accepted by it', agent: has a mandate from the resident}
+    any: {operator: oversees all orders}
   getOrder:
-    own: {platform: bought it, resident: it is theirs, store: 'took it at its counter, is asked or has it', agent: 'acts for the resident, who has agreed'}
-    any: {operator: answers for every order}
+    own: {platform: is the buyer, resident: the order is for this resident, store: 'the order is from its counter, offered to it or accepted by it', agent: has a mandate from the resident}
+    any: {operator: oversees all orders}
   getCancellationTerms:
-    own: {platform: bought it, resident: it is theirs, store: 'took it at its counter, or has it', agent: 'acts for the resident, who has agreed'}
-    any: {operator: answers for every order}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter or accepted by it, agent: has a mandate from the resident}
+    any: {operator: oversees all orders}
   cancelOrder:
-    own: {platform: bought it, resident: it is theirs, store: 'took it at its counter, or has it', agent: 'acts for the resident, who has agreed'}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter or accepted by it, agent: has a mandate from the resident}
     any: {operator: decides who is at fault}
   chooseLocker:
-    own: {platform: bought it, resident: it is theirs}
+    own: {platform: is the buyer, resident: the order is for this resident}
   advanceTestOrder:
-    own: {platform: tests with it}
+    own: {platform: placed the test order}
   listOrderEvents:
-    own: {platform: bought it, resident: it is theirs, store: 'took it at its counter, is asked or has it', agent: 'acts for the resident, who has agreed'}
-    any: {operator: answers for every order}
+    own: {platform: is the buyer, resident: the order is for this resident, store: 'the order is from its counter, offered to it or accepted by it', agent: has a mandate from the resident}
+    any: {operator: oversees all orders}
   getOrderRouting:
-    own: {platform: bought it, resident: it is theirs, store: took it at its counter, agent: 'acts for the resident, who has agreed'}
-    any: {operator: explains why a store was passed over}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter, agent: has a mandate from the resident}
+    any: {operator: explains why a store was skipped}
   getPickupCode:
-    own: {platform: bought it, resident: it is theirs, store: took it at its counter}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter}
   reissuePickupCode:
-    own: {store: has it}
+    own: {store: accepted the order}
     any: {operator: helps when a code is locked}
   collectOrder:
-    own: {store: has it}
+    own: {store: accepted the order}
   refundOrder:
-    any: {operator: decides who gets money back and who bears it}
+    any: {operator: grants refunds and decides who bears the cost}
   listRefunds:
-    own: {platform: bought it, resident: it is theirs, store: took it at its counter}
-    any: {operator: answers for every order}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter}
+    any: {operator: oversees all orders}
   getCourierPosition:
-    own: {platform: bought it, resident: it is theirs, store: took it at its counter, agent: 'acts for the resident, who has agreed'}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter, agent: has a mandate from the resident}
   claimRefund:
-    own: {platform: bought it, resident: it is theirs, store: took it at its counter}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter}
   listRefundClaims:
-    any: {operator: decides them}
+    any: {operator: decides refund claims}
   decideRefundClaim:
-    any: {operator: decides who gets money back and who bears it}
+    any: {operator: grants refunds and decides who bears the cost}
   getHandOver:
-    own: {platform: bought it, resident: it is theirs, store: took it at its counter, agent: 'acts for the resident, who has agreed'}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter, agent: has a mandate from the resident}
   editHandOver:
-    own: {platform: bought it, resident: it is theirs, store: took it at its counter, agent: 'acts for the resident, who has agreed'}
+    own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter, agent: has a mandate from the resident}
   getRecipient:
-    any: {service: 'brings it; every reading is recorded'}
+    any: {service: delivers the order; every read is audit-logged}
   getStatement:
     own: {platform: is the party, store: is the party, fleet: is the party, courier: is the party, resident: is the party}
-    any: {operator: pays out}
+    any: {operator: makes the payouts}
   eraseResident:
     own: {resident: is the resident}
-    any: {operator: forgets whoever asks for it}
+    any: {operator: requests erasure on behalf of a resident}
   callErasureOff:
     own: {resident: is the resident}
-    any: {operator: calls it off for whoever asks for it}
+    any: {operator: cancels an erasure on behalf of a resident}
   exportResident:
     own: {resident: is the resident}
-    any: {operator: gives it to whoever asks for it}
+    any: {operator: exports the data on behalf of a resident}
   getErasure:
     own: {resident: is the resident}
-    any: {operator: proves that somebody was forgotten}
+    any: {operator: proves that the data was erased}
   listRecipientReadings:
-    any: {operator: answers who looked at whom}
+    any: {operator: audits access to recipient details}
   getPaymentMethods:
     everybody: the payment methods are the same for all buyers
   getOrderTariff:

@@ -2,32 +2,32 @@ openapi: 3.1.0
 info:
   title: Yike identity-service
   version: 1.0.0
-  summary: Who you are, and which roles and parties your tokens carry.
+  summary: Accounts, clients, and the roles and parties that their tokens carry.
   description: |
     Organisations (platforms, chains, fleets), the clients and users that act for them, and their memberships.
 
-    Tokens are plain OpenID Connect: `POST /oauth2/token` (client credentials, authorization code with PKCE, refresh token),
+    Tokens follow standard OpenID Connect: `POST /oauth2/token` (client credentials, authorization code with PKCE, refresh token),
     `GET /oauth2/authorize`, `GET /oauth2/jwks`, `GET /.well-known/openid-configuration`, `GET /userinfo`. A token carries
-    `sub` (the client's or the user's id), `client_id`, `roles`, `parties` and `aud: [yike]`, as the memberships are when
-    it is issued; an issued token keeps what it says until it expires (15 minutes).
+    `sub` (the client's or the user's id), `client_id`, `roles`, `parties` and `aud: [yike]`, based on the memberships when
+    it is issued; an issued token keeps its claims until it expires (15 minutes).
 
-    An operator may do everything. A caller with role `platform`, `chain` or `fleet` **owns** the organisation of that kind
-    among its parties: it sees and edits that organisation's clients, users and memberships, and may give them its
-    own party and the organisation's further `parties`, with the roles that kind of organisation may give:
+    An operator has full access. A caller with role `platform`, `chain` or `fleet` **owns** the organisation of that kind
+    among its parties: it sees and edits that organisation's clients, users and memberships, and may assign them its
+    own party and the organisation's additional `parties`, with the roles allowed for that kind of organisation:
 
-    | organisation | roles it may give |
+    | organisation | roles it may assign |
     |---|---|
     | platform | `platform`, `resident`, `device` |
     | chain | `chain`, `store`, `device` |
     | fleet | `fleet`, `courier`, `device` |
 
-    A chain's stores, a fleet's couriers and a platform's residents are its parties from the moment it registers them. `agent` is an
-    operator's to give.
+    A chain's stores, a fleet's couriers and a platform's residents become its parties when it registers them. Only an operator can
+    assign `agent`.
 
-    Who acts for a resident without being them needs their **mandate**: a platform for residents that it did not register itself, an agent (phone
-    desk, neighbourhood helper) for everybody.
+    Acting on behalf of a resident requires the resident's **mandate**. A platform must request one for residents that it did not register, and an agent (phone
+    desk, neighbourhood helper) for every resident.
 
-    Everything else is 403 (a role or party that is not the caller's to give) or 404 (another's thing).
+    Other requests get 403 (the caller may not assign the role or party) or 404 (the resource belongs to someone else).
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -35,17 +35,17 @@ security:
   - oauth2: []
 tags:
   - name: SignUp
-    description: How residents get a login by themselves, and a new password.
+    description: Resident sign-up and password reset.
   - name: Residents
-    description: Residents whom a platform registers, and what is known of each.
+    description: Residents registered by a platform, and their personal data.
   - name: Mandates
-    description: Who acts for which resident.
+    description: Permissions to act on behalf of a resident.
   - name: Tokens
-    description: Tokens that ended before their time.
+    description: Tokens revoked before they expire.
   - name: Organisations
     description: Platforms, chains and fleets.
   - name: Clients
-    description: Programs that ask for tokens; tills, fleets' systems, couriers' apps, devices, services.
+    description: Programs that request tokens, such as POS systems, fleet systems, courier apps, devices and services.
   - name: Users
     description: People who log in.
   - name: Memberships
@@ -63,11 +63,11 @@ paths:
     post:
       tags: [SignUp]
       operationId: sendCode
-      summary: Send a code to a phone or mailbox
+      summary: Send a verification code
       description: >-
-        Proves whose it is, to sign up or to set a forgotten password anew. The answer is the same whether the contact is known or not. A code lasts ten
-        minutes and five tries. One contact gets ten codes a day at most, one address thirty an hour (`rate_limited`).
-        If no channel is configured at all, the response is 503; if only the other kind of address can be reached, it is 422.
+        Sends a code by SMS or email to verify a contact for sign-up or password reset. The response is the same whether or not the contact has an account. A
+        code is valid for ten minutes and five attempts. The limits are ten codes per contact per day and thirty per IP address per hour (`rate_limited`). If
+        no channel is configured, the response is 503; if only the other kind of contact has a channel, it is 422.
       security: []
       requestBody:
         required: true
@@ -77,7 +77,7 @@ paths:
             example: {purpose: sign_up, contact: {phone: '+8613800000001'}, language: zh}
       responses:
         '202':
-          description: It is on its way.
+          description: The code is being sent.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SentCode'}
@@ -94,7 +94,8 @@ paths:
       operationId: signUp
       summary: Sign up as a resident
       description: >-
-        With the code of `sendCode`. From then on the resident logs in with the phone number or mail address and the password. Sent again, it answers the same.
+        Requires the code from `sendCode`. The resident then logs in with the phone number or email address and the password. Repeating the request returns
+        the same response.
       security: []
       requestBody:
         required: true
@@ -120,8 +121,8 @@ paths:
     post:
       tags: [SignUp]
       operationId: resetPassword
-      summary: Set a forgotten password anew
-      description: With the code of `sendCode`. Every login and token from before ends.
+      summary: Reset a password
+      description: Requires the code from `sendCode`. Revokes all existing sessions and tokens of the user.
       security: []
       requestBody:
         required: true
@@ -131,7 +132,7 @@ paths:
             example: {codeId: 0199b3a0-0000-7000-8000-000000000005, code: '482913', password: a longer and better one}
       responses:
         '204':
-          description: Set.
+          description: The password is set.
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
@@ -144,7 +145,8 @@ paths:
       operationId: createResident
       summary: Register a resident of a platform
       description: >-
-        Role `platform`. It gives them their id, and the platform acts for them from then on (a mandate of kind `own`), until they or it end that.
+        Role `platform`. Assigns the resident an id and gives the platform a mandate of kind `own`. The platform can act for the resident until either of them
+        ends the mandate.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -179,11 +181,11 @@ paths:
     get:
       tags: [Residents]
       operationId: getResidentRecord
-      summary: What is known of a resident here
-      description: Role `service`; not open to the outside. Part of the file that order-service gives to the resident.
+      summary: Get a resident's personal data
+      description: Internal, role `service`. order-service includes this data in the resident's data export.
       responses:
         '200':
-          description: Its sections, in plain words.
+          description: The data, in human-readable sections.
           content:
             application/json:
               schema: {type: object, additionalProperties: true}
@@ -197,12 +199,12 @@ paths:
     post:
       tags: [Mandates]
       operationId: createMandate
-      summary: Ask a resident to let one act for them
+      summary: Request a mandate from a resident
       description: |
-        Roles `agent` and `platform`. The resident is named by id, or by a phone number or mail address of theirs; without either it is somebody
-        who is not known yet and stands at a counter. A code goes to whom it can reach. Until they agree, the mandate is `asked` and gives nothing.
+        Roles `agent` and `platform`. Identify the resident by id, phone number or email address. Omit all three for a person at a counter who is not
+        registered yet. If the resident can be reached, a verification code is sent. Until the resident consents, the mandate is `asked` and grants nothing.
 
-        Whoever asks again while it is `asked` sends another code; once it is `given`, it is the same mandate.
+        Repeating the request while the mandate is `asked` sends a new code. Once it is `given`, the request returns the same mandate.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -219,7 +221,7 @@ paths:
                 value: {residentId: 0199b3a0-0000-7000-8000-000000000007, holder: 'platform:0199b3a0-0000-7000-8000-000000000001'}
       responses:
         '201':
-          description: Asked, or given already.
+          description: The mandate, newly requested or already given.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Mandate'}
@@ -238,22 +240,22 @@ paths:
       operationId: listMandates
       summary: List mandates, newest first
       description: >-
-        Holders see theirs, a resident those who act or ask to act for them, operators and services all. The newest for a holder and a resident says
-        whether that holder may act now.
+        A holder sees its own mandates, a resident the mandates held or requested for them, and operators and services all. The newest mandate for a holder
+        and a resident determines whether that holder may act now.
       parameters:
         - name: holder
           in: query
-          description: Only of this holder.
+          description: Only mandates of this holder.
           schema: {$ref: '#/components/schemas/Holder'}
         - name: residentId
           in: query
-          description: Only for this resident.
+          description: Only mandates for this resident.
           schema: {type: string, format: uuid}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MandatePage'}
@@ -270,7 +272,7 @@ paths:
       tags: [Mandates]
       operationId: getMandate
       summary: Read a mandate
-      description: By its holder, the resident, operators, services, and keepers at whose counter the two stand.
+      description: Allowed for the holder, the resident, operators, services, and a keeper at whose counter the holder and the resident are present.
       responses:
         '200':
           description: The mandate.
@@ -288,7 +290,7 @@ paths:
       tags: [Mandates]
       operationId: endMandate
       summary: End a mandate
-      description: By the resident, the holder or an operator. It counts at once, everywhere. An ended one stays ended.
+      description: Allowed for the resident, the holder and operators. Takes effect immediately in all services. An ended mandate cannot be restored.
       responses:
         '204':
           description: Ended.
@@ -304,10 +306,10 @@ paths:
     post:
       tags: [Mandates]
       operationId: confirmMandate
-      summary: The resident agrees
+      summary: Confirm a mandate
       description: >-
-        The holder gives the code that the resident was sent and told them. The resident in their own session, an operator, and a keeper at whose counter the
-        resident stands need none; nobody confirms at a counter what they asked for themselves.
+        Records the resident's consent. The holder submits the verification code that the resident received. No code is needed from the resident in their own
+        session, an operator, or a keeper at whose counter the resident is present. A keeper cannot confirm their own request at the counter.
       requestBody:
         required: true
         content:
@@ -316,7 +318,7 @@ paths:
             example: {code: '482913'}
       responses:
         '200':
-          description: Given.
+          description: The mandate is given.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Mandate'}
@@ -336,14 +338,14 @@ paths:
       tags: [Tokens]
       operationId: listEndedTokens
       x-between-services: true
-      summary: Whose tokens ended before their time
+      summary: List token revocations
       description: >-
-        For the gateway, which has no token of its own and refuses these; not open to the outside. Tokens with this `sub` or `sid` that were issued until `endedAt` count no
-        longer. It stands here for as long as one of them could still be valid.
+        Internal. The gateway, which has no token of its own, uses this list to reject revoked tokens. A token is revoked if its `sub` or `sid` is listed and
+        it was issued at or before `endedAt`. An entry is listed until all such tokens have expired.
       security: []
       responses:
         '200':
-          description: All of them.
+          description: All current revocations.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EndedTokens'}
@@ -387,17 +389,17 @@ paths:
       tags: [Organisations]
       operationId: listOrganisations
       summary: List organisations, newest first
-      description: An operator sees all, an owner its own.
+      description: An operator sees all organisations, an owner its own.
       parameters:
         - name: kind
           in: query
-          description: Only of this kind.
+          description: Only organisations of this kind.
           schema: {$ref: '#/components/schemas/OrganisationKind'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrganisationPage'}
@@ -434,8 +436,8 @@ paths:
       operationId: editOrganisation
       summary: Edit an organisation
       description: >-
-        Operators only: its name, and which further parties it may give to its clients and users (a chain's stores, a fleet's couriers).
-        Once `retired`, nobody acts for it: its clients and users are disabled, and what others were given of its party ends.
+        Operators only. Sets the name and the additional parties that the organisation may assign to its clients and users (a chain's stores, a fleet's
+        couriers). Setting `retired` disables its clients and users and ends all other memberships for its party.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -468,9 +470,9 @@ paths:
       operationId: createClient
       summary: Create a client
       description: >-
-        `clientSecret` is in this answer only (and in its repetition under the same idempotency key). A client without
-        `redirectUris` uses the client credentials grant with its own `roles` and `parties`; one with `redirectUris` logs users in (authorization
-        code with PKCE), and its tokens say what the user's memberships say. A `public` client has no secret and no refresh tokens.
+        `clientSecret` is returned only in this response, and in a retry with the same idempotency key. A client without `redirectUris` uses the client
+        credentials grant with its own `roles` and `parties`. A client with `redirectUris` logs users in (authorization code with PKCE), and its tokens carry
+        the user's memberships. A `public` client has no secret and no refresh tokens.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -483,7 +485,7 @@ paths:
                 summary: A platform's system
                 value: {name: Nearby Market orders, roles: [platform], parties: ['platform:0199b3a0-0000-7000-8000-000000000001']}
               pages:
-                summary: Pages that log users in
+                summary: A web app that logs users in
                 value: {name: Store console, public: true, redirectUris: ['https://console.example.com/callback']}
       responses:
         '201':
@@ -518,14 +520,14 @@ paths:
       tags: [Clients]
       operationId: listClients
       summary: List clients, newest first
-      description: An operator sees all, an owner its organisation's.
+      description: An operator sees all, an owner those of its organisation.
       parameters:
         - {$ref: '#/components/parameters/OrganisationFilter'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ClientPage'}
@@ -564,7 +566,7 @@ paths:
       tags: [Clients]
       operationId: editClient
       summary: Rename, disable or enable a client
-      description: A disabled client gets no tokens, from this answer on.
+      description: A disabled client cannot obtain tokens. The change takes effect immediately.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -599,8 +601,8 @@ paths:
     post:
       tags: [Clients]
       operationId: rotateClientSecret
-      summary: Give a client a new secret
-      description: The old secret ends with this answer. The new one is in this answer only.
+      summary: Rotate a client's secret
+      description: The old secret stops working immediately. The new secret is returned only in this response.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       responses:
@@ -655,14 +657,14 @@ paths:
       tags: [Users]
       operationId: listUsers
       summary: List users, newest first
-      description: An operator sees all, an owner its organisation's.
+      description: An operator sees all, an owner those of its organisation.
       parameters:
         - {$ref: '#/components/parameters/OrganisationFilter'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/UserPage'}
@@ -679,7 +681,7 @@ paths:
       tags: [Users]
       operationId: getUser
       summary: Read a user
-      description: By an operator, the organisation's owner, or the user.
+      description: Allowed for operators, the organisation's owner and the user.
       responses:
         '200':
           description: The user.
@@ -698,7 +700,7 @@ paths:
       tags: [Users]
       operationId: editUser
       summary: Rename, disable or enable a user
-      description: A disabled user can neither log in nor refresh a token, from this answer on. Without `username` it stays as it is.
+      description: A disabled user cannot log in or refresh a token. The change takes effect immediately. If `username` is omitted, it is unchanged.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -734,7 +736,7 @@ paths:
       operationId: setPassword
       summary: Set a user's password
       description: >-
-        By an operator or the organisation's owner; or by the user, who gives the current one. Every token issued before ends with it.
+        Allowed for operators, the organisation's owner and the user. The user must supply the current password. Revokes all tokens issued earlier.
       requestBody:
         required: true
         content:
@@ -743,7 +745,7 @@ paths:
             example: {password: a longer and better one, currentPassword: correct horse battery}
       responses:
         '204':
-          description: Set.
+          description: The password is set.
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -759,8 +761,8 @@ paths:
     delete:
       tags: [Users]
       operationId: endSignIns
-      summary: Log a user out everywhere
-      description: By the user, an operator or the organisation's owner. Every session, refresh token and access token ends, on all devices.
+      summary: Log a user out on all devices
+      description: Allowed for the user, operators and the organisation's owner. Revokes every session, refresh token and access token of the user.
       responses:
         '204':
           description: Logged out.
@@ -777,11 +779,11 @@ paths:
     delete:
       tags: [Users]
       operationId: endSignIn
-      summary: Log out in one browser
-      description: By the user. The login of the browser that the sign-in came from ends, with everything that it let programs do; other devices stay logged in.
+      summary: Log a user out of one browser
+      description: Allowed for the user. Ends the browser session of this sign-in and revokes all tokens issued through it. Other devices stay logged in.
       responses:
         '204':
-          description: Logged out, now or before.
+          description: Logged out, or already logged out.
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
@@ -791,8 +793,8 @@ paths:
     post:
       tags: [Memberships]
       operationId: createMembership
-      summary: Give a client or user a role
-      description: The next token says so.
+      summary: Assign a role to a client or user
+      description: Tokens issued from now on carry the role.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -803,7 +805,7 @@ paths:
             example: {subjectKind: user, subjectId: 0199b3a0-0000-7000-8000-000000000003, role: store, party: 'store:0199b3a0-0000-7000-8000-00000000000a'}
       responses:
         '201':
-          description: Given.
+          description: The mandate is given.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Membership'}
@@ -825,17 +827,17 @@ paths:
       parameters:
         - name: subjectId
           in: query
-          description: Only of this client or user.
+          description: Only memberships of this client or user.
           schema: {type: string, maxLength: 64, pattern: '^[A-Za-z0-9_-]+$'}
         - name: party
           in: query
-          description: Only for this party.
+          description: Only memberships for this party.
           schema: {type: string, maxLength: 80, pattern: '^[a-z][a-z_]{1,31}:[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MembershipPage'}
@@ -855,8 +857,8 @@ paths:
     delete:
       tags: [Memberships]
       operationId: endMembership
-      summary: Take a role away
-      description: The next token no longer says so.
+      summary: Remove a role from a client or user
+      description: Tokens issued from now on do not carry the role.
       responses:
         '204':
           description: Ended.
@@ -913,7 +915,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/InvitationPage'}
@@ -986,7 +988,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/JoinApplicationPage'}
@@ -1084,7 +1086,7 @@ paths:
       operationId: getMessageChannels
       summary: Get the configured message channels
       description: >-
-        Says which kinds of address can receive verification codes.
+        Returns which kinds of address can receive verification codes.
       responses:
         '200':
           description: The channels.
@@ -1126,7 +1128,7 @@ paths:
       operationId: getHelpContact
       summary: Get the help phone
       description: >-
-        The number that the pages show to people who need help.
+        The number that the web apps show to people who need help.
       security: []
       responses:
         '200':
@@ -1177,7 +1179,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/HelpContactChangePage'}
@@ -1234,7 +1236,7 @@ components:
     OrganisationFilter:
       name: organisationId
       in: query
-      description: Only of this organisation.
+      description: Only results of this organisation.
       schema: {type: string, format: uuid}
   headers:
     ETag:
@@ -1242,7 +1244,7 @@ components:
       schema: {type: string}
       example: '"1"'
     NoStore:
-      description: '`no-store`: the answer holds a secret.'
+      description: '`no-store`, because the response contains a secret.'
       schema: {type: string}
       example: no-store
   responses:
@@ -1303,28 +1305,28 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:message_not_sent', title: The message could not be sent, status: 422, code: message_not_sent, detail: '535 Authentication failed'}
     KeyInProgress:
-      description: The first call with this key has not ended (`idempotency_key_in_progress`).
+      description: A request with this key is still in progress (`idempotency_key_in_progress`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first call with this key has not ended, status: 409, code: idempotency_key_in_progress}
     KeyReused:
-      description: The key was used for another body (`idempotency_key_reused`).
+      description: The key was used with a different request body (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used for another body, status: 422, code: idempotency_key_reused}
     Stale:
-      description: Somebody else edited it since (`precondition_failed`).
+      description: The resource has changed since it was read (`precondition_failed`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:precondition_failed', title: It was edited since, status: 412, code: precondition_failed}
     ClientRefused:
       description: >-
-        `organisation_unknown`, `roles_with_redirect` (a client that logs users in has no roles of its own),
-        `public_without_redirect`, `logout_without_login` (`postLogoutRedirectUris` without `redirectUris`), `redirect_uri_refused` (not absolute, with a fragment, or plain http beyond the own machine),
-        `idempotency_key_reused`.
+        `organisation_unknown`, `roles_with_redirect` (a client that logs users in has no roles of its own), `public_without_redirect`, `logout_without_login`
+        (`postLogoutRedirectUris` without `redirectUris`), `redirect_uri_refused` (not absolute, has a fragment, or uses plain HTTP to a host other than
+        loopback), `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1339,7 +1341,7 @@ components:
               value: {type: 'urn:yike:problem:redirect_uri_refused', title: The redirect URI is not allowed, status: 422, code: redirect_uri_refused, fields: [{field: 'redirectUris[0]', code: not_allowed}]}
     ClientEditRefused:
       description: >-
-        `redirect_uri_refused`; `logout_without_login`; `redirect_uris_fixed` (whether a client logs users in is decided when it is created).
+        `redirect_uri_refused`; `logout_without_login`; `redirect_uris_fixed` (whether a client logs users in cannot be changed after creation).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1349,7 +1351,7 @@ components:
             redirect_uris_fixed:
               value: {type: 'urn:yike:problem:redirect_uris_fixed', title: Whether a client logs users in is decided when it is created, status: 422, code: redirect_uris_fixed, fields: [{field: redirectUris, code: not_allowed}]}
     ClientConflict:
-      description: The client comes from the configuration and is edited there (`client_is_configured`).
+      description: The client is defined in the configuration and can be changed only there (`client_is_configured`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1385,8 +1387,8 @@ components:
           example: {type: 'urn:yike:problem:organisation_unknown', title: There is no such organisation, status: 422, code: organisation_unknown, fields: [{field: organisationId, code: unknown}]}
     UserRefused:
       description: >-
-        `organisation_unknown`, `password_weak` (one of the commonest, made of few characters, digits or letters in a row, or of the user's or this product's name),
-        `idempotency_key_reused`.
+        `organisation_unknown`, `password_weak` (a common password, too few distinct characters, a sequence of digits or letters, or based on the user's or
+        the product's name), `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1396,13 +1398,13 @@ components:
             password_weak:
               value: {type: 'urn:yike:problem:password_weak', title: The password is easily guessed, status: 422, code: password_weak, fields: [{field: password, code: common}]}
     ContactKnown:
-      description: Whoever has this phone or mailbox has a login already (`contact_known`). Only they learn it.
+      description: An account already exists for this phone number or email address (`contact_known`). Returned only after the contact is verified.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:contact_known', title: You have a login already, status: 409, code: contact_known}
     CodeRefused:
-      description: '`code_wrong`; `code_ended` (expired, used, or tried too often: ask for another); `code_required`.'
+      description: '`code_wrong`; `code_ended` (expired, used, or too many attempts: request a new code); `code_required`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1414,7 +1416,7 @@ components:
             code_required:
               value: {type: 'urn:yike:problem:code_required', title: The code that the resident was sent is needed, status: 422, code: code_required, fields: [{field: code, code: required}]}
     CodeOrPasswordRefused:
-      description: '`code_wrong`; `code_ended` (expired, used, or tried too often: ask for another); `password_weak`.'
+      description: '`code_wrong`; `code_ended` (expired, used, or too many attempts: request a new code); `password_weak`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1426,20 +1428,21 @@ components:
             password_weak:
               value: {type: 'urn:yike:problem:password_weak', title: The password is easily guessed, status: 422, code: password_weak, fields: [{field: password, code: common}]}
     HolderUnknown:
-      description: '`holder_unknown` (not the caller, or the caller is several and said not which), `idempotency_key_reused`.'
+      description: '`holder_unknown` (the holder is not the caller, or the caller acts for several holders and specified none), `idempotency_key_reused`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:holder_unknown', title: That is not the caller, status: 422, code: holder_unknown, fields: [{field: holder, code: unknown}]}
     MandateEnded:
-      description: It was ended, or nobody agreed in time (`mandate_ended`).
+      description: The mandate was ended, or the resident did not consent in time (`mandate_ended`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:mandate_ended', title: The mandate has ended, status: 409, code: mandate_ended}
     PasswordRefused:
       description: >-
-        The current password is missing or wrong, or was tried too often (`current_password_wrong`); the new one is easily guessed (`password_weak`).
+        The current password is missing or wrong, or there were too many attempts (`current_password_wrong`); the new password is easy to guess
+        (`password_weak`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1457,8 +1460,8 @@ components:
               value: {type: 'urn:yike:problem:client_is_configured', title: The client comes from the configuration, status: 409, code: client_is_configured}
     MembershipRefused:
       description: >-
-        `subject_unknown` (no such client or user, or not the caller's), `organisation_unknown`, `roles_with_redirect`, `too_many_parties` (a token has to fit into a
-        request's headers), `idempotency_key_reused`.
+        `subject_unknown` (the client or user does not exist or is not the caller's), `organisation_unknown`, `roles_with_redirect`, `too_many_parties` (a
+        token must fit into the request headers), `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1475,9 +1478,9 @@ components:
     Contact:
       type: object
       additionalProperties: false
-      description: One of the two.
+      description: Either a phone number or an email address.
       properties:
-        phone: {type: string, maxLength: 16, pattern: '^\+[1-9]\d{6,14}$', description: E.164.}
+        phone: {type: string, maxLength: 16, pattern: '^\+[1-9]\d{6,14}$', description: Phone number in E.164 format.}
         email: {type: string, maxLength: 254, pattern: '^[^@\s\x00-\x1F\x7F]+@[^@\s\x00-\x1F\x7F]+$'}
     Language:
       type: string
@@ -1528,7 +1531,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        organisationId: {type: string, format: uuid, description: 'Which platform, for a caller who is several.'}
+        organisationId: {type: string, format: uuid, description: The platform. Required only if the caller acts for several platforms.}
         contact: {$ref: '#/components/schemas/Contact'}
     Resident:
       type: object
@@ -1548,7 +1551,7 @@ components:
       additionalProperties: false
       properties:
         holder: {$ref: '#/components/schemas/Holder'}
-        residentId: {type: string, format: uuid, description: Not together with `contact`.}
+        residentId: {type: string, format: uuid, description: The resident. Cannot be combined with `contact`.}
         contact: {$ref: '#/components/schemas/Contact'}
         language: {$ref: '#/components/schemas/Language'}
     MandateConfirmation:
@@ -1562,8 +1565,8 @@ components:
       properties:
         mandateId: {type: string, format: uuid}
         holder: {$ref: '#/components/schemas/Holder'}
-        holderName: {type: string, description: As the resident may know them.}
-        residentId: {type: string, format: uuid, description: 'Until they agree, a holder who asked by contact does not learn it.'}
+        holderName: {type: string, description: "The holder's name, for display to the resident."}
+        residentId: {type: string, format: uuid, description: 'The resident. Hidden from a holder who requested the mandate by contact, until the resident consents.'}
         kind:
           type: string
           enum: [own, agreed]
@@ -1571,7 +1574,7 @@ components:
         state:
           type: string
           enum: [asked, given, ended]
-          description: Only `given` lets the holder act.
+          description: The holder can act for the resident only in state `given`.
         askedAt: {type: string, format: date-time}
         givenAt: {type: string, format: date-time}
         endedAt: {type: string, format: date-time}
@@ -1594,7 +1597,7 @@ components:
       type: object
       required: [subject, endedAt]
       properties:
-        subject: {type: string, description: 'Whose tokens ended; or the `sid` of those that one login gave.'}
+        subject: {type: string, description: 'The `sub` of the revoked tokens, or the `sid` of the session that issued them.'}
         endedAt: {type: string, format: date-time}
     OrganisationKind:
       type: string
@@ -1607,7 +1610,7 @@ components:
       enum: [client, user]
     Party:
       type: string
-      description: '`kind:id`, for example the store that a till belongs to.'
+      description: '`kind:id`, for example the store that a POS system belongs to.'
       maxLength: 80
       pattern: '^[a-z][a-z_]{1,31}:[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$'
     RedirectUri:
@@ -1629,10 +1632,10 @@ components:
         name: {type: string, minLength: 1, maxLength: 200, pattern: '^[^\x00-\x1F\x7F]*[^\s\x00-\x1F\x7F][^\x00-\x1F\x7F]*$'}
         parties:
           type: array
-          description: What it may give beside its own party. Replaces what was there.
+          description: The parties that the organisation may assign in addition to its own. Replaces the current list.
           maxItems: 1000
           items: {$ref: '#/components/schemas/Party'}
-        retired: {type: boolean, description: 'Absent, it stays as it is. Taken back, its clients and users are enabled one by one.'}
+        retired: {type: boolean, description: 'Whether the organisation is retired. Default: unchanged. After you reverse a retirement, enable its clients and users individually.'}
     Organisation:
       type: object
       required: [id, kind, name, party, parties, createdAt]
@@ -1645,7 +1648,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Party'}
         createdAt: {type: string, format: date-time}
-        retiredAt: {type: string, format: date-time, description: Nobody acts for it since then.}
+        retiredAt: {type: string, format: date-time, description: When the organisation was retired. No client or user can act for it after that.}
     OrganisationPage:
       type: object
       required: [items]
@@ -1663,24 +1666,24 @@ components:
         organisationId:
           type: string
           format: uuid
-          description: Whose it is. Without it, the organisation among `parties`, or the caller's own.
+          description: "The owning organisation. Default: the organisation among `parties`, or the caller's own."
         roles:
           type: array
-          description: Each is given for each of `parties`.
+          description: Each role is assigned for each of `parties`.
           maxItems: 8
           items: {$ref: '#/components/schemas/Role'}
         parties:
           type: array
           maxItems: 100
           items: {$ref: '#/components/schemas/Party'}
-        public: {type: boolean, default: false, description: 'Cannot keep a secret (pages, apps).'}
+        public: {type: boolean, default: false, description: 'Whether the client is unable to keep a secret, such as a web or mobile app.'}
         redirectUris:
           type: array
           maxItems: 10
           items: {$ref: '#/components/schemas/RedirectUri'}
         postLogoutRedirectUris:
           type: array
-          description: 'Where users may come back to when they have logged out, by `post_logout_redirect_uri` of `/connect/logout`.'
+          description: Allowed values of `post_logout_redirect_uri` at `/connect/logout`, where users are redirected after logout.
           maxItems: 10
           items: {$ref: '#/components/schemas/RedirectUri'}
     ClientEdit:
@@ -1696,7 +1699,7 @@ components:
           items: {$ref: '#/components/schemas/RedirectUri'}
         postLogoutRedirectUris:
           type: array
-          description: 'Where users may come back to when they have logged out, by `post_logout_redirect_uri` of `/connect/logout`.'
+          description: Allowed values of `post_logout_redirect_uri` at `/connect/logout`, where users are redirected after logout.
           maxItems: 10
           items: {$ref: '#/components/schemas/RedirectUri'}
     Client:
@@ -1768,13 +1771,13 @@ components:
           minLength: 3
           maxLength: 64
           pattern: '^[A-Za-z0-9][A-Za-z0-9._@+-]*$'
-          description: Compared without regard to case.
+          description: Case-insensitive.
         password: {type: string, minLength: 12, maxLength: 64, format: password}
         displayName: {type: string, minLength: 1, maxLength: 100, pattern: '^[^\x00-\x1F\x7F]*[^\s\x00-\x1F\x7F][^\x00-\x1F\x7F]*$'}
         organisationId:
           type: string
           format: uuid
-          description: Whose it is; without it, the caller's own (an operator's user belongs to none).
+          description: "The owning organisation. Default: the caller's own, or none if the caller is an operator."
     UserEdit:
       type: object
       additionalProperties: false
@@ -1785,7 +1788,7 @@ components:
           minLength: 3
           maxLength: 64
           pattern: '^[A-Za-z0-9][A-Za-z0-9._@+-]*$'
-          description: Compared without regard to case.
+          description: Case-insensitive.
         displayName: {type: string, minLength: 1, maxLength: 100, pattern: '^[^\x00-\x1F\x7F]*[^\s\x00-\x1F\x7F][^\x00-\x1F\x7F]*$'}
         disabled: {type: boolean}
     NewPassword:
@@ -1900,7 +1903,7 @@ components:
         applicantId: {type: string, format: uuid, description: The user who applied.}
         kind: {$ref: '#/components/schemas/JoinApplicationKind'}
         name: {type: string}
-        phone: {type: string, description: E.164.}
+        phone: {type: string, description: Phone number in E.164 format.}
         address: {type: string}
         note: {type: string}
         state: {$ref: '#/components/schemas/JoinApplicationState'}

@@ -2,11 +2,11 @@ openapi: 3.1.0
 info:
   title: Yike order-service
   version: 1.0.0
-  summary: Quotes, orders and their life, what they cost, and who is owed what.
+  summary: Quotes, the order lifecycle, payments and settlements.
   description: >-
-    A platform, a resident or a store's counter asks for a quote, places an order and watches it until it ends in exactly
-    one of `completed`, `cancelled`, `unfulfilled` or `returned`. A missing role is answered with 403; an order that is
-    not the caller's with 404, as if it did not exist.
+    A platform, a resident or a store's counter requests a quote, places an order and tracks it. Every order ends in exactly one of `completed`,
+    `cancelled`, `unfulfilled` or `returned`. A caller without the required role gets 403. A request for another caller's order gets 404, as if the order
+    did not exist.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -14,25 +14,25 @@ security:
   - oauth2: []
 tags:
   - name: Quotes
-    description: Can this basket reach this address, when, for how much?
+    description: Availability, delivery time and price of a basket for an address.
   - name: Orders
-    description: Place, read, list and cancel.
+    description: Place, read, list and cancel orders.
   - name: Tracking
-    description: What happened to an order, stored and live, and why it went to which store.
+    description: The stored and live timeline of an order, and its routing decisions.
   - name: Courier
-    description: Where the courier is with the bag.
+    description: The courier's position during a delivery.
   - name: Pickup
-    description: Orders that the resident fetches at the store, handed over by code.
+    description: Orders that the resident collects at the store with a pickup code.
   - name: Refunds
-    description: Money that was taken and goes back, because an operator or a rule decided so.
+    description: Refunds granted by an operator or by a rule.
   - name: Settlements
-    description: Who is owed what, per party and day.
+    description: Amounts owed, per party and day.
   - name: Recipients
-    description: Who receives an order, for the courier who brings it and for the buyer to correct.
+    description: Recipient details, which the courier reads and the buyer can correct.
   - name: Privacy
-    description: Forgetting a resident everywhere, and who looked at whom.
+    description: Erasure and export of a resident's data in all services, and the audit log of access to recipient details.
   - name: Sandbox
-    description: Test orders, which end as their platform says and reach no real shop, courier or payment provider.
+    description: Test orders. The platform chooses their outcome, and they reach no real store, courier or payment provider.
   - name: Tariffs
     description: The delivery fee, the cancellation terms and the payment methods of the city.
 paths:
@@ -40,12 +40,12 @@ paths:
     post:
       tags: [Quotes]
       operationId: createQuote
-      summary: Ask whether a basket can be served, when and for how much
+      summary: Create a quote
       description: >-
-        Roles `platform`, `resident`, `agent` (routed) and `store` (counter). The quote holds for 10 minutes; an order that names
-        it is charged the quoted delivery fee. A basket that cannot be served is an answer, not an error: `serviceable`
-        is false and `reason` says why. A platform names its prices. Everybody else pays the store's: `lines` says what the
-        basket costs at the store that would be asked first.
+        Roles `platform`, `resident`, `agent` (routed) and `store` (counter). Returns whether the basket can be served, when, and at what price. The quote is
+        valid for 10 minutes; an order that references it is charged the quoted delivery fee. A basket that cannot be served is not an error: `serviceable` is
+        false and `reason` gives the cause. A platform sets its own prices. All other buyers pay the store's prices: `lines` shows them for the store that
+        would get the first offer.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -62,14 +62,14 @@ paths:
                     - {sku: '6901234567892', quantity: 2, unitPrice: {amount: 650, currency: CNY}}
                   destination: {lat: 31.2304, lng: 121.4737}
               pickup:
-                summary: The nearest able store for somebody who fetches it
+                summary: A pickup at the nearest eligible store
                 value:
                   fulfilment: pickup
                   lines:
                     - {sku: '6901234567892', quantity: 1, unitPrice: {amount: 650, currency: CNY}}
                   destination: {lat: 31.2304, lng: 121.4737, datum: gcj02}
               atTheStoresPrice:
-                summary: A resident asks what it costs
+                summary: A resident's quote at the store's prices
                 value:
                   fulfilment: delivery
                   lines:
@@ -79,7 +79,7 @@ paths:
         '201':
           description: The quote.
           headers:
-            Location: {description: Where the quote can be read., schema: {type: string}}
+            Location: {description: The URL of the quote., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Quote'}
@@ -111,7 +111,7 @@ paths:
       tags: [Quotes]
       operationId: getQuote
       summary: Read a quote
-      description: Whoever asked for it, and operators. An expired quote can be read for a day.
+      description: Allowed for the requester and operators. An expired quote remains readable for one day.
       responses:
         '200':
           description: The quote.
@@ -132,13 +132,12 @@ paths:
       operationId: placeOrder
       summary: Place an order
       description: >-
-        Roles `platform`, `resident`, `agent` (routed) and `store` (counter, at the own store). An agent orders for a
-        resident who has agreed; the resident is the buyer. The order is committed with its
-        payment `pending`; authorising is a step of its own under the order's id, and routing starts once it is
-        authorised (cash and card at the door: at once). Refused or silent for 60 s: `cancelled`, reason `payment_refused`.
-        A platform names its prices and bears what a store takes beyond them. Everybody else pays the store's prices, at most
-        what the quote showed or what they named: a store that would cost more in all is passed over, and where it costs less
-        the total falls when the store accepts.
+        Roles `platform`, `resident`, `agent` (routed) and `store` (counter, at its own store). An agent orders for a resident who has given a mandate; the
+        resident is the buyer. The order is stored with its payment `pending`. Authorisation is a separate step, keyed by the order's id. Routing starts once
+        the payment is authorised, or immediately for cash or card at the door. If the provider declines or does not respond within 60 s, the order is
+        `cancelled` with reason `payment_refused`. A platform sets its own prices and bears the difference if a store charges more. All other buyers pay the
+        store's prices, up to the quoted prices or the limits they set. A store with a higher total is skipped; if the store's total is lower, the order total
+        is reduced when the store accepts.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -170,7 +169,7 @@ paths:
                   recipient: {name: Lin, phone: '+8613800000000'}
                   window: {start: '2026-11-23T18:00:00Z', end: '2026-11-23T18:30:00Z'}
               counter:
-                summary: Taken at a store's counter, to be brought
+                summary: A delivery ordered at a store's counter
                 value:
                   kind: counter
                   storeId: 01937f3c-0000-7000-8000-000000000001
@@ -181,7 +180,7 @@ paths:
                   destination: {point: {lat: 31.2304, lng: 121.4737}, address: 88 Ninghai Road}
                   recipient: {name: Lin, phone: '+8613800000000'}
               pickup:
-                summary: To be fetched at the nearest able store
+                summary: A pickup at the nearest eligible store
                 value:
                   fulfilment: pickup
                   lines:
@@ -189,7 +188,7 @@ paths:
                   payment: {method: provider, token: tok_visible_only_to_the_provider}
                   destination: {point: {lat: 31.2304, lng: 121.4737}}
               test:
-                summary: A test order of which no courier wants to know
+                summary: A test order for which no courier is found
                 value:
                   fulfilment: delivery
                   lines:
@@ -202,7 +201,7 @@ paths:
         '201':
           description: Placed.
           headers:
-            Location: {description: Where the order can be read., schema: {type: string}}
+            Location: {description: The URL of the order., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Order'}
@@ -222,8 +221,8 @@ paths:
       operationId: listOrders
       summary: List orders, newest first
       description: >-
-        A platform lists its own, a resident those that are theirs, an agent those of the residents for whom they have ordered, a store those offered to it now or accepted by it, an
-        operator all.
+        A platform or resident sees its own orders. An agent sees those of the residents for whom it has ordered. A store sees those currently offered to it
+        or accepted by it. An operator sees all.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
@@ -239,7 +238,7 @@ paths:
         - name: storeId
           in: query
           required: false
-          description: Only orders that are at this store.
+          description: Only orders assigned to this store.
           schema: {type: string, format: uuid}
         - name: platformId
           in: query
@@ -249,22 +248,22 @@ paths:
         - name: reference
           in: query
           required: false
-          description: Only orders with this reference of the buyer's own.
+          description: Only orders with this buyer's reference.
           schema: {type: string, minLength: 1, maxLength: 64}
         - name: placedFrom
           in: query
           required: false
-          description: Placed then or later.
+          description: Only orders placed at or after this time.
           schema: {type: string, format: date-time}
         - name: placedUntil
           in: query
           required: false
-          description: Placed before then.
+          description: Only orders placed before this time.
           schema: {type: string, format: date-time}
         - name: residentId
           in: query
           required: false
-          description: Only orders that are for this resident.
+          description: Only orders for this resident.
           schema: {type: string, format: uuid}
       responses:
         '200':
@@ -286,8 +285,8 @@ paths:
       operationId: getOrder
       summary: Read an order
       description: >-
-        A store sees neither recipient nor address nor payment, unless the order was taken at its own counter; then the
-        phone is masked once the order has ended. Who received it is erased some time after that (30 days by default).
+        A store does not see the recipient, address or payment unless the order was placed at its own counter. In that case the phone number is masked once
+        the order has ended. The recipient's details are erased after a retention period (default: 30 days after the order ends).
       responses:
         '200':
           description: The order.
@@ -309,17 +308,17 @@ paths:
     get:
       tags: [Orders]
       operationId: getCancellationTerms
-      summary: May I cancel now, what does it cost, who is at fault, what comes back?
+      summary: Get the cancellation terms of an order
       description: >-
-        Says what `cancel` would do with the same reason at this moment. The terms change with the order's state and the
-        time; who cancels says in `feeAtMost` to which they agreed. Once the promise has passed that was shown while the store
-        was asked, the store has put it off by more than 10 minutes, or it could not be handed
-        over by the courier's fault, it is free, and `fault` says whose it is.
+        Returns what `cancel` would do now with the same reason: whether it is allowed, the fee, the fault and the refund. The terms depend on the order's
+        state and the time, so pass the accepted fee as `feeAtMost` when cancelling. Cancellation is free if the promised time shown during the offer to the
+        store has passed, the store has postponed it by more than 10 minutes, or the hand-over failed through the courier's fault. `fault` then names the
+        responsible party.
       parameters:
         - name: reason
           in: query
           required: false
-          description: The reason that cancel would be given. Without it the caller's plain change of mind.
+          description: 'The reason that would be passed to `cancel`. Default: the caller changed their mind.'
           schema: {$ref: '#/components/schemas/CancelReason'}
       responses:
         '200':
@@ -362,11 +361,10 @@ paths:
       operationId: cancelOrder
       summary: Cancel an order
       description: >-
-        The buyer before `accepted` for free, in `accepted` for 20 % of the goods (at most 20.00), in `ready` or once the
-        courier has the bag for goods and fee in full. Once the first promise has passed it is free again until it is handed over,
-        whoever is late, and a bag on its way goes back. The accepting store and operators may cancel too; at the fault of
-        store, courier, carrier or nobody everything comes back. Cancelling what is already cancelled answers the same
-        again.
+        For the buyer, cancelling is free before `accepted`. By default it costs 20 % of the goods (at most 20.00) in `accepted`. In `ready`, or once the
+        courier has the bag, it costs the goods and the delivery fee in full. After the first promised time has passed, it is free again until the hand-over,
+        regardless of who is late, and a bag in transit is returned. The accepting store and operators can also cancel. If the fault is that of the store,
+        courier, carrier or nobody, the buyer is refunded in full. Cancelling a cancelled order returns the same response.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -396,8 +394,8 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
           description: >-
-            `order_final`: it has ended otherwise. `terms_changed`: it costs more than `feeAtMost`; `detail` says what.
-            `idempotency_key_in_progress`: the first request with this key is not answered yet.
+            `order_final`: the order has already ended in another state. `terms_changed`: the fee exceeds `feeAtMost`; `detail` gives the fee.
+            `idempotency_key_in_progress`: a request with this key is still in progress.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -417,10 +415,10 @@ paths:
     post:
       tags: [Orders]
       operationId: chooseLocker
-      summary: Say which other locker it shall be
+      summary: Choose an alternative locker
       description: >-
-        By whoever bought it, while `locker.state` is `choosing`, until `locker.chooseUntil`; then it goes to the door. The
-        locker that is chosen is asked for a cell; it may have none any more, and then the question comes again.
+        Allowed for the buyer while `locker.state` is `choosing`, until `locker.chooseUntil`. After that, the order is delivered to the door. A cell is
+        requested at the chosen locker. If that locker is full by then, the buyer is asked to choose again.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -442,7 +440,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: '`locker_not_asked`: nothing is asked, or no longer; `idempotency_key_in_progress`.'
+          description: '`locker_not_asked`: no locker choice is pending; `idempotency_key_in_progress`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -450,7 +448,7 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: '`locker_not_offered`: none of `locker.alternatives`; `facility_required`; `facility_not_possible`: with the door; `idempotency_key_reused`.'
+          description: '`locker_not_offered`: the locker is not in `locker.alternatives`; `facility_required`; `facility_not_possible`: a locker is given for delivery to the door; `idempotency_key_reused`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -463,11 +461,10 @@ paths:
     post:
       tags: [Sandbox]
       operationId: advanceTestOrder
-      summary: Move a test order on at once
+      summary: Advance a test order
       description: >-
-        What the order waits for happens now, up to the step that is named or to its end, whichever comes first: a slow payment
-        is answered, the shop accepts and packs, the courier fetches and brings. Timeline, webhooks and payment go on as with a real
-        order. One that has ended stays as it is.
+        Runs the pending steps immediately, up to the given step or the end of the order, whichever comes first: a slow payment completes, the store accepts
+        and packs, the courier picks up and delivers. The timeline, webhooks and payment behave as for a real order. An order that has ended is unchanged.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -478,7 +475,7 @@ paths:
             example: {to: accepted}
       responses:
         '200':
-          description: How the order stands now.
+          description: The current state of the order.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Order'}
@@ -489,7 +486,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: '`not_a_test_order`: real people are at work on it. `idempotency_key_in_progress`.'
+          description: '`not_a_test_order`: this is a real order. `idempotency_key_in_progress`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -505,13 +502,12 @@ paths:
     get:
       tags: [Tracking]
       operationId: listOrderEvents
-      summary: What happened to an order, stored and live
+      summary: List or stream the events of an order
       description: >-
-        Oldest first. With `Accept: text/event-stream` the stored entries come first and the stream stays open: one
-        message per entry (`id` is the entry's sequence, `event` its type, `data` the entry as JSON), a comment every
-        15 s of silence. `Last-Event-ID` resumes after that entry, on any instance. A store reads what concerns it: nothing
-        of other stores, nothing of the payment; its stream ends once the order is another's. A caller has 200 streams open at
-        an instance at most.
+        Oldest first. With `Accept: text/event-stream`, the stored entries are sent first and the stream stays open. Each entry is one message: `id` is its
+        sequence number, `event` its type and `data` the entry as JSON. An idle stream gets a keep-alive comment every 15 s. `Last-Event-ID` resumes after
+        that entry, on any instance. A store sees no entries about other stores or the payment, and its stream ends when the order moves to another store. A
+        caller can have at most 200 open streams per instance.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
@@ -545,10 +541,10 @@ paths:
     get:
       tags: [Tracking]
       operationId: getOrderRouting
-      summary: Which stores were considered, with their figures, and why each was passed over
+      summary: Get the routing decisions of an order
       description: >-
-        The buyer and operators. Empty for counter orders, whose store is fixed. Which stores were looked at is shown as of the
-        latest search; of an earlier attempt the store that was asked.
+        Allowed for the buyer and operators. Lists the stores that were considered, their figures, and why each was skipped. Candidates are shown for the
+        latest search; an earlier attempt shows only the store that got the offer. Empty for counter orders, whose store is fixed.
       responses:
         '200':
           description: Every attempt to place the order with a store.
@@ -582,8 +578,8 @@ paths:
     get:
       tags: [Pickup]
       operationId: getPickupCode
-      summary: The code that the resident shows at the store
-      description: The buyer only (platform or resident, or the store that took the order at its counter). Known once the order is accepted.
+      summary: Get the pickup code of an order
+      description: 'The resident shows this code at the store. Allowed only for the buyer: the platform, the resident, or the store that placed the order at its counter. Available once the order is accepted.'
       responses:
         '200':
           description: The code.
@@ -604,8 +600,8 @@ paths:
     post:
       tags: [Pickup]
       operationId: reissuePickupCode
-      summary: Make the old code void and issue another
-      description: The accepting store and operators. The new code is shown to the buyer only.
+      summary: Reissue a pickup code
+      description: Allowed for the accepting store and operators. The old code stops working. Only the buyer can read the new code.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       responses:
@@ -629,10 +625,10 @@ paths:
     post:
       tags: [Pickup]
       operationId: collectOrder
-      summary: Hand a pickup order over by its code
+      summary: Hand over a pickup order
       description: >-
-        The accepting store. Completes the order. Five wrong codes lock it until another is issued. With the right code
-        again after that the same answer.
+        Allowed for the accepting store. Checks the pickup code and completes the order. Five wrong attempts lock the code until it is reissued. Repeating a
+        successful request with the correct code returns the same response.
       requestBody:
         required: true
         content:
@@ -655,7 +651,7 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: '`wrong_code`: the code is not the one of this order; `detail` says how many tries are left.'
+          description: '`wrong_code`: the pickup code is wrong; `detail` gives the number of attempts left.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -670,11 +666,11 @@ paths:
     post:
       tags: [Refunds]
       operationId: refundOrder
-      summary: Give the buyer money back
+      summary: Refund an order
       description: >-
-        Operators only. What was taken for an order that has ended, or a part of it; one refund at a time and never more
-        than is left. Whoever is at fault bears it, if they had a part in the order; else whoever sold. The money moves as a
-        step of its own that is tried until it has taken effect: the refund is `pending` until then.
+        Operators only. Refunds all or part of the amount paid for an order that has ended. Only one refund can be in progress, and it cannot exceed the
+        remaining amount. The party at fault bears the cost if it took part in the order; otherwise the seller does. The payment is a separate step that is
+        retried until it takes effect. Until then the refund is `pending`.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -687,7 +683,7 @@ paths:
               allThatIsLeft: {value: {reason: goodwill, fault: nobody}}
       responses:
         '201':
-          description: Decided; the money is on its way.
+          description: The refund is recorded and is being paid.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Refund'}
@@ -699,8 +695,8 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
           description: >-
-            `nothing_to_refund`: nothing was taken, or nothing is left of it. `refund_in_progress`: another one has not taken
-            effect yet. `idempotency_key_in_progress`.
+            `nothing_to_refund`: nothing was paid, or all of it was refunded. `refund_in_progress`: another refund is still pending.
+            `idempotency_key_in_progress`.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -712,7 +708,7 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: '`refund_too_large`: more than is left. `currency_mismatch`. `idempotency_key_reused`.'
+          description: '`refund_too_large`: the amount exceeds the refundable amount. `currency_mismatch`. `idempotency_key_reused`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -724,8 +720,8 @@ paths:
     get:
       tags: [Refunds]
       operationId: listRefunds
-      summary: What was given back
-      description: The buyer and operators, with what was asked for. The latest first, at most 200.
+      summary: List the refunds of an order
+      description: Allowed for the buyer and operators. Includes the refund claims. Newest first, at most 200.
       responses:
         '200':
           description: The refunds.
@@ -747,10 +743,10 @@ paths:
     get:
       tags: [Recipients]
       operationId: getRecipient
-      summary: Who receives the order
+      summary: Get the recipient of an order
       description: >-
-        Internal, role `service`; the gateway does not route it. Every reading is recorded. Answered while the order is
-        accepted or ready, a bag is still out, or old appliances are still to be fetched for it; 404 otherwise.
+        Internal, role `service`; the gateway does not route it. Every read is audit-logged. Available while the order is accepted or ready, a bag is still in
+        transit, or old appliances are still to be collected for it. Otherwise the response is 404.
       responses:
         '200':
           description: The recipient.
@@ -770,11 +766,11 @@ paths:
     get:
       tags: [Recipients]
       operationId: getHandOver
-      summary: Who receives a delivery, to be corrected
-      description: Whoever bought it. 404 for orders that are fetched, and once it has been forgotten who received it.
+      summary: Get the hand-over details of a delivery
+      description: Allowed for the buyer. Returns the recipient details that can be corrected. The response is 404 for pickup orders and after the details have been erased.
       responses:
         '200':
-          description: Who receives it.
+          description: The hand-over details.
           headers:
             ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
           content:
@@ -790,10 +786,9 @@ paths:
     put:
       tags: [Recipients]
       operationId: editHandOver
-      summary: Correct who receives a delivery
+      summary: Correct the hand-over details of a delivery
       description: >-
-        Whoever bought it, until the courier has the bag: the name, the phone, the note and the address in words. The place
-        on the map stays.
+        Allowed for the buyer until the courier has the bag. Changes the name, phone number, note and address text. The coordinates do not change.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -816,13 +811,13 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: '`on_its_way`: the courier has the bag. `not_brought`: the order is fetched. `order_final`: it has ended.'
+          description: '`on_its_way`: the courier has the bag. `not_brought`: this is a pickup order. `order_final`: the order has ended.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               example: {type: 'urn:yike:problem:on_its_way', title: The courier has the bag, status: 409, code: on_its_way}
         '412':
-          description: '`stale`: somebody else has corrected it meanwhile; read it again.'
+          description: '`stale`: the details have changed since they were read. Read them again.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -837,11 +832,11 @@ paths:
     get:
       tags: [Courier]
       operationId: getCourierPosition
-      summary: Where the courier is with the bag
-      description: Whoever bought it, from the pickup to the hand-over, and no longer.
+      summary: Get the courier's position
+      description: Allowed for the buyer, only between the pickup and the hand-over.
       responses:
         '200':
-          description: When the courier is expected, and where they are if that is known.
+          description: The courier's estimated arrival time and, if known, position.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CourierPosition'}
@@ -851,7 +846,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: '`not_on_the_way`: no courier has the bag yet, or it is handed over, or goes back.'
+          description: '`not_on_the_way`: the bag is not picked up yet, was handed over, or is being returned.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -864,11 +859,11 @@ paths:
     post:
       tags: [Refunds]
       operationId: claimRefund
-      summary: Ask for money back
+      summary: Claim a refund
       description: >-
-        Whoever bought it, once the order has ended and something was paid; one claim at a time. With the reason `late` the
-        delivery fee is given back at once if it was handed over more than 10 minutes after the first promise, once an
-        order. Everything else an operator decides.
+        Allowed for the buyer of a paid order that has ended. Only one claim can be open at a time. With the reason `late`, the delivery fee is refunded
+        automatically, once per order, if the hand-over was more than 10 minutes (by default) after the first promised time. An operator decides all other
+        claims.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -879,7 +874,7 @@ paths:
             example: {reason: item_damaged, amount: {amount: 500, currency: CNY}, note: The bottle was open.}
       responses:
         '201':
-          description: Taken, or granted at once.
+          description: The claim is recorded, or was granted automatically.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RefundClaim'}
@@ -890,8 +885,8 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
           description: >-
-            `nothing_to_refund`: the order has not ended, or nothing was paid. `refund_claimed`: another claim waits for an
-            answer. `idempotency_key_in_progress`.
+            `nothing_to_refund`: the order has not ended, or nothing was paid. `refund_claimed`: another claim is awaiting a decision.
+            `idempotency_key_in_progress`.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -910,8 +905,8 @@ paths:
     get:
       tags: [Refunds]
       operationId: listRefundClaims
-      summary: List who wants money back, newest first
-      description: Operators. Whoever bought an order reads its claims with its refunds.
+      summary: List refund claims, newest first
+      description: Operators only. A buyer reads the claims of an order together with its refunds.
       parameters:
         - name: state
           in: query
@@ -943,7 +938,7 @@ paths:
       tags: [Refunds]
       operationId: decideRefundClaim
       summary: Grant or decline a claim
-      description: Operators. What is granted becomes a refund of the order, borne by whoever is at fault.
+      description: Operators only. A granted claim becomes a refund of the order, borne by the party at fault.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -967,8 +962,8 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
           description: >-
-            `claim_decided`: somebody has decided it. `nothing_to_refund`: nothing is left of what was taken.
-            `refund_in_progress`: another refund has not taken effect yet. `idempotency_key_in_progress`.
+            `claim_decided`: the claim was already decided. `nothing_to_refund`: no refundable amount remains. `refund_in_progress`: another refund is still
+            pending. `idempotency_key_in_progress`.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -977,8 +972,8 @@ paths:
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
           description: >-
-            `fault_required`: granted, and nobody bears it. `answer_required`: declined, and the buyer does not hear why.
-            `refund_too_large`: more than is left. `currency_mismatch`. `idempotency_key_reused`.
+            `fault_required`: a granted claim must name the party at fault. `answer_required`: a declined claim must give the buyer a reason. `refund_too_large`:
+            the amount exceeds the refundable amount. `currency_mismatch`. `idempotency_key_reused`.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -989,18 +984,17 @@ paths:
     get:
       tags: [Settlements]
       operationId: getStatement
-      summary: The settlement statement of a party for a day
+      summary: Get a party's settlement statement for a day
       description: >-
-        A platform, store, fleet, courier or resident reads its own, an operator all: also the city's own account, which
-        sells to residents and counters and never pays for goods, what the payment `provider` holds, and what it spent of
-        the residents' `recycling_credit`. The day is the city's. The entries are what
-        the orders that ended that day left owed to the party or by it, and last what goes over to the payout: those of all
-        pages sum to zero. `owed` and `sum` are of the whole day on each page.
+        A platform, store, fleet, courier or resident reads its own statement. An operator reads all, including the internal accounts: the city (the seller
+        for resident and counter orders, which never pays for goods), the funds held by the payment `provider`, and the residents' spent `recycling_credit`.
+        The day is in the city's time zone. The entries are the amounts owed to or by the party for orders that ended that day. The last entry transfers the
+        balance to the payout, so the entries of all pages sum to zero. On every page, `owed` and `sum` cover the whole day.
       parameters:
         - name: party
           in: path
           required: true
-          description: 'Kind and id, or an account of the house: `city`, `provider`, `recycling_credit`.'
+          description: "The party's kind and id, or an internal account: `city`, `provider`, `recycling_credit`."
           schema: {type: string, maxLength: 60, pattern: '^(city|provider|recycling_credit|(platform|store|fleet|courier|resident):[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})$'}
           example: store:01937f3c-0000-7000-8000-000000000001
         - name: day
@@ -1012,7 +1006,7 @@ paths:
         - name: limit
           in: query
           required: false
-          description: How many entries at most.
+          description: The maximum number of entries per page.
           schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}
       responses:
         '200':
@@ -1041,13 +1035,13 @@ paths:
     post:
       tags: [Privacy]
       operationId: eraseResident
-      summary: Forget a resident
+      summary: Request erasure of a resident's data
       description: >-
-        Roles `resident` (themselves) and `operator`. The wish is taken at once. While something is under way for which the
-        resident must be known - an order, a loan, a pickup - it is `waiting`, and `waitsFor` says for what; until it begins,
-        it can be called off, and login and roles stay. Then order-service forgets who received and paid for the resident's
-        orders, and where exactly they went; the orders, their sums and their books stay. The other services are told, forget
-        what they hold, and say so: `services` shows which have. Asking again while one waits gives the same wish.
+        Roles `resident` (for their own data) and `operator`. The request is recorded immediately. While an order, loan or pickup in progress still needs the
+        resident's data, the erasure is `waiting` and `waitsFor` lists the causes. Until it starts, it can be cancelled, and the resident keeps their login
+        and roles. order-service then erases the recipient, payer and exact destination of the resident's orders; the orders, their totals and the ledger
+        entries remain. The other services receive an event, erase their data and confirm; `services` shows their progress. Repeating the request while an
+        erasure is waiting returns that erasure.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1058,9 +1052,9 @@ paths:
             example: {residentId: 01937f3c-0000-7000-8000-0000000000c1}
       responses:
         '201':
-          description: Taken. If nothing is under way, order-service has forgotten already.
+          description: Recorded. If nothing is in progress, order-service has already erased its data.
           headers:
-            Location: {description: Where the erasure can be read., schema: {type: string}}
+            Location: {description: The URL of the erasure., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Erasure'}
@@ -1102,8 +1096,8 @@ paths:
     get:
       tags: [Privacy]
       operationId: getErasure
-      summary: How far an erasure is, by service
-      description: The resident's own, and operators'.
+      summary: Get the progress of an erasure
+      description: Allowed for the resident and operators. Shows the progress of each service.
       responses:
         '200':
           description: The erasure.
@@ -1138,11 +1132,11 @@ paths:
     post:
       tags: [Privacy]
       operationId: callErasureOff
-      summary: Stay known after all
-      description: The resident themselves, and operators, while it is `waiting`. Called off again, it is as before.
+      summary: Cancel an erasure request
+      description: Allowed for the resident and operators while the erasure is `waiting`. Cancelling it again has no further effect.
       responses:
         '200':
-          description: Called off.
+          description: Cancelled.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Erasure'}
@@ -1157,7 +1151,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: '`erasure_begun`: what is gone cannot be brought back.'
+          description: '`erasure_begun`: the erasure has started, and erased data cannot be restored.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -1174,15 +1168,15 @@ paths:
     get:
       tags: [Privacy]
       operationId: exportResident
-      summary: All that is known of a resident, as one file
+      summary: Export a resident's data
       description: >-
-        The resident themselves, and operators. What each service knows, under its name. While one of them does not answer,
-        the answer is 503, never half a file.
+        Allowed for the resident and operators. Returns one file with the data of each service under the service's name. If any service is unavailable, the
+        response is 503; the export is never partial.
       responses:
         '200':
           description: The file.
           headers:
-            Content-Disposition: {description: '`attachment`, with a name for the file.', schema: {type: string}}
+            Content-Disposition: {description: '`attachment`, with a file name.', schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ResidentExport'}
@@ -1197,26 +1191,26 @@ paths:
     get:
       tags: [Privacy]
       operationId: listRecipientReadings
-      summary: Who was shown who receives an order, newest first
+      summary: List reads of recipient details, newest first
       description: >-
-        Operators only. Each time a service asked for a recipient's name, phone and address for whoever brings the order, and
-        each time an operator was shown them with an order.
+        Operators only. The audit log has an entry for each time a service read a recipient's name, phone number and address for a delivery, and for each time
+        an operator saw them in an order.
       parameters:
         - name: orderId
           in: query
           required: false
-          description: Only of this order.
+          description: Only entries for this order.
           schema: {type: string, format: uuid}
         - name: residentId
           in: query
           required: false
-          description: Only of this resident's orders.
+          description: Only entries for this resident's orders.
           schema: {type: string, format: uuid}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of entries.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecipientReadingPage'}
@@ -1320,7 +1314,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of entries.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderTariffChangePage'}
@@ -1353,15 +1347,15 @@ components:
   responses:
     TooManyStreams:
       description: >-
-        `too_many_streams`: as many timelines are watched for the caller as may be at once; `rate_limited`: answered by the gateway.
+        `too_many_streams`: the caller has reached the limit of open event streams; `rate_limited`: returned by the gateway.
       headers:
-        Retry-After: {schema: {type: integer}, description: Seconds.}
+        Retry-After: {schema: {type: integer}, description: Seconds to wait before retrying.}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:too_many_streams', title: Too many timelines are watched at once, status: 429, code: too_many_streams}
     IdempotencyConflict:
-      description: '`idempotency_key_in_progress`: the first request with this key is not answered yet.'
+      description: '`idempotency_key_in_progress`: a request with this key is still in progress.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1370,8 +1364,8 @@ components:
               value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first request with this key is not answered yet, status: 409, code: idempotency_key_in_progress, fields: [{field: Idempotency-Key, code: in_progress}]}
     PlacingConflict:
       description: >-
-        `terms_changed`: it costs more than `totalAtMost`; `detail` says what. `idempotency_key_in_progress`: the first request
-        with this key is not answered yet.
+        `terms_changed`: the total exceeds `totalAtMost`; `detail` gives the total. `idempotency_key_in_progress`: a request with this key is still in
+        progress.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1390,9 +1384,10 @@ components:
               value: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used for another request, status: 422, code: idempotency_key_reused, fields: [{field: Idempotency-Key, code: reused}]}
     BasketRefused:
       description: >-
-        A rule refuses the basket: `duplicate_sku`, `price_required`, `platform_only`, `discount_too_large`, `currency_mismatch`, `amount_too_large`, `nothing_to_pay`, `platform_required`,
-        `store_required`, `store_not_possible`, `destination_required`, `window_not_possible`, `window_in_the_past`,
-        `window_too_far_ahead`, `window_too_short`, `window_too_long`, `platform_unknown`, `store_unknown`, `resident_unknown`, `resident_required`; or `idempotency_key_reused`.
+        The basket violates a rule: `duplicate_sku`, `price_required`, `platform_only`, `discount_too_large`, `currency_mismatch`, `amount_too_large`,
+        `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`, `window_not_possible`, `window_in_the_past`,
+        `window_too_far_ahead`, `window_too_short`, `window_too_long`, `platform_unknown`, `store_unknown`, `resident_unknown`, `resident_required`; or
+        `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1403,15 +1398,16 @@ components:
               value: {type: 'urn:yike:problem:window_in_the_past', title: The window has passed, status: 422, code: window_in_the_past, fields: [{field: window.end, code: window_in_the_past}]}
     OrderRefused:
       description: >-
-        A rule refuses the order. The basket: `duplicate_sku`: not for platforms, `price_required`: a platform names its prices, `platform_only`: nobody else names
-        totals, discounts and what a store may ask, `discount_too_large`, `price_unknown`:
-        no store can say what it costs, `currency_mismatch`, `amount_too_large`, `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`, `window_not_possible`,
-        `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`. For whom: `platform_unknown`,
-        `store_unknown`, `resident_unknown`: also one who has not agreed, `resident_required`. The hand-over: `recipient_required`,
-        `address_required`, `leave_at_door_not_possible`, `locker_not_possible`. The payment: `payment_method_not_possible`,
-        `payment_method_not_offered`: the city has no payment provider, `payment_token_required`, `payment_token_not_possible`. Old for new: `take_back_not_possible`, `take_back_line_unknown`, `take_back_more_than_new`, `take_back_new_one_too_cheap`. The quote:
-        `quote_unknown`, `quote_expired`, `quote_not_serviceable`, `quote_for_another_basket`, `quote_used`. A test:
-        `sandbox_not_possible`: not for this platform, or this order cannot end so. The key: `idempotency_key_reused`.
+        The order violates a rule. Basket: `duplicate_sku`: does not apply to platforms, `price_required`: a platform must set its prices, `platform_only`:
+        only platforms can set totals, discounts and store price limits, `discount_too_large`, `price_unknown`: no store has a price for the basket,
+        `currency_mismatch`, `amount_too_large`, `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`,
+        `window_not_possible`, `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`. Parties: `platform_unknown`,
+        `store_unknown`, `resident_unknown`: the resident is unknown or has given no mandate, `resident_required`. Hand-over: `recipient_required`,
+        `address_required`, `leave_at_door_not_possible`, `locker_not_possible`. Payment: `payment_method_not_possible`, `payment_method_not_offered`: the
+        city has no payment provider, `payment_token_required`, `payment_token_not_possible`. Appliance take-back: `take_back_not_possible`,
+        `take_back_line_unknown`, `take_back_more_than_new`, `take_back_new_one_too_cheap`. Quote: `quote_unknown`, `quote_expired`, `quote_not_serviceable`,
+        `quote_for_another_basket`, `quote_used`. Test orders: `sandbox_not_possible`: not enabled for this platform, or the outcome is impossible for this
+        order. Idempotency: `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1429,7 +1425,7 @@ components:
             leave_at_door_not_possible:
               value: {type: 'urn:yike:problem:leave_at_door_not_possible', title: Money is due at the door, status: 422, code: leave_at_door_not_possible, fields: [{field: unreachable, code: leave_at_door_not_possible}]}
     ReasonRefused:
-      description: '`reason_not_possible`: this caller cannot give this reason. `fault_not_possible`: only operators say who is at fault. `currency_mismatch`: of `feeAtMost`. `idempotency_key_reused`.'
+      description: '`reason_not_possible`: the caller cannot use this reason. `fault_not_possible`: only operators can set the fault. `currency_mismatch`: the fee limit in `feeAtMost` has another currency. `idempotency_key_reused`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1438,9 +1434,8 @@ components:
               value: {type: 'urn:yike:problem:reason_not_possible', title: This reason is not the caller's to give, status: 422, code: reason_not_possible, fields: [{field: reason, code: reason_not_possible}]}
     PickupConflict:
       description: >-
-        `not_a_pickup_order`; `not_accepted_yet`: no store has it yet; `not_ready`: the store has not packed it;
-        `code_locked`: five wrong tries, another must be issued; `order_final`: it has ended;
-        `idempotency_key_in_progress`.
+        `not_a_pickup_order`; `not_accepted_yet`: no store has accepted the order; `not_ready`: the store has not packed the order; `code_locked`: five wrong
+        attempts locked the code, so it must be reissued; `order_final`: the order has ended; `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1513,14 +1508,14 @@ components:
   schemas:
     Kind:
       type: string
-      description: '`routed`: the nearest able store fills it. `counter`: taken at a store, which fills it.'
+      description: "`routed`: the nearest eligible store fulfils the order. `counter`: the order is placed at a store's counter, and that store fulfils it."
       enum: [routed, counter]
     Fulfilment:
       type: string
       enum: [delivery, pickup]
     Substitution:
       type: string
-      description: '`allowed`: the store may substitute, reduce or drop the line. `refused`: this line as ordered, or another store.'
+      description: '`allowed`: the store may substitute, reduce or drop the line. `refused`: the store must supply the line as ordered, or the order goes to another store.'
       enum: [allowed, refused]
     Unreachable:
       type: string
@@ -1528,22 +1523,21 @@ components:
       enum: [leave_at_door, return]
     PaymentMethod:
       type: string
-      description: '`nothing`: for orders that cost nothing, whatever else is named. `credit`: what recycling-service owes the resident, for orders that residents place themselves. It is held when the order is placed, and what is not due in the end is free again.'
+      description: "`nothing`: used for orders that cost nothing, regardless of the requested method. `credit`: the resident's credit at recycling-service, only for orders that residents place themselves. The credit is held when the order is placed, and any amount not due at the end is released."
       enum: [provider, cash, card_at_door, credit, nothing]
     PaymentStatus:
       type: string
       description: >-
-        `pending`: the provider has not said yes or no; after the end of the order too, until it is known that nothing is
-        held. `due`: cash or card at the hand-over. `refused`: the provider will not pay, and with `authorised` that it once
-        promised to. `captured`, `collected`, `released` and `refunded` follow the end of the order as soon as that has
-        taken effect.
+        `pending`: the provider has not approved or declined yet; this can last beyond the end of the order, until it is confirmed that no funds are held.
+        `due`: payable by cash or card at the hand-over. `refused`: the provider will not pay; if `authorised` is set, it had authorised the payment earlier.
+        `captured`, `collected`, `released` and `refunded` are set after the order ends, once the operation has taken effect.
       enum: [pending, authorised, refused, due, collected, captured, released, refunded]
     OrderState:
       type: string
       enum: [placed, offered, accepted, ready, completed, cancelled, unfulfilled, returned]
     Fault:
       type: string
-      description: Who answers for it.
+      description: The responsible party.
       enum: [resident, platform, store, courier, carrier, nobody]
     CancelReason:
       type: string
@@ -1554,8 +1548,8 @@ components:
     Reason:
       type: string
       description: >-
-        Why an order ended or an offer was passed on. Reasons of stores and dispatch pass through unchanged: `store_too_busy`, `item_sold_out`,
-        `store_closed`, `out_of_reach`, `no_courier`, `recipient_unreachable`, `payment_refused`, `not_collected`, ….
+        Why an order ended or an offer moved to another store. Reasons from stores and dispatch are passed through unchanged: `store_too_busy`,
+        `item_sold_out`, `store_closed`, `out_of_reach`, `no_courier`, `recipient_unreachable`, `payment_refused`, `not_collected`, ….
       minLength: 1
       maxLength: 60
       pattern: '^[a-z][a-z0-9_]*$'
@@ -1564,9 +1558,9 @@ components:
       additionalProperties: false
       required: [fulfilment, lines]
       properties:
-        kind: {$ref: '#/components/schemas/Kind', description: Routed if absent.}
-        platformId: {type: string, format: uuid, description: Needed only by callers that act for several platforms.}
-        residentId: {type: string, format: uuid, description: 'For whom it is; agents must say so.'}
+        kind: {$ref: '#/components/schemas/Kind', description: 'Default: `routed`.'}
+        platformId: {type: string, format: uuid, description: Required only if the caller acts for several platforms.}
+        residentId: {type: string, format: uuid, description: The resident that the quote is for. Required for agents.}
         storeId: {type: string, format: uuid, description: Counter orders only.}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines:
@@ -1574,21 +1568,21 @@ components:
           minItems: 1
           maxItems: 200
           items: {$ref: '#/components/schemas/BasketLine'}
-        discount: {$ref: '#/components/schemas/Price', description: 'Platforms: taken off the goods, and shared out over the lines by what they cost.'}
-        destination: {$ref: '#/components/schemas/GeoPoint', description: Needed unless it is fetched at a counter.}
-        window: {$ref: '#/components/schemas/TimeWindow', description: As soon as possible if absent.}
+        discount: {$ref: '#/components/schemas/Price', description: 'Platforms only. A discount on the goods, distributed over the lines in proportion to their cost.'}
+        destination: {$ref: '#/components/schemas/GeoPoint', description: Required except for a pickup ordered at a counter.}
+        window: {$ref: '#/components/schemas/TimeWindow', description: 'The requested time window. Default: as soon as possible.'}
     BasketLine:
       type: object
       additionalProperties: false
       required: [sku, quantity]
       properties:
         sku: {$ref: '#/components/schemas/Sku'}
-        name: {type: string, minLength: 1, maxLength: 200, description: For people to read.}
+        name: {type: string, minLength: 1, maxLength: 200, description: The display name of the item.}
         quantity: {type: integer, format: int32, minimum: 1, maximum: 999}
-        unitPrice: {$ref: '#/components/schemas/Price', description: 'Platforms: what the buyer pays for one; needed. Residents: the most they pay for one; the store''s price if absent. Counter orders cost what they cost at the store.'}
-        total: {$ref: '#/components/schemas/Price', description: 'Platforms: what all pieces cost together where that is not so many times one, e.g. 3 for 10.00; then `unitPrice` may be absent. If fewer come, they cost their part of it.'}
-        storePriceAtMost: {$ref: '#/components/schemas/Price', description: 'Platforms: what a store may ask for one. A store that asks more, in all lines that say so, is passed over (`price_higher`).'}
-        substitution: {$ref: '#/components/schemas/Substitution', description: Allowed if absent.}
+        unitPrice: {$ref: '#/components/schemas/Price', description: "For platforms: the unit price that the buyer pays; required unless `total` is set. For residents: the maximum unit price; default: the store's price. Counter orders always use the store's price."}
+        total: {$ref: '#/components/schemas/Price', description: 'Platforms only. The line total when it is not quantity times unit price, for example 3 for 10.00. `unitPrice` can then be omitted. If fewer units are supplied, the total is prorated.'}
+        storePriceAtMost: {$ref: '#/components/schemas/Price', description: Platforms only. The maximum unit price that a store may charge. A store is skipped (`price_higher`) if its total over all lines with this limit exceeds the total of the limits.}
+        substitution: {$ref: '#/components/schemas/Substitution', description: 'Default: `allowed`.'}
     Sku:
       type: string
       minLength: 1
@@ -1597,7 +1591,7 @@ components:
     Price:
       type: object
       additionalProperties: false
-      description: For one, in minor units.
+      description: The unit price, in minor units.
       required: [amount, currency]
       properties:
         amount: {type: integer, format: int64, minimum: 0, maximum: 100000000}
@@ -1608,19 +1602,19 @@ components:
       properties:
         quoteId: {type: string, format: uuid}
         serviceable: {type: boolean}
-        reason: {$ref: '#/components/schemas/Reason', description: Why not; only if not serviceable.}
+        reason: {$ref: '#/components/schemas/Reason', description: Why the basket cannot be served. Present only if it is not serviceable.}
         kind: {$ref: '#/components/schemas/Kind'}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         distanceMetres: {type: integer, format: int32, minimum: 0}
         promiseSeconds: {type: integer, format: int32, minimum: 0}
-        promiseAt: {type: string, format: date-time, description: When it would be there.}
+        promiseAt: {type: string, format: date-time, description: The time that would be promised for the order.}
         lines:
           type: array
-          description: 'What each line costs: at the store that would be asked first, or as the platform named it. Absent if not serviceable.'
+          description: The price of each line, as set by the platform or at the store that would get the first offer. Absent if not serviceable.
           items: {$ref: '#/components/schemas/QuotedLine'}
         missing:
           type: array
-          description: 'What the store lacks that would be asked first, where no store has everything: only of lines that may be left out or replaced. The total falls by it.'
+          description: If no store has everything, the items missing at the store that would get the first offer. Includes only lines that allow substitution. The total is reduced accordingly.
           items: {$ref: '#/components/schemas/MissingLine'}
         goodsTotal: {$ref: '#/components/schemas/Money'}
         deliveryFee: {$ref: '#/components/schemas/Money', description: Absent if not serviceable.}
@@ -1634,7 +1628,7 @@ components:
         sku: {$ref: '#/components/schemas/Sku'}
         quantity: {type: integer, format: int32, minimum: 1}
         unitPrice: {$ref: '#/components/schemas/Money'}
-        total: {$ref: '#/components/schemas/Money', description: 'What all pieces cost together, where that is not so many times one.'}
+        total: {$ref: '#/components/schemas/Money', description: 'The line total, if it is not quantity times unit price.'}
     MissingLine:
       type: object
       required: [sku, quantity]
@@ -1646,100 +1640,100 @@ components:
       additionalProperties: false
       required: [fulfilment, lines, payment]
       properties:
-        quoteId: {type: string, format: uuid, description: 'Basket, destination, window and fulfilment must be those that were quoted.'}
-        kind: {$ref: '#/components/schemas/Kind', description: Routed if absent.}
-        platformId: {type: string, format: uuid, description: Needed only by callers that act for several platforms.}
-        residentId: {type: string, format: uuid, description: 'The resident whose order it is, if known here: the platform''s own, or one who has agreed (`/v1/mandates`). Agents must say so; a resident who places it themselves need not.'}
-        storeId: {type: string, format: uuid, description: Counter orders only; the store where it was taken.}
-        reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The buyer's own number.}
+        quoteId: {type: string, format: uuid, description: 'The quote to use. The basket, destination, window and fulfilment must match it.'}
+        kind: {$ref: '#/components/schemas/Kind', description: 'Default: `routed`.'}
+        platformId: {type: string, format: uuid, description: Required only if the caller acts for several platforms.}
+        residentId: {type: string, format: uuid, description: "The resident that the order is for, if registered: one of the platform's own residents, or one who has given a mandate (`/v1/mandates`). Required for agents. Optional for residents who order for themselves."}
+        storeId: {type: string, format: uuid, description: Counter orders only. The store where the order is placed.}
+        reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The buyer's own reference for the order.}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines:
           type: array
           minItems: 1
           maxItems: 200
           items: {$ref: '#/components/schemas/BasketLine'}
-        discount: {$ref: '#/components/schemas/Price', description: 'Platforms: taken off the goods, and shared out over the lines by what they cost.'}
-        totalAtMost: {$ref: '#/components/schemas/Price', description: 'The most that the buyer agreed to pay in all, in minor units; whatever it costs if absent.'}
+        discount: {$ref: '#/components/schemas/Price', description: 'Platforms only. A discount on the goods, distributed over the lines in proportion to their cost.'}
+        totalAtMost: {$ref: '#/components/schemas/Price', description: 'The maximum total that the buyer agreed to pay, in minor units. Default: no limit.'}
         payment: {$ref: '#/components/schemas/PaymentInstruction'}
-        payer: {$ref: '#/components/schemas/Contact', description: 'Who pays, if somebody else than the recipient.'}
-        destination: {$ref: '#/components/schemas/Destination', description: Needed unless it is fetched at a counter.}
-        recipient: {$ref: '#/components/schemas/Recipient', description: Needed for deliveries.}
-        window: {$ref: '#/components/schemas/TimeWindow', description: 'As soon as possible if absent. At most 7 days ahead, at most 24 h long, at least 10 min of it still to come. Not for counter orders.'}
-        unreachable: {$ref: '#/components/schemas/Unreachable', description: Return if absent.}
-        locker: {$ref: '#/components/schemas/LockerChoice', description: 'Into a locker cell near the destination instead of to the door. Deliveries that are paid through the provider only.'}
-        takeBack: {$ref: '#/components/schemas/TakeBackWish', description: 'Old for new: old appliances that are fetched free of charge because new ones come, each for 100.00 or more by default. Only deliveries to a resident who is known.'}
-        sandbox: {$ref: '#/components/schemas/TestRun', description: 'Makes it a test order. Platforms only, where the operator allows it; whatever a platform orders that is there for tests is one anyway.'}
+        payer: {$ref: '#/components/schemas/Contact', description: 'The payer, if different from the recipient.'}
+        destination: {$ref: '#/components/schemas/Destination', description: Required except for a pickup ordered at a counter.}
+        recipient: {$ref: '#/components/schemas/Recipient', description: Required for deliveries.}
+        window: {$ref: '#/components/schemas/TimeWindow', description: 'The requested time window. Default: as soon as possible. It can be at most 7 days ahead and 24 h long, and at least 10 min of it must remain. Not allowed for counter orders.'}
+        unreachable: {$ref: '#/components/schemas/Unreachable', description: 'What to do if the recipient cannot be reached. Default: return the order.'}
+        locker: {$ref: '#/components/schemas/LockerChoice', description: Delivers to a locker cell near the destination instead of the door. Only for deliveries paid through the provider.}
+        takeBack: {$ref: '#/components/schemas/TakeBackWish', description: 'Old appliances to collect free of charge when new ones are bought. By default, each new appliance must cost at least 100.00. Only for deliveries to a registered resident.'}
+        sandbox: {$ref: '#/components/schemas/TestRun', description: 'Makes this a test order. Only for platforms that the operator allows to test. Every order of a test-only platform is a test order, even without this field.'}
     TestRun:
       type: object
       description: >-
-        How a test order goes. Its payment goes by the token: `tok_declined` is declined, `tok_slow` is answered after 8 seconds, any other
-        pays.
+        The scenario of a test order. The payment token sets the payment result: `tok_declined` is declined, `tok_slow` responds after 8 seconds, and any
+        other token succeeds.
       additionalProperties: false
       properties:
-        outcome: {$ref: '#/components/schemas/TestOutcome', description: Delivered if absent.}
-        paused: {type: boolean, description: 'It goes on only by `advanceTestOrder`, else by itself, a step every few seconds.'}
+        outcome: {$ref: '#/components/schemas/TestOutcome', description: 'The simulated outcome. Default: the order is delivered.'}
+        paused: {type: boolean, description: 'If true, the order advances only through `advanceTestOrder`. Otherwise it advances automatically, one step every few seconds.'}
     TestOutcome:
       type: string
       description: >-
-        `no_store`: none can fill it. `store_declines`, `store_silent`: the first store; the next one accepts. `accepted_in_part`: the store lacks a piece of
-        a line that may be changed. `no_courier`: none is found, and it is returned. `recipient_unreachable`: the courier takes it back to the
-        store; of a pickup order, nobody fetches it.
+        `no_store`: no store can fulfil the order. `store_declines`, `store_silent`: the first store declines or times out, and the next one accepts.
+        `accepted_in_part`: the store lacks one unit of a line that allows substitution. `no_courier`: no courier is found, and the order is returned.
+        `recipient_unreachable`: the courier returns the order to the store, or a pickup order is not collected.
       enum: [delivered, no_store, store_declines, store_silent, accepted_in_part, no_courier, recipient_unreachable]
     AdvanceRequest:
       type: object
       additionalProperties: false
       required: [to]
       properties:
-        to: {type: string, enum: [next, offered, accepted, ready, picked_up, ended], description: 'How far. `next`: one step.'}
+        to: {type: string, enum: [next, offered, accepted, ready, picked_up, ended], description: The step to advance to. `next` advances one step.}
     LockerChoice:
       type: object
       additionalProperties: false
       required: [facilityId, size]
       properties:
         facilityId: {type: string, format: uuid, description: The locker.}
-        size: {type: string, enum: [small, medium, large], description: At least so large.}
-        ifFull: {type: string, enum: [another_locker, ask, door], default: another_locker, description: 'What to do when it has no cell: try others within reach, ask the buyer which of them it shall be (`order.locker_choice_wanted.v1`, `chooseLocker`), or bring it to the door at once. Without any locker, and without an answer, it goes to the door.'}
+        size: {type: string, enum: [small, medium, large], description: The minimum cell size.}
+        ifFull: {type: string, enum: [another_locker, ask, door], default: another_locker, description: 'What to do if the locker has no free cell: try other lockers within reach, let the buyer choose one (`order.locker_choice_wanted.v1`, `chooseLocker`), or deliver to the door. If no locker is available or the buyer does not respond, the order is delivered to the door.'}
     LockerAlternative:
       type: object
       required: [facilityId, facilityName, distanceMetres]
       properties:
         facilityId: {type: string, format: uuid}
         facilityName: {type: string}
-        distanceMetres: {type: integer, format: int32, description: 'From the destination.'}
+        distanceMetres: {type: integer, format: int32, description: 'The distance from the destination, in metres.'}
     LockerAnswer:
       type: object
       additionalProperties: false
       required: [to]
       properties:
         to: {type: string, enum: [locker, door]}
-        facilityId: {type: string, format: uuid, description: 'One of `locker.alternatives`; with `locker` only.'}
+        facilityId: {type: string, format: uuid, description: One of `locker.alternatives`. Only with `locker`.}
     LockerProgress:
       type: object
-      description: Codes are booking-service's, for whom they are for.
+      description: The progress of a locker delivery. booking-service issues the access codes and shows each only to its intended user.
       required: [state, facilityId]
       properties:
-        state: {type: string, enum: [wanted, asked, choosing, held, stored, at_door], description: '`wanted`: a cell is asked for once a store has accepted. `choosing`: the buyer is asked which of `alternatives` it shall be. `held`: one is held. `stored`: the bag is in it. `at_door`: it goes to the door.'}
-        facilityId: {type: string, format: uuid, description: The locker of the cell; the one that was chosen while none is held.}
+        state: {type: string, enum: [wanted, asked, choosing, held, stored, at_door], description: '`wanted`: a cell is requested once a store accepts. `choosing`: the buyer must choose one of `alternatives`. `held`: a cell is reserved. `stored`: the bag is in the cell. `at_door`: the order is delivered to the door.'}
+        facilityId: {type: string, format: uuid, description: 'The locker of the reserved cell, or the chosen locker while no cell is reserved.'}
         facilityName: {type: string}
-        cell: {type: string, description: What stands on its door.}
-        holdId: {type: string, format: uuid, description: 'The hold at booking-service.'}
-        alternatives: {type: array, description: 'While `choosing`, the nearest first.', items: {$ref: '#/components/schemas/LockerAlternative'}}
+        cell: {type: string, description: The label on the cell's door.}
+        holdId: {type: string, format: uuid, description: The id of the hold in booking-service.}
+        alternatives: {type: array, description: 'The lockers to choose from, nearest first. Only while `choosing`.', items: {$ref: '#/components/schemas/LockerAlternative'}}
         chooseUntil: {type: string, format: date-time}
-        reason: {type: string, description: 'Why it goes to the door: `cells_full`, `locker_unknown`, `out_of_reach`, `too_late`, `no_answer`, `never_dropped`, `given_up`, `chosen`, `no_choice`.'}
+        reason: {type: string, description: 'Why the order is delivered to the door: `cells_full`, `locker_unknown`, `out_of_reach`, `too_late`, `no_answer`, `never_dropped`, `given_up`, `chosen`, `no_choice`.'}
     TakeBackWish:
       type: object
       additionalProperties: false
       required: [items, standing]
       properties:
-        items: {type: array, minItems: 1, maxItems: 10, description: 'For each new one at most one old one.', items: {$ref: '#/components/schemas/TakeBackItem'}}
+        items: {type: array, minItems: 1, maxItems: 10, description: 'The old appliances, at most one for each new appliance.', items: {$ref: '#/components/schemas/TakeBackItem'}}
         standing: {$ref: '#/components/schemas/TakeBackStanding'}
     TakeBackItem:
       type: object
       additionalProperties: false
       required: [line, code, condition]
       properties:
-        line: {type: integer, format: int32, minimum: 1, maximum: 200, description: 'The line with the new one, counted from 1.'}
-        code: {type: string, pattern: '^[a-z][a-z0-9-]{1,39}$', description: What the old one is in the catalogue of recycling-service.}
+        line: {type: integer, format: int32, minimum: 1, maximum: 200, description: 'The order line of the new appliance, counted from 1.'}
+        code: {type: string, pattern: '^[a-z][a-z0-9-]{1,39}$', description: The old appliance's code in the catalogue of recycling-service.}
         condition: {type: string, enum: [working, broken]}
     TakeBackStanding:
       type: object
@@ -1747,9 +1741,9 @@ components:
       required: [floor, lift, where, assisted]
       properties:
         floor: {type: integer, format: int32, minimum: -5, maximum: 150}
-        lift: {type: boolean, description: One into which they fit.}
+        lift: {type: boolean, description: Whether there is a lift large enough for the appliances.}
         where: {type: string, enum: [kerbside, door, inside]}
-        assisted: {type: boolean, description: The resident cannot help to carry.}
+        assisted: {type: boolean, description: Whether the resident is unable to help with carrying.}
     TakeBack:
       type: object
       required: [state]
@@ -1757,17 +1751,17 @@ components:
         state:
           type: string
           enum: [wanted, asked, booked, refused, withdrawn]
-          description: '`wanted` until a store has taken the order; `asked` until recycling-service has answered; `withdrawn`: the order ended without being handed over.'
+          description: '`wanted`: no store has accepted the order yet. `asked`: waiting for the response of recycling-service. `withdrawn`: the order ended without a hand-over.'
         pickupId: {type: string, format: uuid}
         window: {$ref: '#/components/schemas/TimeWindow'}
-        reason: {type: string, description: 'Of `refused`: `item_unknown`, `not_an_appliance`, `no_slot`, or `no_new_one`: the store has none that costs enough.'}
+        reason: {type: string, description: 'The reason for `refused`: `item_unknown`, `not_an_appliance`, `no_slot`, or `no_new_one` (the store supplies no new appliance at or above the minimum price).'}
     PaymentInstruction:
       type: object
       additionalProperties: false
       required: [method]
       properties:
         method: {$ref: '#/components/schemas/PaymentMethod'}
-        token: {type: string, minLength: 1, maxLength: 200, pattern: '^[\x21-\x7E]+$', description: 'What the provider gave the buyer to pay with. Needed for `provider`, and only there.'}
+        token: {type: string, minLength: 1, maxLength: 200, pattern: '^[\x21-\x7E]+$', description: 'The payment token that the provider issued to the buyer. Required for `provider`, and not allowed for other methods.'}
     Contact:
       type: object
       additionalProperties: false
@@ -1777,7 +1771,7 @@ components:
         phone: {$ref: '#/components/schemas/Phone'}
     Phone:
       type: string
-      description: E.164.
+      description: Phone number in E.164 format.
       pattern: '^\+[1-9][0-9]{6,14}$'
       maxLength: 16
     Recipient:
@@ -1796,7 +1790,7 @@ components:
         phone:
           type: string
           pattern: '^\+[0-9*]{7,15}$'
-          description: E.164. To the store that took the order at its counter, all but the last four digits are `*` once it has ended.
+          description: Phone number in E.164 format. After the order ends, the store that placed it at its counter sees `*` for all but the last four digits.
         note: {type: string, maxLength: 200}
     Destination:
       type: object
@@ -1804,13 +1798,13 @@ components:
       required: [point]
       properties:
         point: {$ref: '#/components/schemas/GeoPoint'}
-        address: {type: string, minLength: 1, maxLength: 300, pattern: '^[\s\S]*\S[\s\S]*$', description: Needed for deliveries.}
+        address: {type: string, minLength: 1, maxLength: 300, pattern: '^[\s\S]*\S[\s\S]*$', description: Required for deliveries.}
     ErasureRequest:
       type: object
       additionalProperties: false
       required: [residentId]
       properties:
-        residentId: {type: string, format: uuid, description: Whom to forget.}
+        residentId: {type: string, format: uuid, description: The resident whose data is erased.}
     Erasure:
       type: object
       required: [erasureId, residentId, state, requestedAt, services]
@@ -1820,30 +1814,30 @@ components:
         state:
           type: string
           enum: [waiting, under_way, done, called_off]
-          description: '`waiting`: for what `waitsFor` names. `under_way`: everybody has been told to forget. `done`: every service has.'
+          description: '`waiting`: blocked by the entries of `waitsFor`. `under_way`: all services have been requested to erase their data. `done`: all services have confirmed.'
         requestedAt: {type: string, format: date-time}
         services:
           type: array
           items: {$ref: '#/components/schemas/ErasureAtService'}
         waitsFor:
           type: array
-          description: What must end before; only while `waiting`.
+          description: The activities that must end before the erasure starts. Only while `waiting`.
           items: {$ref: '#/components/schemas/ErasureWait'}
     ErasureWait:
       type: object
       required: [service, what]
       properties:
-        service: {type: string, description: Where it is under way., example: booking-service}
-        what: {type: string, description: 'Its kind, e.g. `order`, `booking`, `pickup`; `answer` while the service does not say.', example: order}
-        id: {type: string, description: 'Its id at that service.'}
-        until: {type: string, format: date-time, description: 'When it should be over, if that is known.'}
+        service: {type: string, description: The service in which the activity is in progress., example: booking-service}
+        what: {type: string, description: 'The kind of activity, such as `order`, `booking` or `pickup`; `answer` while the service has not responded.', example: order}
+        id: {type: string, description: The activity's id in that service.}
+        until: {type: string, format: date-time, description: 'When the activity is expected to end, if known.'}
     ResidentExport:
       type: object
       required: [residentId, madeAt, records]
       properties:
         residentId: {type: string, format: uuid}
         madeAt: {type: string, format: date-time}
-        records: {type: object, additionalProperties: true, description: 'By service, what it knows; amounts in minor units.'}
+        records: {type: object, additionalProperties: true, description: "The resident's data, by service. Amounts are in minor units."}
     ErasureAtService:
       type: object
       required: [service, state]
@@ -1864,7 +1858,7 @@ components:
       required: [orderId, reader, readAt]
       properties:
         orderId: {type: string, format: uuid}
-        reader: {type: string, description: The client or user that asked., example: dispatch-service}
+        reader: {type: string, description: The client or user that read the details., example: dispatch-service}
         readAt: {type: string, format: date-time}
     OrderPage:
       type: object
@@ -1882,33 +1876,33 @@ components:
         kind: {$ref: '#/components/schemas/Kind'}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         state: {$ref: '#/components/schemas/OrderState'}
-        reason: {$ref: '#/components/schemas/Reason', description: Why it ended otherwise than completed.}
+        reason: {$ref: '#/components/schemas/Reason', description: Why the order ended without being completed.}
         fault: {$ref: '#/components/schemas/Fault'}
         platformId: {type: string, format: uuid}
         residentId: {type: string, format: uuid}
-        storeId: {type: string, format: uuid, description: The store it is offered to or was accepted by.}
+        storeId: {type: string, format: uuid, description: The store that has the current offer or accepted the order.}
         storeName: {type: string}
         quoteId: {type: string, format: uuid}
         reference: {type: string}
         lines:
           type: array
           items: {$ref: '#/components/schemas/OrderLine'}
-        goodsTotal: {$ref: '#/components/schemas/Money', description: Lowered when a store accepts in part or costs less.}
-        discount: {$ref: '#/components/schemas/Money', description: 'What was taken off the goods, in `goodsTotal` already.'}
+        goodsTotal: {$ref: '#/components/schemas/Money', description: The total of the goods. Reduced if a store accepts in part or charges less.}
+        discount: {$ref: '#/components/schemas/Money', description: 'The discount on the goods, already deducted from `goodsTotal`.'}
         deliveryFee: {$ref: '#/components/schemas/Money'}
         total: {$ref: '#/components/schemas/Money'}
-        payment: {$ref: '#/components/schemas/Payment', description: Absent where nothing is to be paid.}
+        payment: {$ref: '#/components/schemas/Payment', description: Absent if there is nothing to pay.}
         payer: {$ref: '#/components/schemas/Contact'}
         destination: {$ref: '#/components/schemas/Destination'}
         recipient: {$ref: '#/components/schemas/ShownRecipient'}
         window: {$ref: '#/components/schemas/TimeWindow'}
         unreachable: {$ref: '#/components/schemas/Unreachable'}
-        promiseAt: {type: string, format: date-time, description: When it is promised to be there; the latest promise of a store.}
-        readyAt: {type: string, format: date-time, description: When it was packed.}
+        promiseAt: {type: string, format: date-time, description: 'The promised time of the order, as last set by a store.'}
+        readyAt: {type: string, format: date-time, description: When the order was packed.}
         delivery: {$ref: '#/components/schemas/DeliveryProgress'}
         locker: {$ref: '#/components/schemas/LockerProgress'}
         takeBack: {$ref: '#/components/schemas/TakeBack'}
-        sandbox: {$ref: '#/components/schemas/TestRun', description: Only of a test order.}
+        sandbox: {$ref: '#/components/schemas/TestRun', description: Present only for a test order.}
         placedAt: {type: string, format: date-time}
         updatedAt: {type: string, format: date-time}
         endedAt: {type: string, format: date-time}
@@ -1921,20 +1915,20 @@ components:
         name: {type: string}
         quantity: {type: integer, format: int32, minimum: 1}
         unitPrice: {$ref: '#/components/schemas/Money'}
-        total: {$ref: '#/components/schemas/Money', description: 'What all pieces cost together, where that is not so many times one.'}
+        total: {$ref: '#/components/schemas/Money', description: 'The line total, if it is not quantity times unit price.'}
         substitution: {$ref: '#/components/schemas/Substitution'}
-        filled: {$ref: '#/components/schemas/FilledLine', description: What the store put into the bag; known once accepted.}
-        substitute: {$ref: '#/components/schemas/FilledLine', description: 'What it put in besides, where fewer pieces came and something else for those that are missing.'}
+        filled: {$ref: '#/components/schemas/FilledLine', description: The goods that the store supplies for this line. Present once the order is accepted.}
+        substitute: {$ref: '#/components/schemas/FilledLine', description: 'The substitute for the missing units, if the store supplies only part of the ordered quantity.'}
     FilledLine:
       type: object
       required: [outcome, sku, quantity, unitPrice]
       properties:
         outcome: {type: string, enum: [as_ordered, substituted, reduced, dropped]}
         sku: {$ref: '#/components/schemas/Sku'}
-        name: {type: string, description: 'Of a substitute, as the store calls it.'}
+        name: {type: string, description: The store's name for a substitute item.}
         quantity: {type: integer, format: int32, minimum: 0}
-        unitPrice: {$ref: '#/components/schemas/Money', description: 'What the buyer pays for one; all lines together never cost more than ordered.'}
-        total: {$ref: '#/components/schemas/Money', description: 'What these pieces cost together, where that is not so many times one.'}
+        unitPrice: {$ref: '#/components/schemas/Money', description: The unit price that the buyer pays. The total of all lines never exceeds the ordered total.}
+        total: {$ref: '#/components/schemas/Money', description: 'The total of these units, if it is not quantity times unit price.'}
     Payment:
       type: object
       required: [method, status]
@@ -1943,8 +1937,8 @@ components:
         status: {$ref: '#/components/schemas/PaymentStatus'}
         authorised: {$ref: '#/components/schemas/Money'}
         captured: {$ref: '#/components/schemas/Money'}
-        refunded: {$ref: '#/components/schemas/Money', description: Released or paid back.}
-        collected: {$ref: '#/components/schemas/Money', description: 'What was taken at the door, or at the counter.'}
+        refunded: {$ref: '#/components/schemas/Money', description: The amount released or refunded.}
+        collected: {$ref: '#/components/schemas/Money', description: The amount collected at the door or the counter.}
     DeliveryProgress:
       type: object
       required: [deliveryId, state]
@@ -1960,8 +1954,8 @@ components:
       required: [reason]
       properties:
         reason: {$ref: '#/components/schemas/CancelReason'}
-        fault: {$ref: '#/components/schemas/Fault', description: Operators only; who answers for it.}
-        feeAtMost: {$ref: '#/components/schemas/Price', description: 'The most that the caller agreed to pay for it, in minor units; whatever it costs if absent.'}
+        fault: {$ref: '#/components/schemas/Fault', description: Operators only. The responsible party.}
+        feeAtMost: {$ref: '#/components/schemas/Price', description: 'The maximum cancellation fee that the caller agreed to pay, in minor units. Default: no limit.'}
     CancellationTerms:
       type: object
       required: [orderId, state, allowed, reason, fault, fee, refund]
@@ -1969,11 +1963,11 @@ components:
         orderId: {type: string, format: uuid}
         state: {$ref: '#/components/schemas/OrderState'}
         allowed: {type: boolean}
-        refusal: {type: string, enum: [order_final], description: Why not; only if not allowed.}
+        refusal: {type: string, enum: [order_final], description: Why the order cannot be cancelled. Present only if cancelling is not allowed.}
         reason: {$ref: '#/components/schemas/CancelReason'}
         fault: {$ref: '#/components/schemas/Fault'}
-        fee: {$ref: '#/components/schemas/Money', description: What the buyer pays nevertheless.}
-        refund: {$ref: '#/components/schemas/Money', description: What the buyer need not pay or gets back.}
+        fee: {$ref: '#/components/schemas/Money', description: The amount that the buyer pays despite cancelling.}
+        refund: {$ref: '#/components/schemas/Money', description: The amount that is waived or refunded.}
     Cancellation:
       type: object
       required: [orderId, state, from, reason, fault, fee, refund, cancelledAt]
@@ -1993,12 +1987,12 @@ components:
         items:
           type: array
           items: {$ref: '#/components/schemas/TimelineEntry'}
-        nextCursor: {type: string, description: 'Where to go on, also later, when more has happened; absent if this page is empty.'}
+        nextCursor: {type: string, description: The cursor for the next page. It can also be used later to poll for new entries. Absent if this page is empty.}
     TimelineEntry:
       type: object
       required: [sequence, type, at, secondsSincePlaced, actor]
       properties:
-        sequence: {type: integer, format: int64, minimum: 1, description: 'Counts per order without gaps; a store does not see all.'}
+        sequence: {type: integer, format: int64, minimum: 1, description: "The entry's number within the order, without gaps. A store does not see every entry."}
         type: {$ref: '#/components/schemas/TimelineType'}
         at: {type: string, format: date-time}
         secondsSincePlaced: {type: number, format: double}
@@ -2066,7 +2060,7 @@ components:
         orderId: {type: string, format: uuid}
         attempts:
           type: array
-          description: In the order in which the stores were asked.
+          description: The attempts, in the order in which stores got the offer.
           items: {$ref: '#/components/schemas/RoutingAttempt'}
         failure: {$ref: '#/components/schemas/RoutingFailure'}
     RoutingAttempt:
@@ -2108,10 +2102,10 @@ components:
         travelSeconds: {type: integer, format: int32, minimum: 0}
         promiseSeconds: {type: integer, format: int32, minimum: 0}
         verdict: {type: string, enum: [offered, eligible, passed_over]}
-        reason: {$ref: '#/components/schemas/Reason', description: Why it was passed over.}
+        reason: {$ref: '#/components/schemas/Reason', description: Why the store was skipped.}
         missing:
           type: array
-          description: What it lacks of lines that may be changed. Stores that lack fewer pieces come first, even if others would be sooner.
+          description: The items that the store lacks, on lines that allow substitution. Stores that lack fewer units rank first, even if others are faster.
           items: {$ref: '#/components/schemas/MissingLine'}
     PickupCode:
       type: object
@@ -2119,9 +2113,9 @@ components:
       properties:
         orderId: {type: string, format: uuid}
         code: {type: string, pattern: '^[0-9]{6}$'}
-        attemptsLeft: {type: integer, format: int32, minimum: 0, maximum: 5, description: 0 means locked; the store or an operator issues another.}
+        attemptsLeft: {type: integer, format: int32, minimum: 0, maximum: 5, description: 'The number of attempts left. At 0 the code is locked, and the store or an operator must reissue it.'}
         issuedAt: {type: string, format: date-time}
-        collectBy: {type: string, format: date-time, description: Known once it is ready.}
+        collectBy: {type: string, format: date-time, description: The deadline for collecting the order. Present once the order is ready.}
     PickupCodeIssued:
       type: object
       required: [orderId, attemptsLeft, issuedAt]
@@ -2141,15 +2135,14 @@ components:
     RefundStatus:
       type: string
       description: >-
-        `pending`: whoever moves the money has not said yes or no. `done`: the buyer has it back. `refused`: it never will be
-        given back this way.
+        `pending`: the payment is not yet confirmed or refused. `done`: the buyer has been refunded. `refused`: the refund cannot be paid by this method.
       enum: [pending, done, refused]
     RefundRequest:
       type: object
       additionalProperties: false
       required: [reason, fault]
       properties:
-        amount: {$ref: '#/components/schemas/RefundAmount', description: All that is left of what was taken if absent.}
+        amount: {$ref: '#/components/schemas/RefundAmount', description: 'The amount to refund. Default: the whole refundable amount.'}
         reason: {$ref: '#/components/schemas/RefundReason'}
         fault: {$ref: '#/components/schemas/Fault'}
     RefundAmount:
@@ -2171,7 +2164,7 @@ components:
         fault: {$ref: '#/components/schemas/Fault'}
         status: {$ref: '#/components/schemas/RefundStatus'}
         requestedAt: {type: string, format: date-time}
-        settledAt: {type: string, format: date-time, description: When it took effect or was refused.}
+        settledAt: {type: string, format: date-time, description: When the refund took effect or was refused.}
     RefundList:
       type: object
       required: [items]
@@ -2181,7 +2174,7 @@ components:
           items: {$ref: '#/components/schemas/Refund'}
         claims:
           type: array
-          description: What was asked for, the latest first.
+          description: The refund claims, newest first.
           items: {$ref: '#/components/schemas/RefundClaim'}
     CourierPosition:
       type: object
@@ -2189,17 +2182,17 @@ components:
       properties:
         orderId: {type: string, format: uuid}
         dropoffEta: {type: string, format: date-time, description: When the courier is expected at the door.}
-        point: {$ref: '#/components/schemas/GeoPoint', description: Absent while it is unknown or stale.}
-        at: {type: string, format: date-time, description: When the courier was there.}
+        point: {$ref: '#/components/schemas/GeoPoint', description: The courier's position. Absent if unknown or stale.}
+        at: {type: string, format: date-time, description: When the courier was at that position.}
     NewRefundClaim:
       type: object
       additionalProperties: false
       required: [reason]
       properties:
         reason: {$ref: '#/components/schemas/RefundReason'}
-        amount: {$ref: '#/components/schemas/RefundAmount', description: All that was taken if absent.}
-        note: {type: string, minLength: 1, maxLength: 500, pattern: '^[\s\S]*\S[\s\S]*$', description: 'In the buyer''s words.'}
-        photoIds: {type: array, maxItems: 10, description: 'Of `POST /v1/photos`.', items: {type: string, format: uuid}}
+        amount: {$ref: '#/components/schemas/RefundAmount', description: 'The amount claimed. Default: the whole amount paid.'}
+        note: {type: string, minLength: 1, maxLength: 500, pattern: '^[\s\S]*\S[\s\S]*$', description: The buyer's explanation.}
+        photoIds: {type: array, maxItems: 10, description: The ids of photos uploaded with `POST /v1/photos`., items: {type: string, format: uuid}}
     RefundClaimState:
       type: string
       enum: [open, granted, declined]
@@ -2210,13 +2203,13 @@ components:
         claimId: {type: string, format: uuid}
         orderId: {type: string, format: uuid}
         reason: {$ref: '#/components/schemas/RefundReason'}
-        amount: {$ref: '#/components/schemas/Money', description: All that was taken if absent.}
+        amount: {$ref: '#/components/schemas/Money', description: 'The amount claimed. Default: the whole amount paid.'}
         note: {type: string}
         photoIds: {type: array, items: {type: string, format: uuid}}
         state: {$ref: '#/components/schemas/RefundClaimState'}
         claimedAt: {type: string, format: date-time}
-        refundId: {type: string, format: uuid, description: Once it is granted.}
-        answer: {type: string, description: Why it was declined.}
+        refundId: {type: string, format: uuid, description: The resulting refund. Present once the claim is granted.}
+        answer: {type: string, description: Why the claim was declined.}
         decidedAt: {type: string, format: date-time}
     RefundClaimPage:
       type: object
@@ -2232,9 +2225,9 @@ components:
       required: [decision]
       properties:
         decision: {type: string, enum: [granted, declined]}
-        amount: {$ref: '#/components/schemas/RefundAmount', description: 'With `granted`: what was asked for if absent.'}
-        fault: {$ref: '#/components/schemas/Fault', description: 'With `granted`: who bears it.'}
-        answer: {type: string, minLength: 1, maxLength: 500, pattern: '^[\s\S]*\S[\s\S]*$', description: 'With `declined`: what the buyer hears.'}
+        amount: {$ref: '#/components/schemas/RefundAmount', description: 'With `granted`: the amount to refund. Default: the amount claimed.'}
+        fault: {$ref: '#/components/schemas/Fault', description: 'With `granted`: the party that bears the cost.'}
+        answer: {type: string, minLength: 1, maxLength: 500, pattern: '^[\s\S]*\S[\s\S]*$', description: 'With `declined`: the reason shown to the buyer.'}
     HandOver:
       type: object
       additionalProperties: false
@@ -2258,10 +2251,10 @@ components:
       properties:
         party: {type: string}
         day: {type: string, format: date}
-        zone: {type: string, description: 'The time zone of the city, in which the day runs.'}
+        zone: {type: string, description: "The city's time zone, which defines the day."}
         currencies:
           type: array
-          description: Empty if nothing touched the party that day.
+          description: One statement per currency. Empty if the party has no entries that day.
           items: {$ref: '#/components/schemas/CurrencyStatement'}
         nextCursor: {type: string, description: Absent on the last page.}
     CurrencyStatement:
@@ -2269,8 +2262,8 @@ components:
       required: [currency, owed, sum, entries]
       properties:
         currency: {type: string, pattern: '^[A-Z]{3}$'}
-        owed: {$ref: '#/components/schemas/Money', description: What the day leaves owed to the party; negative if it owes.}
-        sum: {$ref: '#/components/schemas/Money', description: Of all entries. Always zero.}
+        owed: {$ref: '#/components/schemas/Money', description: The day's balance owed to the party. Negative if the party owes money.}
+        sum: {$ref: '#/components/schemas/Money', description: The sum of all entries. Always zero.}
         entries:
           type: array
           items: {$ref: '#/components/schemas/StatementEntry'}
@@ -2278,14 +2271,14 @@ components:
       type: object
       required: [at, kind, code, amount]
       properties:
-        orderId: {type: string, format: uuid, description: 'The order it is about; absent on the last entry.'}
+        orderId: {type: string, format: uuid, description: The order that the entry belongs to. Absent on the last entry.}
         at: {type: string, format: date-time}
         kind:
           type: string
-          description: '`completion`, `cancellation`, `return`: how the order ended. `late_collection`: money taken at the door for what had been called off. `unpaid`: the provider never paid what it held, and the buyer owes it. `refund`: what was taken went back to the buyer. `payout`: the last entry, which takes what the day leaves owed over to the payout.'
+          description: "`completion`, `cancellation`, `return`: how the order ended. `late_collection`: money collected at the door for an order that was already cancelled. `unpaid`: the provider never paid the held amount, and the buyer owes it. `refund`: a payment was returned to the buyer. `payout`: the last entry, which transfers the day's balance to the payout."
           enum: [completion, cancellation, return, late_collection, unpaid, refund, payout]
-        code: {type: string, description: 'What for, e.g. `goods`, `delivery_fee`, `margin`, `payment_held`, `payment_lost`, `refund`, `refund_due`, `due_to_party`, `due_from_party`.'}
-        amount: {$ref: '#/components/schemas/Money', description: Positive is owed to the party; negative the party owes.}
+        code: {type: string, description: 'The purpose of the entry, such as `goods`, `delivery_fee`, `margin`, `payment_held`, `payment_lost`, `refund`, `refund_due`, `due_to_party`, `due_from_party`.'}
+        amount: {$ref: '#/components/schemas/Money', description: 'Positive if owed to the party, negative if owed by the party.'}
     OfferedPaymentMethods:
       type: object
       required: [cash, online]
