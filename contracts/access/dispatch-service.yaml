@@ -1,126 +1,126 @@
 dispatch-service:
   registerCourier:
-    own: {fleet: joins the fleet}
-    any: {operator: lets couriers without a fleet in, service: registers an application that an operator confirmed}
+    own: {fleet: registers couriers for its own fleet}
+    any: {operator: registers independent couriers, service: registers an application that an operator confirmed}
   listCouriers:
-    own: {courier: is the courier, fleet: of the fleet}
-    any: {operator: keeps the city's couriers}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
+    any: {operator: manages the city's couriers}
   getCourier:
-    own: {courier: is the courier, fleet: of the fleet}
-    any: {operator: keeps the city's couriers, service: asks whose courier it is}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
+    any: {operator: manages the city's couriers, service: looks up the courier's fleet}
   editCourier:
-    own: {courier: is the courier, fleet: of the fleet}
-    any: {operator: keeps the city's couriers}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
+    any: {operator: manages the city's couriers}
   startShift:
-    own: {courier: is the courier, fleet: of the fleet}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
+    any: {operator: acts for a courier whose phone is down}
   endShift:
-    own: {courier: is the courier, fleet: of the fleet}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
+    any: {operator: acts for a courier whose phone is down}
   reportPositions:
-    own: {courier: is the courier, fleet: of the fleet}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
+    any: {operator: acts for a courier whose phone is down}
   getNextTask:
-    own: {courier: is the courier, fleet: of the fleet}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
+    any: {operator: acts for a courier whose phone is down}
   getCourierTrip:
-    own: {courier: is the courier, fleet: of the fleet}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
+    any: {operator: acts for a courier whose phone is down}
   getEarnings:
-    own: {courier: is the courier, fleet: of the fleet}
+    own: {courier: is the courier, fleet: the courier belongs to the fleet}
     any: {operator: settles disputes about pay}
   listCourierOffers:
-    own: {courier: was made the offer, fleet: of its courier}
-    any: {operator: sees why nobody comes}
+    own: {courier: received the offer, fleet: concerns one of its couriers}
+    any: {operator: investigates unassigned deliveries}
   getCourierOffer:
-    own: {courier: was made the offer, fleet: of its courier}
-    any: {operator: sees why nobody comes}
+    own: {courier: received the offer, fleet: concerns one of its couriers}
+    any: {operator: investigates unassigned deliveries}
   acceptCourierOffer:
-    own: {courier: was made the offer, fleet: of its courier}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: received the offer, fleet: concerns one of its couriers}
+    any: {operator: acts for a courier whose phone is down}
   declineCourierOffer:
-    own: {courier: was made the offer, fleet: of its courier}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: received the offer, fleet: concerns one of its couriers}
+    any: {operator: acts for a courier whose phone is down}
   listDeliveries:
-    own: {courier: carries it, fleet: its courier carries it, store: it starts there, platform: of its order, resident: it is theirs}
-    any: {operator: answers for every delivery, service: shows it with the order}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery, store: is the pickup store, platform: placed the order, resident: owns the order}
+    any: {operator: oversees all deliveries, service: shows it with the order}
   getDelivery:
-    own: {courier: carries it, fleet: its courier carries it, store: it starts there, platform: of its order, resident: it is theirs}
-    any: {operator: answers for every delivery, service: shows it with the order}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery, store: is the pickup store, platform: placed the order, resident: owns the order}
+    any: {operator: oversees all deliveries, service: shows it with the order}
   getDeliveryHistory:
-    own: {courier: carries it, fleet: its courier carries it, store: it starts there, platform: of its order, resident: it is theirs}
-    any: {operator: answers for every delivery, service: shows it with the order}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery, store: is the pickup store, platform: placed the order, resident: owns the order}
+    any: {operator: oversees all deliveries, service: shows it with the order}
   getDeliveryRecipient:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: 'finds out for a courier whose phone is down; every reading is recorded'}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: 'looks it up for a courier whose phone is down; every read is audit-logged'}
   getDeliveryPosition:
-    own: {fleet: its courier carries it}
-    any: {operator: answers for every delivery, service: shows it to the buyer}
+    own: {fleet: its courier is assigned to the delivery}
+    any: {operator: oversees all deliveries, service: shows it to the buyer}
   getDeliveryCell:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   openDeliveryCell:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   withdrawFromDelivery:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   arriveAtPickup:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   pickUp:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   arriveAtDropoff:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   handOver:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   failDelivery:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   returnDelivery:
-    own: {courier: carries it, fleet: its courier carries it, store: it comes back there}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery, store: receives the returned bag}
+    any: {operator: acts for a courier whose phone is down}
   getBagCode:
-    own: {store: it starts there}
-    any: {operator: helps a store whose till is down}
+    own: {store: is the pickup store}
+    any: {operator: acts for a store whose POS is down}
   reissueBagCode:
-    own: {store: it starts there}
+    own: {store: is the pickup store}
     any: {operator: helps when a code is locked}
   getRecipientCode:
-    own: {platform: of its order, resident: it is theirs, store: tells whoever ordered at its counter without a name}
+    own: {platform: placed the order, resident: owns the order, store: gives the code to an anonymous counter customer}
     any: {operator: helps a recipient who cannot see it}
   reissueRecipientCode:
-    own: {store: it starts there}
+    own: {store: is the pickup store}
     any: {operator: helps when a code is locked}
   uploadPhoto:
-    own: {courier: carries it, fleet: its courier carries it}
-    any: {operator: helps a courier whose phone is down}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery}
+    any: {operator: acts for a courier whose phone is down}
   getPhoto:
-    own: {courier: carries it, fleet: its courier carries it, store: it starts there, platform: of its order, resident: it is theirs}
-    any: {operator: settles disputes about a hand-over, service: shows it with the order}
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery, store: is the pickup store, platform: placed the order, resident: owns the order}
+    any: {operator: settles disputes about a handover, service: shows it with the order}
   getPhotoContent:
-    public: the signature in the link is the permission, and it ends after ten minutes
+    public: the link's signature authorises the request and expires after ten minutes
   uploadSharedPhoto:
-    everybody: whoever has a login may have something to show
+    everybody: any authenticated caller may need to attach a photo
   getSharedPhoto:
-    everybody: the id is told only to those who see the thing that it belongs to
+    everybody: the id is disclosed only to callers who may read the resource that the photo belongs to
   getSharedPhotoContent:
-    public: the signature in the link is the permission, and it ends after ten minutes
+    public: the link's signature authorises the request and expires after ten minutes
   listIncidents:
-    own: {fleet: of its courier}
-    any: {operator: decides}
+    own: {fleet: concerns one of its couriers}
+    any: {operator: resolves incidents}
   getIncident:
-    own: {fleet: of its courier}
-    any: {operator: decides}
+    own: {fleet: concerns one of its couriers}
+    any: {operator: resolves incidents}
   resolveIncident:
-    any: {operator: decides}
+    any: {operator: resolves incidents}
   getResidentRecord:
-    any: {service: makes the file that residents get of themselves}
+    any: {service: builds a resident's data export}
   getSupply:
-    any: {service: estimates when a courier comes, operator: sees where couriers are missing}
+    any: {service: estimates courier arrival times, operator: monitors courier shortages}
   getCourierTariff:
     any: {operator: sets the city's tariffs}
   saveCourierTariff:
@@ -128,4 +128,4 @@ dispatch-service:
   listCourierTariffChanges:
     any: {operator: audits changes of the tariffs}
 
-# Served by every service that takes in events, under its own name.
+# Served by every service that consumes events, under its own name.

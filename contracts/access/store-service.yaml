@@ -1,21 +1,21 @@
 store-service:
   registerStore:
-    own: {chain: registers its own}
-    any: {operator: lets stores without a chain in, service: registers an application that an operator confirmed}
+    own: {chain: registers its own stores}
+    any: {operator: registers independent stores, service: registers an application that an operator confirmed}
   listStores:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps the city's stores}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages the city's stores}
     everybody: with a point, to find a store nearby; a short profile without phone numbers or settings
   getStore:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps the city's stores, service: asks where and when a store works}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages the city's stores, service: reads a store's location and opening hours}
   editStore:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps the city's stores}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages the city's stores}
   reviewStore:
-    any: {operator: confirms where a store is and what it may sell}
+    any: {operator: confirms a store's location and licences}
   proposeLicences:
-    own: {store: is the store, chain: of the chain}
+    own: {store: is the store, chain: the store belongs to the chain}
   getChainTrust:
     any: {operator: decides which chains need no confirmation of each store}
   setChainTrust:
@@ -25,76 +25,76 @@ store-service:
   setRestrictedCategories:
     any: {operator: maintains the categories that require a licence}
   getAvailability:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps the city's stores, service: asks whether a store works}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages the city's stores, service: checks whether a store accepts orders}
   changeAvailability:
-    own: {store: is the store, chain: of the chain}
+    own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: closes a store in an emergency}
   listItems:
-    own: {store: is the store, chain: of the chain}
+    own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: settles disputes about stock}
   getItem:
-    own: {store: is the store, chain: of the chain}
+    own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: settles disputes about stock}
   setItem:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps items for a store without a till}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   changeItemAvailability:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps items for a store without a till}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   setItemPhoto:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps items for a store without a till}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   removeItemPhoto:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps items for a store without a till}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   adjustStock:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps items for a store without a till}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   countStock:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps items for a store without a till}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   exportItems:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: keeps items for a store without a till}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   importItems:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: brings in a new store's items}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: imports a new store's items}
   tryImport:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: brings in a new store's items}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: imports a new store's items}
   listImports:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: brings in a new store's items}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: imports a new store's items}
   getImport:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: brings in a new store's items}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: imports a new store's items}
   listImportErrors:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: brings in a new store's items}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: imports a new store's items}
   exportImportErrors:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: brings in a new store's items}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: imports a new store's items}
   listOffers:
-    own: {store: is the store, chain: of the chain}
-    any: {operator: helps a store whose till is down}
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: acts for a store whose POS is down}
   getOffer:
-    own: {store: was made the offer, chain: of a store of the chain}
-    any: {operator: helps a store whose till is down}
+    own: {store: received the offer, chain: the offer went to a store of the chain}
+    any: {operator: acts for a store whose POS is down}
   acceptOffer:
-    own: {store: was made the offer, chain: of a store of the chain}
-    any: {operator: helps a store whose till is down}
+    own: {store: received the offer, chain: the offer went to a store of the chain}
+    any: {operator: acts for a store whose POS is down}
   declineOffer:
-    own: {store: was made the offer, chain: of a store of the chain}
-    any: {operator: helps a store whose till is down}
+    own: {store: received the offer, chain: the offer went to a store of the chain}
+    any: {operator: acts for a store whose POS is down}
   markReady:
-    own: {store: accepted it, chain: of a store of the chain}
-    any: {operator: helps a store whose till is down}
+    own: {store: accepted the offer, chain: the offer went to a store of the chain}
+    any: {operator: acts for a store whose POS is down}
   getRouting:
-    any: {operator: explains why a store was passed over, service: shows it with the order}
+    any: {operator: explains why a store was skipped, service: shows it with the order}
   listAssortment:
-    any: {resident: buys, agent: buys for a resident, platform: shows it to its buyers, operator: sees what residents see}
+    any: {resident: browses items to order, agent: orders for a resident, platform: shows the items to its buyers, operator: sees what residents see}
   askServiceability:
-    any: {service: asks for a quote or an order}
+    any: {service: checks a quote or an order}
   listUnmetDemand:
-    any: {operator: sees what is missing where}
+    any: {operator: analyses unmet demand by location}

@@ -2,20 +2,22 @@ openapi: 3.1.0
 info:
   title: Yike dispatch-service
   version: 1.0.0
-  summary: Couriers, their shifts and positions, deliveries and who brings them, proof, incidents and earnings.
+  summary: Couriers, shifts and positions, deliveries and their assignment, proof of delivery, incidents and earnings.
   description: |
-    A delivery begins when its order is accepted by a store, and runs beside the preparation. Couriers on shift are offered
-    one task at a time; they accept, decline or let it lapse. The bag is taken over and handed over by code.
+    A delivery is created when a store accepts its order, and dispatch runs in parallel with the preparation. A courier on
+    shift receives one offer at a time, and accepts it, declines it or lets it expire. Codes confirm the pickup and the
+    handover of the bag.
 
-    | caller | sees |
+    | caller | can access |
     |---|---|
     | `courier:ID` | its own shift, offers, deliveries and earnings |
-    | `fleet:ID` | those of its couriers, and acts for them |
+    | `fleet:ID` | the same for its couriers, and can act on their behalf |
     | `store:ID` | deliveries from that store, and their bag codes |
     | `platform:ID`, `resident:ID` | deliveries of their orders, and their recipient codes |
     | operator | everything |
 
-    A missing role is answered with 403, another's thing with 404, as if it did not exist.
+    A request without the required role returns 403. A request for another party's resource returns 404, as if the resource
+    did not exist.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -25,27 +27,27 @@ tags:
   - name: Couriers
     description: Registration, shifts, positions, the next task.
   - name: CourierOffers
-    description: What a courier is offered; it lapses after 20 seconds.
+    description: Deliveries offered to couriers. An offer expires after 20 seconds.
   - name: Trips
-    description: All that a courier still has to do, in its order.
+    description: A courier's remaining stops, in order.
   - name: Deliveries
-    description: A delivery's life, from the store's acceptance to the hand-over.
+    description: The delivery lifecycle, from the store's acceptance to the handover.
   - name: Codes
-    description: The store shows the bag code, the recipient shows the recipient code. Never in events or logs.
+    description: The store shows the bag code, and the recipient shows the recipient code. Codes never appear in events or logs.
   - name: Positions
-    description: Where a bag is on its way.
+    description: The position of a bag in transit.
   - name: Photos
-    description: Proof by photo, kept in the object store, read through links that expire.
+    description: Photos as proof of delivery, stored in the object store and read through expiring links.
   - name: SharedPhotos
-    description: Photos for things of all services, e.g. a damage, a pickup, an item of a store.
+    description: Photos for resources of any service, such as a damage report, a pickup or a store's item.
   - name: Incidents
-    description: What an operator must decide.
+    description: Delivery problems that require an operator's decision.
   - name: Earnings
-    description: What a courier earned on a day, row by row.
+    description: A courier's daily earnings, entry by entry.
   - name: Supply
     description: Free couriers and their expected arrival per area.
   - name: Residents
-    description: What other services ask of a resident who wants to see what is known.
+    description: A resident's personal data, which other services request for a data export.
   - name: CourierTariffs
     description: What couriers are paid for a delivery.
 paths:
@@ -54,10 +56,8 @@ paths:
       tags: [Couriers]
       operationId: registerCourier
       summary: Register a courier
-      description: >-
-        Roles `fleet` (the courier joins the caller's fleet; `fleetId` must be its own when given), `operator` and
-        `service` (for an application that an operator confirmed). A client or
-        user with the party `courier:ID` is then made in identity-service.
+      description: |-
+        Requires the role `fleet`, `operator` or `service`. A courier registered by a fleet joins that fleet; `fleetId`, if given, must be the caller's own. A service registers an applicant whom an operator confirmed. Afterwards, create a client or user with the party `courier:ID` in identity-service.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -68,9 +68,9 @@ paths:
             example: {name: Zhang Wei, phone: '+8613800000001', capacity: 2}
       responses:
         '201':
-          description: Registered, off shift.
+          description: The courier is registered and off shift.
           headers:
-            Location: {description: Where the courier can be read., schema: {type: string}}
+            Location: {description: The URL of the courier., schema: {type: string}}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -89,26 +89,26 @@ paths:
     get:
       tags: [Couriers]
       operationId: listCouriers
-      summary: List couriers, newest first
-      description: Operators see all, a fleet its own, a courier itself.
+      summary: List couriers
+      description: Newest first. An operator sees all couriers, a fleet sees its own, and a courier sees only their own record.
       parameters:
         - name: fleetId
           in: query
-          description: Only of this fleet.
+          description: Only couriers of this fleet.
           schema: {type: string, format: uuid}
         - name: onShift
           in: query
-          description: Only those on shift, or only those off shift.
+          description: Only couriers on shift (true) or off shift (false).
           schema: {type: boolean}
         - name: retired
           in: query
-          description: Those who have left, instead of those who have not.
+          description: If true, lists retired couriers instead of active ones.
           schema: {type: boolean, default: false}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of couriers.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CourierPage'}
@@ -126,9 +126,9 @@ paths:
     get:
       tags: [Couriers]
       operationId: getCourier
-      summary: Read a courier with shift and position
-      description: >-
-        A position older than 2 minutes is none. Role `service` may read any courier, without phone number and position: whose they are.
+      summary: Get a courier
+      description: |-
+        Includes the shift and position. A position older than 2 minutes is omitted. The role `service` may read any courier, without phone number and position, to look up the courier's fleet.
       responses:
         '200':
           description: The courier.
@@ -148,10 +148,9 @@ paths:
     put:
       tags: [Couriers]
       operationId: editCourier
-      summary: Edit a courier
-      description: >-
-        Replaces name, phone and capacity; without `phone` there is none any more, and without `vehicle` or `coolBox` they stay as they are. By the courier, its fleet or an operator. With `retired` the courier has left: the shift ends, no other
-        begins, and lists leave them out, until they come back by another edit.
+      summary: Update a courier
+      description: |-
+        The courier, their fleet or an operator replaces the name, phone and capacity. Omitting `phone` removes it; omitting `vehicle` or `coolBox` keeps the current value. Setting `retired` ends the shift, prevents new shifts and hides the courier from lists, until another update reactivates the courier.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -166,7 +165,7 @@ paths:
                 value: {name: Zhang Wei, capacity: 2, retired: true}
       responses:
         '200':
-          description: Edited.
+          description: The updated courier.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -190,17 +189,17 @@ paths:
     post:
       tags: [Couriers]
       operationId: startShift
-      summary: Start the shift
-      description: >-
-        From now on the courier is offered tasks, as long as positions arrive. On shift already, nothing changes but `shiftEndsAt`, where `until` is said.
+      summary: Start a shift
+      description: |-
+        The courier receives offers from now on, as long as they report positions. If the courier is already on shift, only `shiftEndsAt` changes, and only if `until` is given.
       parameters:
         - name: until
           in: query
-          description: 'When the shift is planned to end: the courier is sent for nothing that is fetched later.'
+          description: The planned end of the shift. The courier is not offered deliveries with a later pickup.
           schema: {type: string, format: date-time}
       responses:
         '200':
-          description: On shift.
+          description: The courier is on shift.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Courier'}
@@ -219,13 +218,12 @@ paths:
     post:
       tags: [Couriers]
       operationId: endShift
-      summary: End the shift
-      description: >-
-        Refused while the courier has a delivery under way: finish it or withdraw from it first. An open offer counts as declined.
-        Off shift already, the answer is the same again.
+      summary: End a shift
+      description: |-
+        Rejected while the courier has a delivery in progress; finish it or withdraw from it first. An open offer counts as declined. The request is idempotent.
       responses:
         '200':
-          description: Off shift.
+          description: The courier is off shift.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Courier'}
@@ -245,10 +243,8 @@ paths:
       tags: [Couriers]
       operationId: reportPositions
       summary: Report positions
-      description: >-
-        A batch in any order; the newest counts. Positions older than the one known, older than 2 minutes, more than
-        one minute ahead, or nearer to a pole than latitude 85.05 are counted as ignored. After a dead spot, send all positions of it before what was done there: they show that the
-        courier was at the door. With `nextTask` the answer says what to do next, which spares a call.
+      description: |-
+        Accepts a batch in any order; the newest position becomes the current one. A position is counted as ignored if it is older than the current one, older than 2 minutes, more than one minute in the future, or beyond latitude 85.05 north or south. After a period offline, send all positions from that period before reporting its actions, because they prove that the courier was at the door. With `nextTask`, the response includes the next task, which saves a request.
       requestBody:
         required: true
         content:
@@ -257,7 +253,7 @@ paths:
             example: {positions: [{point: {lat: 31.2304, lng: 121.4737}, at: '2026-11-23T10:00:00Z'}]}
       responses:
         '200':
-          description: Taken in.
+          description: The positions were processed.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PositionReceipt'}
@@ -277,14 +273,13 @@ paths:
     get:
       tags: [Couriers]
       operationId: getNextTask
-      summary: What to do next
-      description: >-
-        One task at a time: answer an offer, go to a pickup, pick up, go to a drop-off, hand over, bring back. With `waitSeconds` the answer
-        waits until there is a task or the time is over; then `kind` is `none`. An open offer comes before everything else, then the first stop of the trip.
+      summary: Get a courier's next task
+      description: |-
+        Returns one task: respond to an offer, go to a pickup, pick up, go to a drop-off, hand over, or return a bag. An open offer takes priority, followed by the first stop of the trip. With `waitSeconds`, the request waits until there is a task; on timeout, `kind` is `none`.
       parameters:
         - name: waitSeconds
           in: query
-          description: Long poll.
+          description: Maximum time to wait for a task (long polling), in seconds.
           schema: {type: integer, format: int32, minimum: 0, maximum: 20, default: 0}
       responses:
         '200':
@@ -315,14 +310,12 @@ paths:
     get:
       tags: [Trips]
       operationId: getCourierTrip
-      summary: The stops that a courier has before them
-      description: >-
-        A courier may carry several deliveries in one trip. The stops stand in the order in which they are to be visited; the first is where the next task
-        is. Each delivery is picked up before it is dropped off; a bag whose store is late comes behind the others. Times are worked out from where the
-        courier was last. Arriving, picking up and handing over are told per delivery, in any order the courier finds better.
+      summary: Get a courier's trip
+      description: |-
+        A courier may carry several deliveries in one trip. The stops are in the planned order, and the next task is at the first stop. Each delivery is picked up before it is dropped off. A bag whose store is late is moved behind the others. Times are estimated from the courier's last position. The courier reports arrival, pickup and handover per delivery, and may use a different order.
       responses:
         '200':
-          description: The stops; none when there is nothing to do. What is offered and not yet accepted is no part of it.
+          description: The remaining stops; empty if the courier has no work. Offers that are not yet accepted are excluded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Trip'}
@@ -346,10 +339,9 @@ paths:
     get:
       tags: [Earnings]
       operationId: getEarnings
-      summary: Earnings of a courier on a day
-      description: >-
-        Ledger rows, oldest first. `earned` is what the courier is owed for the day; `cashHeld` what the courier collected at doors and hands in.
-        The day is the city's (`yike.dispatch.time-zone`).
+      summary: Get a courier's earnings for a day
+      description: |-
+        Returns ledger entries, oldest first. `earned` is the amount owed to the courier for the day. `cashHeld` is the cash that the courier collected from recipients and must hand in. The day is in the city's time zone (`yike.dispatch.time-zone`).
       parameters:
         - name: day
           in: query
@@ -359,7 +351,7 @@ paths:
           example: '2026-11-23'
       responses:
         '200':
-          description: The day's rows and their sums.
+          description: The day's entries and their totals.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Earnings'}
@@ -381,26 +373,26 @@ paths:
     get:
       tags: [CourierOffers]
       operationId: listCourierOffers
-      summary: List offers, newest first
-      description: A courier sees its own, a fleet those of its couriers, an operator all.
+      summary: List courier offers
+      description: Newest first. A courier sees their own offers, a fleet those of its couriers, and an operator all offers.
       parameters:
         - name: courierId
           in: query
-          description: Only to this courier.
+          description: Only offers to this courier.
           schema: {type: string, format: uuid}
         - name: deliveryId
           in: query
-          description: Only for this delivery.
+          description: Only offers for this delivery.
           schema: {type: string, format: uuid}
         - name: state
           in: query
-          description: Only in this state.
+          description: Only offers in this state.
           schema: {$ref: '#/components/schemas/CourierOfferState'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of offers.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CourierOfferPage'}
@@ -418,7 +410,7 @@ paths:
     get:
       tags: [CourierOffers]
       operationId: getCourierOffer
-      summary: Read an offer
+      summary: Get a courier offer
       responses:
         '200':
           description: The offer.
@@ -439,11 +431,11 @@ paths:
     post:
       tags: [CourierOffers]
       operationId: acceptCourierOffer
-      summary: Accept an offer
-      description: Accepted by the same courier already, the answer is the same again.
+      summary: Accept a courier offer
+      description: The request is idempotent for the same courier.
       responses:
         '200':
-          description: The delivery is the courier's.
+          description: The delivery is assigned to the courier.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Delivery'}
@@ -462,8 +454,8 @@ paths:
     post:
       tags: [CourierOffers]
       operationId: declineCourierOffer
-      summary: Decline an offer
-      description: The delivery is offered to others. Declined already, the answer is the same again.
+      summary: Decline a courier offer
+      description: The delivery is offered to other couriers. The request is idempotent.
       requestBody:
         required: true
         content:
@@ -491,30 +483,30 @@ paths:
     get:
       tags: [Deliveries]
       operationId: listDeliveries
-      summary: List deliveries, newest first
-      description: Those the caller may see.
+      summary: List deliveries
+      description: Returns the deliveries that the caller may read, newest first.
       parameters:
         - name: orderId
           in: query
-          description: Of this order (at most one).
+          description: Only the delivery of this order. An order has at most one.
           schema: {type: string, format: uuid}
         - name: courierId
           in: query
-          description: Only of this courier.
+          description: Only deliveries of this courier.
           schema: {type: string, format: uuid}
         - name: storeId
           in: query
-          description: Only from this store.
+          description: Only deliveries from this store.
           schema: {type: string, format: uuid}
         - name: state
           in: query
-          description: Only in this state.
+          description: Only deliveries in this state.
           schema: {$ref: '#/components/schemas/DeliveryState'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of deliveries.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeliveryPage'}
@@ -532,7 +524,7 @@ paths:
     get:
       tags: [Deliveries]
       operationId: getDelivery
-      summary: Read a delivery
+      summary: Get a delivery
       responses:
         '200':
           description: The delivery.
@@ -553,8 +545,8 @@ paths:
     get:
       tags: [Deliveries]
       operationId: getDeliveryHistory
-      summary: What happened to a delivery, oldest first
-      description: Every change with its time, actor and reason.
+      summary: Get a delivery's history
+      description: Returns every change with its time, actor and reason, oldest first.
       responses:
         '200':
           description: The changes.
@@ -578,12 +570,12 @@ paths:
     get:
       tags: [Deliveries]
       operationId: getDeliveryRecipient
-      summary: Who receives it
-      description: >-
-        For the courier (or its fleet) while the delivery is the courier's. `details` is absent while order-service cannot be asked; the point is always there.
+      summary: Get a delivery's recipient
+      description: |-
+        For the courier or their fleet, while the delivery is assigned to the courier. `details` is absent while order-service is unavailable; the point is always present.
       responses:
         '200':
-          description: Where, and to whom if known.
+          description: The destination and, if available, the recipient's details.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeliveryRecipient'}
@@ -605,12 +597,12 @@ paths:
     get:
       tags: [Positions]
       operationId: getDeliveryPosition
-      summary: Where the bag is
-      description: >-
-        From the pickup to the hand-over, and no longer. For services, which show it to the buyer, operators and the courier's fleet.
+      summary: Get a delivery's position
+      description: |-
+        Available only between pickup and handover. For operators, the courier's fleet, and services, which show it to the buyer.
       responses:
         '200':
-          description: When it is expected, and where it is if that is known.
+          description: The estimated arrival time and, if known, the position.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeliveryPosition'}
@@ -624,7 +616,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: '`not_on_the_way`: no courier has the bag yet, or it is handed over, or goes back.'
+          description: '`not_on_the_way`: the bag is not yet picked up, is already handed over, or is being returned.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -637,12 +629,12 @@ paths:
     get:
       tags: [Deliveries]
       operationId: getDeliveryCell
-      summary: The locker cell it goes to
-      description: >-
-        For the courier (or its fleet) who has the bag. `code` opens the cell at the locker's keypad; a door that falls shut before the bag is in, it opens again for five minutes. `code` and `offlineCode`, which the lock knows by itself, are absent while booking-service cannot be asked.
+      summary: Get a delivery's locker cell
+      description: |-
+        For the courier who has the bag, or their fleet. `code` opens the cell at the locker's keypad. If the door closes before the bag is inside, the code opens it again for five minutes. The lock verifies `offlineCode` without a connection. Both codes are absent while booking-service is unavailable.
       responses:
         '200':
-          description: Which one, and with its code if known.
+          description: The cell and, if available, its codes.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeliveryCell'}
@@ -660,9 +652,9 @@ paths:
     post:
       tags: [Deliveries]
       operationId: openDeliveryCell
-      summary: Open the locker cell from afar
-      description: >-
-        By the courier (or its fleet) who has the bag; asked again within five minutes, it opens again. Once the bag is in, hand over with `proof: locker_cell`; five minutes after the opening it counts as handed over. 503 while nobody can reach the lock: open it with `offlineCode`, and say so with `byOfflineCode`.
+      summary: Open a locker cell remotely
+      description: |-
+        For the courier who has the bag, or their fleet. A repeated request within five minutes opens the cell again. When the bag is inside, hand over with `proof: locker_cell`. Five minutes after the opening, the bag counts as handed over automatically. If the lock is unreachable, the request fails with 503; open the cell with `offlineCode` and report that with `byOfflineCode`.
       requestBody:
         required: true
         content:
@@ -671,7 +663,7 @@ paths:
             example: {byOfflineCode: false}
       responses:
         '200':
-          description: Open.
+          description: The cell is open.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeliveryCell'}
@@ -691,9 +683,9 @@ paths:
     post:
       tags: [Deliveries]
       operationId: withdrawFromDelivery
-      summary: Withdraw before the pickup
-      description: >-
-        The delivery is offered to others. By the courier, or its fleet. Repeated by the same caller, the answer is the same again.
+      summary: Withdraw from a delivery before pickup
+      description: |-
+        For the courier or their fleet. The delivery is offered to other couriers. The request is idempotent for the same caller.
       requestBody:
         required: true
         content:
@@ -702,7 +694,7 @@ paths:
             example: {reason: vehicle_broken}
       responses:
         '200':
-          description: The delivery as it is now.
+          description: The updated delivery.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Delivery'}
@@ -723,10 +715,9 @@ paths:
     post:
       tags: [Deliveries]
       operationId: arriveAtPickup
-      summary: Arrive at the store
-      description: >-
-        By the courier, or its fleet. Repeated by the same caller, the answer is the same again. What a page tells after a dead spot, here and in the steps that follow, counts at
-        `happenedAt`.
+      summary: Report arrival at the store
+      description: |-
+        For the courier or their fleet. The request is idempotent for the same caller. In this and the following steps, an action done offline is recorded at `happenedAt`.
       requestBody:
         required: false
         content:
@@ -735,7 +726,7 @@ paths:
             example: {happenedAt: '2026-11-23T10:11:30Z'}
       responses:
         '200':
-          description: The delivery as it is now.
+          description: The updated delivery.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Delivery'}
@@ -757,9 +748,9 @@ paths:
     post:
       tags: [Deliveries]
       operationId: pickUp
-      summary: Take over the bag
-      description: >-
-        The courier enters the bag code that the store shows. Five wrong tries lock it; the store or an operator issues another. By the courier, or its fleet. Repeated by the same caller, the answer is the same again.
+      summary: Pick up a bag
+      description: |-
+        The courier enters the bag code that the store shows. Five wrong attempts lock the code; the store or an operator then issues a new one. For the courier or their fleet. The request is idempotent for the same caller.
       requestBody:
         required: true
         content:
@@ -768,7 +759,7 @@ paths:
             example: {bagCode: '493120'}
       responses:
         '200':
-          description: The delivery as it is now.
+          description: The updated delivery.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Delivery'}
@@ -790,9 +781,9 @@ paths:
     post:
       tags: [Deliveries]
       operationId: arriveAtDropoff
-      summary: Arrive at the drop-off
-      description: >-
-        By the courier, or its fleet. Repeated by the same caller, the answer is the same again.
+      summary: Report arrival at the drop-off
+      description: |-
+        For the courier or their fleet. The request is idempotent for the same caller.
       requestBody:
         required: false
         content:
@@ -801,7 +792,7 @@ paths:
             example: {happenedAt: '2026-11-23T10:11:30Z'}
       responses:
         '200':
-          description: The delivery as it is now.
+          description: The updated delivery.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Delivery'}
@@ -823,9 +814,11 @@ paths:
     post:
       tags: [Deliveries]
       operationId: handOver
-      summary: Hand the bag over
-      description: >-
-        By the code that the recipient shows. Where leaving it at the door was chosen when ordering (`unreachable: leave_at_door`), a photo will do when the recipient has no code at hand, or the bag is left at the door with a photo if nothing is to be collected. With a photo, the courier's positions show them within 150 m of the door; else it is `not_seen_at_door` and an operator is asked. Before the window that the buyer chose, only the code will do (`too_early`). For a locker cell, `locker_cell` says that the bag is in. Elsewhere no photo replaces the code, also after wrong ones: the recipient reads it, or the store issues another. What is to be collected must be collected in full. By the courier, or its fleet. Repeated by the same caller, the answer is the same again; another hand-over of a bag that is gone is `delivery_state`.
+      summary: Hand over a bag
+      description: |-
+        The standard proof is the code that the recipient shows. If the buyer chose `unreachable: leave_at_door`, a photo is also accepted: when the recipient has no code at hand, or when the bag is left at the door and no payment is due. A photo requires a reported position within 150 m of the door; otherwise the request fails with `not_seen_at_door` and an incident is raised for an operator. Before the buyer's delivery window, only the code is accepted (`too_early`). For a locker cell, `locker_cell` confirms that the bag is inside. In all other cases a photo cannot replace the code, even after wrong attempts: the recipient looks up the code, or the store issues a new one. Any payment due must be collected in full.
+
+        For the courier or their fleet. The request is idempotent for the same caller. A different handover of a bag that is already handed over fails with `delivery_state`.
       requestBody:
         required: true
         content:
@@ -834,7 +827,7 @@ paths:
             example: {proof: recipient_code, recipientCode: '118264', collected: {method: cash, amount: {amount: 1700, currency: CNY}}}
       responses:
         '200':
-          description: The delivery as it is now.
+          description: The updated delivery.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Delivery'}
@@ -856,15 +849,13 @@ paths:
     post:
       tags: [Deliveries]
       operationId: failDelivery
-      summary: Give up handing over
-      description: >-
-        The bag goes back to the store (`returning`), and `fault` says who answers for it. By the courier, or its fleet. Repeated by the same caller, the answer is the same again.
+      summary: Report a failed delivery
+      description: |-
+        The bag goes back to the store (`returning`), and `fault` names the responsible party. For the courier or their fleet. The request is idempotent for the same caller.
 
+        Whatever the reason, the recipient is responsible only if all of these conditions hold. The courier has arrived (`at_dropoff`) and has reported a position within 150 m of the door. The courier has waited for 5 minutes, and until 5 minutes after the start of the buyer's delivery window; the delivery's `unreachableFrom` gives the time. The courier provides a photo or a call made since the arrival.
 
-        The recipient answers for it only from the door, whatever the reason: the courier has arrived (`at_dropoff`), their positions show them within 150 m of it, they have
-        waited for 5 minutes, and until 5 minutes after the window began that the buyer chose (`unreachableFrom` of the delivery says until when) and give a photo or a call since the arrival. `recipient_unreachable` is refused where leaving
-        the bag at the door was chosen and is possible. For a locker cell nobody answers, and being there is enough. Whose positions show them elsewhere, since the pin of the address is wrong or the phone has no reception, is told
-        `not_seen_at_door`: an operator is asked, and decides by the incident. With `ownFault` a courier gives up at once and answers for it. An operator's word needs none of this.
+        `recipient_unreachable` is rejected if the buyer chose to have the bag left at the door and that is possible. For a locker cell, no party is responsible, and the courier only has to be there. If the reported positions are elsewhere, for example because the address pin is wrong or the phone has no reception, the request fails with `not_seen_at_door` and an operator decides through an incident. With `ownFault`, the courier gives up immediately and accepts responsibility. These conditions do not apply to an operator.
       requestBody:
         required: true
         content:
@@ -877,7 +868,7 @@ paths:
                 value: {reason: recipient_unreachable, ownFault: true}
       responses:
         '200':
-          description: The delivery as it is now.
+          description: The updated delivery.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Delivery'}
@@ -899,9 +890,9 @@ paths:
     post:
       tags: [Deliveries]
       operationId: returnDelivery
-      summary: Give the bag back to the store
-      description: >-
-        By the courier with the bag code, which was issued anew for the way back and which the store shows; or by the store or an operator, who need none. Repeated by the same caller, the answer is the same again.
+      summary: Return a bag to the store
+      description: |-
+        The courier enters the new bag code that was issued for the return and that the store shows. The store or an operator needs no code. The request is idempotent for the same caller.
       requestBody:
         required: true
         content:
@@ -910,7 +901,7 @@ paths:
             example: {bagCode: '702215'}
       responses:
         '200':
-          description: The delivery as it is now.
+          description: The updated delivery.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Delivery'}
@@ -932,7 +923,7 @@ paths:
     get:
       tags: [Codes]
       operationId: getBagCode
-      summary: Read the bag code
+      summary: Get the bag code
       description: For the store of the delivery, and operators.
       responses:
         '200':
@@ -953,8 +944,8 @@ paths:
     post:
       tags: [Codes]
       operationId: reissueBagCode
-      summary: Issue another bag code
-      description: For the store of the delivery, and operators. The one before is void.
+      summary: Reissue the bag code
+      description: For the store of the delivery, and operators. The previous code becomes invalid.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       responses:
@@ -978,9 +969,9 @@ paths:
     get:
       tags: [Codes]
       operationId: getRecipientCode
-      summary: Read the recipient code
-      description: >-
-        For the platform or resident of the order, and operators; for the store where the order was taken at its counter and is neither a platform's nor a resident's.
+      summary: Get the recipient code
+      description: |-
+        For the order's platform or resident, and operators. The store may read it for a counter order that belongs to neither a platform nor a resident.
       responses:
         '200':
           description: The code.
@@ -1000,14 +991,14 @@ paths:
     post:
       tags: [Codes]
       operationId: reissueRecipientCode
-      summary: Issue another recipient code
-      description: >-
-        For the store of the delivery, and operators. The code is not in the answer: only the platform, the resident and operators read it.
+      summary: Reissue the recipient code
+      description: |-
+        For the store of the delivery, and operators. The response does not contain the code; use `getRecipientCode` to read it.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       responses:
         '200':
-          description: Issued.
+          description: A new code was issued.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ReissuedCode'}
@@ -1026,11 +1017,9 @@ paths:
     post:
       tags: [Photos]
       operationId: uploadPhoto
-      summary: Upload a photo
-      description: >-
-        By the courier (or its fleet) while the delivery is under way. JPEG, PNG or WebP, told from its first bytes and not from the header; at most
-        5 MiB and ten per delivery. What the phone wrote beside the picture (place, time, device, a preview, a film) is taken out before it is kept; pixels and
-        orientation stay as they are. The same picture again is the same photo.
+      summary: Upload a delivery photo
+      description: |-
+        For the courier or their fleet, while the delivery is in progress. Accepts JPEG, PNG or WebP, detected from the first bytes and not from the header. The limits are 5 MiB per photo and ten photos per delivery. Metadata (location, time, device, thumbnail, embedded video) is removed before storage; pixels and orientation are unchanged. Uploading the same image again returns the same photo.
       requestBody:
         required: true
         content:
@@ -1042,9 +1031,9 @@ paths:
             example: (bytes of a JPEG, PNG or WebP file)
       responses:
         '201':
-          description: Kept.
+          description: The photo is stored.
           headers:
-            Location: {description: Where the photo can be read., schema: {type: string}}
+            Location: {description: The URL of the photo., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Photo'}
@@ -1067,10 +1056,9 @@ paths:
     get:
       tags: [Photos]
       operationId: getPhoto
-      summary: Read a photo's link
-      description: >-
-        For whoever sees the delivery. Each answer has a fresh link that expires after 10 minutes; it leads to this API or to the object
-        store, as the installation is set up.
+      summary: Get a delivery photo's link
+      description: |-
+        For any caller who may read the delivery. Each response has a new link that expires after 10 minutes. The link points to this API or to the object store, depending on the configuration.
       responses:
         '200':
           description: The photo.
@@ -1092,26 +1080,26 @@ paths:
     get:
       tags: [Photos]
       operationId: getPhotoContent
-      summary: Read a photo
-      description: >-
-        The target of the links: the signature is the permission, no token is needed. A wrong or expired signature is answered as if there were no photo.
+      summary: Download a delivery photo
+      description: |-
+        The target of photo links. The signature authorises the request, so no token is needed. An invalid or expired signature gets the same response as a missing photo.
       security: []
       parameters:
         - name: expires
           in: query
           required: true
-          description: Seconds since 1970, part of what is signed.
+          description: Expiry of the link, in seconds since the Unix epoch. Covered by the signature.
           schema: {type: integer, format: int64, minimum: 0, maximum: 99999999999}
         - name: signature
           in: query
           required: true
-          description: Made by the service.
+          description: The signature that the service generated for the link.
           schema: {type: string, pattern: '^[A-Za-z0-9_-]{43}$'}
       responses:
         '200':
-          description: The bytes.
+          description: The image data.
           headers:
-            Cache-Control: {description: 'private, and no longer than the link lives.', schema: {type: string}}
+            Cache-Control: {description: 'Private caching, at most until the link expires.', schema: {type: string}}
           content:
             image/jpeg:
               schema: {type: string, format: binary}
@@ -1127,18 +1115,19 @@ paths:
     post:
       tags: [SharedPhotos]
       operationId: uploadSharedPhoto
-      summary: Upload a photo for a thing of any service
+      summary: Upload a shared photo
       description: |
-        For everybody with a login. The answer's `photoId` is then named where the photo belongs, e.g. in a report of a damage. Photos of a delivery go to
-        `/v1/deliveries/{deliveryId}/photos`.
+        For any authenticated caller. Use the returned `photoId` in the resource that the photo belongs to, such as a damage report. Upload
+        delivery photos to `/v1/deliveries/{deliveryId}/photos` instead.
 
         ```
         curl -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/octet-stream' --data-binary @door.jpg "$GATEWAY/v1/photos"
         ```
 
-        JPEG, PNG or WebP, told from its first bytes and not from the header; at most 5 MiB, and 500 a day from one caller. What the phone wrote beside the picture (place, time, device, a
-        preview, a film) is taken out; pixels and orientation stay. The same picture again is the same photo. A photo is kept for 180 days after it was last read, and of a resident who is
-        forgotten no longer.
+        Accepts JPEG, PNG or WebP, detected from the first bytes and not from the header. The limits are 5 MiB per photo and 500 photos per
+        caller per day. Metadata (location, time, device, thumbnail, embedded video) is removed; pixels and orientation are unchanged. Uploading
+        the same image again returns the same photo. A photo is retained for 180 days after it was last read. A resident's photos are deleted
+        when the resident's data is erased.
       requestBody:
         required: true
         content:
@@ -1150,9 +1139,9 @@ paths:
             example: (bytes of a JPEG, PNG or WebP file)
       responses:
         '201':
-          description: Kept.
+          description: The photo is stored.
           headers:
-            Location: {description: Where the photo can be read., schema: {type: string}}
+            Location: {description: The URL of the photo., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Photo'}
@@ -1171,9 +1160,9 @@ paths:
     get:
       tags: [SharedPhotos]
       operationId: getSharedPhoto
-      summary: Read the link of such a photo
-      description: >-
-        For everybody with a login who names its id, which nobody can guess and which is told only to those who see the thing that it belongs to. The link expires after 10 minutes.
+      summary: Get a shared photo's link
+      description: |-
+        For any authenticated caller who has the photo's id. The id is unguessable and is disclosed only to callers who may read the resource that the photo belongs to. The link expires after 10 minutes.
       responses:
         '200':
           description: The photo.
@@ -1193,26 +1182,26 @@ paths:
     get:
       tags: [SharedPhotos]
       operationId: getSharedPhotoContent
-      summary: Read such a photo
-      description: >-
-        The target of the links, as for photos of deliveries.
+      summary: Download a shared photo
+      description: |-
+        The target of shared photo links. It works in the same way as for delivery photos.
       security: []
       parameters:
         - name: expires
           in: query
           required: true
-          description: Seconds since 1970, part of what is signed.
+          description: Expiry of the link, in seconds since the Unix epoch. Covered by the signature.
           schema: {type: integer, format: int64, minimum: 0, maximum: 99999999999}
         - name: signature
           in: query
           required: true
-          description: Made by the service.
+          description: The signature that the service generated for the link.
           schema: {type: string, pattern: '^[A-Za-z0-9_-]{43}$'}
       responses:
         '200':
-          description: The bytes.
+          description: The image data.
           headers:
-            Cache-Control: {description: 'private, and no longer than the link lives.', schema: {type: string}}
+            Cache-Control: {description: 'Private caching, at most until the link expires.', schema: {type: string}}
           content:
             image/jpeg:
               schema: {type: string, format: binary}
@@ -1228,22 +1217,22 @@ paths:
     get:
       tags: [Incidents]
       operationId: listIncidents
-      summary: List incidents, newest first
-      description: Operators see all, a fleet those of its couriers.
+      summary: List incidents
+      description: Newest first. An operator sees all incidents, and a fleet those of its couriers.
       parameters:
         - name: state
           in: query
-          description: Only in this state.
+          description: Only incidents in this state.
           schema: {$ref: '#/components/schemas/IncidentState'}
         - name: deliveryId
           in: query
-          description: Only of this delivery.
+          description: Only incidents of this delivery.
           schema: {type: string, format: uuid}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of incidents.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/IncidentPage'}
@@ -1261,7 +1250,7 @@ paths:
     get:
       tags: [Incidents]
       operationId: getIncident
-      summary: Read an incident
+      summary: Get an incident
       responses:
         '200':
           description: The incident.
@@ -1282,10 +1271,9 @@ paths:
     post:
       tags: [Incidents]
       operationId: resolveIncident
-      summary: Decide an incident
-      description: >-
-        Operators only. `keep_going`: the courier was reached, the silence is counted anew. `bring_back`: the delivery is `returning`, at the fault of whom the operator names.
-        `declare_lost`: the bag is written off, the delivery is `returned` with fault courier. Decided the same way already, the answer is the same again.
+      summary: Resolve an incident
+      description: |-
+        Operators only. `keep_going`: the courier was reached, and the inactivity timer restarts. `bring_back`: the delivery becomes `returning`, and the operator names the party at fault. `declare_lost`: the bag is written off, and the delivery becomes `returned` with the courier at fault. Repeating the same decision returns the same response.
       requestBody:
         required: true
         content:
@@ -1315,13 +1303,12 @@ paths:
     get:
       tags: [Residents]
       operationId: getResidentRecord
-      summary: Read all that is known of a resident
-      description: >-
-        Internal, role `service`; the gateway does not route it. In plain words, for the file that residents get of themselves: their deliveries, with where they went, what
-        happened, and their photos as paths of this API.
+      summary: Get a resident's personal data
+      description: |-
+        Internal: requires the role `service`, and the gateway does not route it. Returns a section of the resident's data export in plain language: deliveries with their destinations and history, and photos as paths of this API.
       responses:
         '200':
-          description: What is known; an empty section of somebody to whom nothing was ever brought.
+          description: The resident's data. The section is empty if the resident has no deliveries.
           content:
             application/json:
               schema: {type: object, additionalProperties: true}
@@ -1335,10 +1322,9 @@ paths:
     get:
       tags: [Supply]
       operationId: getSupply
-      summary: Free couriers per area
-      description: >-
-        Roles `service` and `operator`. An area is a geohash of six characters (about 1.2 × 0.6 km); listed are those with a courier on shift whose position is fresh, and
-        their neighbours. A silent feed (`areas` empty) says nothing about supply.
+      summary: Get the courier supply per area
+      description: |-
+        Requires the role `service` or `operator`. An area is a six-character geohash (about 1.2 × 0.6 km). The response lists the areas that have an on-shift courier with a recent position, and the adjacent areas. An empty `areas` list means that the supply is unknown.
       responses:
         '200':
           description: The areas.
@@ -1427,7 +1413,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of changes.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CourierTariffChangePage'}
@@ -1449,71 +1435,71 @@ components:
       description: Version of the representation, for `If-Match`.
       schema: {type: string}
   parameters:
-    CourierId: {name: courierId, in: path, required: true, description: The courier., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2c01}
-    OfferId: {name: offerId, in: path, required: true, description: The offer., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2f01}
-    DeliveryId: {name: deliveryId, in: path, required: true, description: The delivery., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2d01}
-    PhotoId: {name: photoId, in: path, required: true, description: The photo., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2a01}
-    ResidentId: {name: residentId, in: path, required: true, description: The resident., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2701}
-    IncidentId: {name: incidentId, in: path, required: true, description: The incident., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b01}
+    CourierId: {name: courierId, in: path, required: true, description: The id of the courier., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2c01}
+    OfferId: {name: offerId, in: path, required: true, description: The id of the offer., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2f01}
+    DeliveryId: {name: deliveryId, in: path, required: true, description: The id of the delivery., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2d01}
+    PhotoId: {name: photoId, in: path, required: true, description: The id of the photo., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2a01}
+    ResidentId: {name: residentId, in: path, required: true, description: The id of the resident., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2701}
+    IncidentId: {name: incidentId, in: path, required: true, description: The id of the incident., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b01}
   responses:
     KeyInProgress:
-      description: >-
-        The first call with this key is in progress (`idempotency_key_in_progress`).
+      description: |-
+        The first request with this idempotency key is still in progress (`idempotency_key_in_progress`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first call with this key is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
-      description: >-
-        The key was used with another body (`idempotency_key_reused`).
+      description: |-
+        The idempotency key was used with a different request body (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another body, status: 422, code: idempotency_key_reused}
     RegistrationRefused:
-      description: >-
-        `fleet_not_yours`: a fleet registers for itself only; `idempotency_key_reused`.
+      description: |-
+        `fleet_not_yours`: a fleet can register couriers only for itself; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:fleet_not_yours', title: A fleet registers couriers for itself only, status: 422, code: fleet_not_yours}
     ReissueConflict:
-      description: >-
-        `delivery_state`: the code is of no use any more; `idempotency_key_in_progress`.
+      description: |-
+        `delivery_state`: the code is no longer needed; `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:delivery_state', title: Not possible in this state of the delivery, status: 409, code: delivery_state}
     ShiftConflict:
-      description: >-
-        `delivery_under_way`: the courier has a delivery.
+      description: |-
+        `delivery_under_way`: the courier has a delivery in progress.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:delivery_under_way', title: The courier has a delivery under way, status: 409, code: delivery_under_way}
     Retired:
-      description: >-
-        `courier_retired`: the courier has left.
+      description: |-
+        `courier_retired`: the courier is retired.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:courier_retired', title: The courier has left, status: 409, code: courier_retired}
     Stale:
-      description: It was edited since (`stale`).
+      description: The resource has changed since it was read (`stale`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:stale', title: It was edited meanwhile, status: 412, code: stale}
     HappenedAtInvalid:
-      description: >-
-        `happened_at_invalid`: more than 24 hours ago, before what was done before it, or in the future. Two minutes by which a phone's clock is off are no fault.
+      description: |-
+        `happened_at_invalid`: the time is more than 24 hours ago, before the previous action, or in the future. A clock skew of two minutes is tolerated.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:happened_at_invalid', title: It cannot have happened then, status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
     NotOnShift:
-      description: >-
-        `not_on_shift`: positions are taken from couriers on shift only.
+      description: |-
+        `not_on_shift`: only couriers on shift can report positions.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1526,8 +1512,8 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:offer_expired', title: The offer has lapsed, status: 409, code: offer_expired}
     CellConflict:
-      description: >-
-        `delivery_state`: the courier does not have the bag. `no_cell`: it goes to a door, or the cell is not to be opened any more. `cell_does_not_open`: there is no lock that can be reached from afar, or it refuses; use the code.
+      description: |-
+        `delivery_state`: the courier does not have the bag. `no_cell`: the delivery goes to a door, or the cell may no longer be opened. `cell_does_not_open`: the lock cannot be opened remotely or rejected the request; use the code.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1539,47 +1525,45 @@ components:
             cell_does_not_open:
               value: {type: 'urn:yike:problem:cell_does_not_open', title: The cell does not open from afar, status: 409, code: cell_does_not_open}
     DeliveryConflict:
-      description: >-
-        `delivery_state`: not possible in this state of the delivery.
+      description: |-
+        `delivery_state`: the delivery's state does not allow this action.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:delivery_state', title: Not possible in this state of the delivery, status: 409, code: delivery_state}
     CodeConflict:
-      description: >-
-        `delivery_state`: not possible in this state; `code_locked`: five wrong tries, another must be issued.
+      description: |-
+        `delivery_state`: the delivery's state does not allow this action; `code_locked`: the code is locked after five wrong attempts and must be reissued.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:code_locked', title: The code is locked, status: 409, code: code_locked}
     HandOverConflict:
-      description: >-
-        `delivery_state`: not possible in this state; `code_locked`: five wrong tries, another must be issued; `not_seen_at_door`: with a photo only; the courier's
-        positions do not show them there, and an operator has been asked. `too_early`: with a photo only; the window that the buyer chose has not begun; `Retry-After` and `detail` say when.
+      description: |-
+        `delivery_state`: the delivery's state does not allow this action. `code_locked`: the code is locked after five wrong attempts and must be reissued. `not_seen_at_door`: no reported position is at the door, and an incident was raised (photo proof only). `too_early`: the buyer's delivery window has not started (photo proof only); `Retry-After` and `detail` give the time.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:code_locked', title: The code is locked, status: 409, code: code_locked}
     WrongCode:
-      description: >-
-        `wrong_code`; the try is counted, but for a bag that is picked up or returned already. `code_required`: the courier must enter the bag code. `happened_at_invalid`.
+      description: |-
+        `wrong_code`; the attempt is counted unless the bag is already picked up or returned. `code_required`: the courier must enter the bag code. `happened_at_invalid`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:wrong_code', title: The code is wrong, status: 422, code: wrong_code}
     HandOverRefused:
-      description: >-
-        `wrong_code` (the try is counted), `code_required` (also for a `photo` where the bag may not be left at the door), `photo_required`, `photo_unknown`, `leaving_at_door_not_chosen`, `must_be_collected` (the full amount, by the method of the order), `nothing_to_collect`, `cell_not_opened`, `happened_at_invalid`.
+      description: |-
+        `wrong_code` (the attempt is counted), `code_required` (also for a `photo` if the bag may not be left at the door), `photo_required`, `photo_unknown`, `leaving_at_door_not_chosen`, `must_be_collected` (the full amount, by the order's payment method), `nothing_to_collect`, `cell_not_opened`, `happened_at_invalid`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:must_be_collected', title: The amount of the order must be collected, status: 422, code: must_be_collected}
     FailureConflict:
-      description: >-
-        `delivery_state`: not possible in this state of the delivery. `not_arrived`: the courier has not arrived at the drop-off. `too_early`: the recipient is given
-        more time; `Retry-After` and `detail` say until when. `not_seen_at_door`: the courier's positions do not show them there; an operator has been asked.
+      description: |-
+        `delivery_state`: the delivery's state does not allow this action. `not_arrived`: the courier has not arrived at the drop-off. `too_early`: the waiting time for the recipient has not ended; `Retry-After` and `detail` give its end. `not_seen_at_door`: no reported position is at the door, and an incident was raised.
       headers:
-        Retry-After: {schema: {type: integer}, description: Seconds; with `too_early`.}
+        Retry-After: {schema: {type: integer}, description: Seconds to wait before retrying. Only with `too_early`.}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1593,8 +1577,8 @@ components:
             not_seen_at_door:
               value: {type: 'urn:yike:problem:not_seen_at_door', title: Your positions do not show you at the door; an operator decides, status: 409, code: not_seen_at_door}
     FailureRefused:
-      description: >-
-        `leave_at_door_chosen`: leave it at the door, as was chosen when ordering; `photo_or_call_required`: a photo uploaded, or a call made, since the arrival; `photo_unknown`; `happened_at_invalid`.
+      description: |-
+        `leave_at_door_chosen`: the buyer chose to have the bag left at the door; `photo_or_call_required`: a photo uploaded or a call made since the arrival is required; `photo_unknown`; `happened_at_invalid`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1607,8 +1591,8 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:body_too_large', title: The body is too large, status: 413, code: body_too_large}
     PhotoRefused:
-      description: >-
-        `not_a_photo`: neither JPEG, PNG nor WebP; `photo_broken`: it breaks off, or is no whole picture: send it again; `too_many_photos`: ten are kept per delivery, and 500 a day from one caller.
+      description: |-
+        `not_a_photo`: the file is not JPEG, PNG or WebP; `photo_broken`: the image is truncated or corrupt, so upload it again; `too_many_photos`: the limits are ten per delivery and 500 per caller per day.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1618,8 +1602,8 @@ components:
             photo_broken:
               value: {type: 'urn:yike:problem:photo_broken', title: The picture is not whole, status: 422, code: photo_broken}
     IncidentConflict:
-      description: >-
-        `incident_resolved`: another decision was taken; `delivery_state`: the delivery has moved on.
+      description: |-
+        `incident_resolved`: the incident was resolved with a different decision; `delivery_state`: the delivery's state has changed.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1648,54 +1632,54 @@ components:
       required: [name]
       properties:
         name: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$'}
-        phone: {type: string, pattern: '^\+[1-9]\d{6,14}$', description: E.164.}
+        phone: {type: string, pattern: '^\+[1-9]\d{6,14}$', description: Phone number in E.164 format.}
         fleetId: {type: string, format: uuid}
-        capacity: {type: integer, format: int32, minimum: 1, maximum: 5, default: 3, description: 'How many deliveries at a time. The city may set a lower limit, 3 by default.'}
+        capacity: {type: integer, format: int32, minimum: 1, maximum: 5, default: 3, description: "Maximum number of concurrent deliveries. Default: 3. The city's limit, 3 by default, applies if it is lower."}
         vehicle: {$ref: '#/components/schemas/VehicleKind'}
-        coolBox: {type: boolean, default: true, description: Whether cold goods stay cold with them.}
+        coolBox: {type: boolean, default: true, description: 'Whether the courier can keep goods cold. Default: true.'}
     CourierProfile:
       type: object
       additionalProperties: false
       required: [name, capacity]
       properties:
         name: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$'}
-        phone: {type: string, pattern: '^\+[1-9]\d{6,14}$', description: E.164.}
-        capacity: {type: integer, format: int32, minimum: 1, maximum: 5, description: 'How many deliveries at a time, e.g. with another vehicle.'}
+        phone: {type: string, pattern: '^\+[1-9]\d{6,14}$', description: Phone number in E.164 format.}
+        capacity: {type: integer, format: int32, minimum: 1, maximum: 5, description: 'Maximum number of concurrent deliveries, which may change with the vehicle.'}
         vehicle: {$ref: '#/components/schemas/VehicleKind'}
-        coolBox: {type: boolean, description: Whether cold goods stay cold with them.}
-        retired: {type: boolean, default: false, description: The courier has left.}
+        coolBox: {type: boolean, description: Whether the courier can keep goods cold. Omit it to keep the current value.}
+        retired: {type: boolean, default: false, description: 'Whether the courier no longer works here. Default: false.'}
     Courier:
       type: object
       required: [courierId, name, capacity, onShift, openDeliveries, registeredAt]
       properties:
         courierId: {type: string, format: uuid}
         name: {type: string}
-        phone: {type: string, description: 'Only for the courier, its fleet and operators.'}
+        phone: {type: string, description: 'Visible only to the courier, their fleet and operators.'}
         fleetId: {type: string, format: uuid}
-        capacity: {type: integer, format: int32}
+        capacity: {type: integer, format: int32, description: Maximum number of concurrent deliveries.}
         onShift: {type: boolean}
-        vehicle: {$ref: '#/components/schemas/VehicleKind', description: Absent while nobody has said it.}
-        coolBox: {type: boolean}
+        vehicle: {$ref: '#/components/schemas/VehicleKind', description: Absent if no vehicle has been set.}
+        coolBox: {type: boolean, description: Whether the courier can keep goods cold.}
         shiftStartedAt: {type: string, format: date-time}
-        shiftEndsAt: {type: string, format: date-time, description: When it is planned to end.}
-        openDeliveries: {type: integer, format: int32, description: 'Offered, assigned or under way.'}
+        shiftEndsAt: {type: string, format: date-time, description: The planned end of the shift.}
+        openDeliveries: {type: integer, format: int32, description: 'Number of deliveries that are offered, assigned or in progress.'}
         position: {$ref: '#/components/schemas/CourierPosition', description: Absent when unknown or stale.}
         registeredAt: {type: string, format: date-time}
-        retired: {type: boolean, description: Whether the courier has left.}
+        retired: {type: boolean, description: Whether the courier no longer works here.}
     VehicleKind:
       type: string
-      description: >-
-        What the courier gets about on. It decides how much they can carry, how fast they are and where they may go. Whoever has not said it is asked for bags of any size.
+      description: |-
+        The courier's vehicle. It determines the load limit, the speed and the permitted routes. A courier without a stated vehicle is offered bags of any size.
       enum: [on_foot, bicycle, e_bike, cargo_bike, car]
     BagLoad:
       type: object
-      description: What it takes to carry the bag, as far as its store says so of its items.
+      description: The transport requirements of the bag, based on the store's item data.
       required: [weightGrams, volumeMillilitres, cold, urgent]
       properties:
-        weightGrams: {type: integer, format: int64, description: Of all pieces.}
-        volumeMillilitres: {type: integer, format: int64, description: Of all pieces.}
-        cold: {type: boolean, description: Something in it has to stay cold.}
-        urgent: {type: boolean, description: 'It goes before others, as medicine does.'}
+        weightGrams: {type: integer, format: int64, description: Total weight in grams.}
+        volumeMillilitres: {type: integer, format: int64, description: Total volume in millilitres.}
+        cold: {type: boolean, description: Whether the bag contains goods that must stay cold.}
+        urgent: {type: boolean, description: 'Whether the delivery has priority, as for medicine.'}
     WaitingPlace:
       type: object
       required: [storeId, point]
@@ -1707,7 +1691,7 @@ components:
       required: [deliveryId, dropoffEta]
       properties:
         deliveryId: {type: string, format: uuid}
-        dropoffEta: {type: string, format: date-time, description: When it is expected at the drop-off.}
+        dropoffEta: {type: string, format: date-time, description: Estimated time of arrival at the drop-off.}
         position: {$ref: '#/components/schemas/CourierPosition', description: Absent while it is unknown or stale.}
     CourierPosition:
       type: object
@@ -1728,29 +1712,29 @@ components:
       required: [positions]
       properties:
         positions: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/ReportedPosition'}}
-        nextTask: {type: boolean, default: false, description: Whether the answer is to say what to do next.}
+        nextTask: {type: boolean, default: false, description: 'Whether to include the next task in the response. Default: false.'}
     ReportedPosition:
       type: object
       additionalProperties: false
       required: [point, at]
       properties:
         point: {$ref: '#/components/schemas/GeoPoint'}
-        at: {type: string, format: date-time}
+        at: {type: string, format: date-time, description: When the position was measured.}
     PositionReceipt:
       type: object
       required: [accepted, ignored]
       properties:
-        accepted: {type: integer, format: int32}
-        ignored: {type: integer, format: int32}
-        nextTask: {$ref: '#/components/schemas/NextTask', description: Where it was asked for.}
+        accepted: {type: integer, format: int32, description: Number of accepted positions.}
+        ignored: {type: integer, format: int32, description: Number of ignored positions.}
+        nextTask: {$ref: '#/components/schemas/NextTask', description: 'The next task, if it was requested.'}
     NextTask:
       type: object
       required: [kind]
       properties:
         kind: {$ref: '#/components/schemas/TaskKind'}
-        offer: {$ref: '#/components/schemas/CourierOffer', description: With `offer`.}
-        delivery: {$ref: '#/components/schemas/Delivery', description: With every kind but `none` and `offer`.}
-        waitAt: {$ref: '#/components/schemas/WaitingPlace', description: 'With `none`: the store near which the courier had best wait, since orders are expected there and nobody is near. Absent if they stand well.'}
+        offer: {$ref: '#/components/schemas/CourierOffer', description: Present if `kind` is `offer`.}
+        delivery: {$ref: '#/components/schemas/Delivery', description: Present unless `kind` is `none` or `offer`.}
+        waitAt: {$ref: '#/components/schemas/WaitingPlace', description: 'Only if `kind` is `none`: a store to wait near, because orders are expected there and no courier is nearby. Absent if the courier is already well placed.'}
     TaskKind:
       type: string
       enum: [none, offer, go_to_pickup, pick_up, go_to_dropoff, hand_over, bring_back]
@@ -1766,10 +1750,10 @@ components:
       properties:
         kind: {$ref: '#/components/schemas/TripStopKind'}
         point: {$ref: '#/components/schemas/GeoPoint'}
-        storeId: {type: string, format: uuid, description: With `pickup` and `bring_back`.}
+        storeId: {type: string, format: uuid, description: Present for `pickup` and `bring_back` stops.}
         cell: {$ref: '#/components/schemas/DeliveryCell', description: 'The locker cell that the first bag goes into, without its codes.'}
-        arrivalEta: {type: string, format: date-time, description: When the courier is expected there.}
-        deliveries: {type: array, minItems: 1, description: 'What is done there, in this order.', items: {$ref: '#/components/schemas/TripDelivery'}}
+        arrivalEta: {type: string, format: date-time, description: Estimated time of arrival at the stop.}
+        deliveries: {type: array, minItems: 1, description: 'The deliveries to handle at this stop, in order.', items: {$ref: '#/components/schemas/TripDelivery'}}
     TripStopKind:
       type: string
       enum: [pickup, dropoff, bring_back]
@@ -1780,7 +1764,7 @@ components:
         deliveryId: {type: string, format: uuid}
         orderId: {type: string, format: uuid}
         state: {$ref: '#/components/schemas/DeliveryState'}
-        ready: {type: boolean, description: Whether the store has said that the bag is ready.}
+        ready: {type: boolean, description: Whether the store has marked the bag as ready.}
         readyAt: {type: string, format: date-time}
         promiseAt: {type: string, format: date-time}
     CourierOfferState:
@@ -1803,10 +1787,10 @@ components:
         promiseAt: {type: string, format: date-time}
         pickupEta: {type: string, format: date-time}
         dropoffEta: {type: string, format: date-time}
-        load: {$ref: '#/components/schemas/BagLoad', description: Absent where nothing is known of it.}
-        pay: {$ref: '#/components/schemas/Money', description: 'What the courier earns by it, beside what the rest of the trip earns.'}
-        addedSeconds: {type: integer, format: int64, description: How much longer the courier is under way with it than without.}
-        addition: {$ref: '#/components/schemas/OfferAddition', description: 'Present when it is added to what the courier carries already.'}
+        load: {$ref: '#/components/schemas/BagLoad', description: Absent if the load is unknown.}
+        pay: {$ref: '#/components/schemas/Money', description: "The courier's pay for this delivery, in addition to the pay for the rest of the trip."}
+        addedSeconds: {type: integer, format: int64, description: 'The time that this delivery adds to the trip, in seconds.'}
+        addition: {$ref: '#/components/schemas/OfferAddition', description: Present if the delivery is added to the courier's current trip.}
         reason: {$ref: '#/components/schemas/CourierDeclineReason'}
         offeredAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}
@@ -1819,10 +1803,10 @@ components:
     OfferedBeside:
       type: object
       required: [deliveryId, dropoffEta]
-      description: A delivery of the trip, and when it is expected once the offer is accepted.
+      description: A delivery of the current trip, with its estimated times if the offer is accepted.
       properties:
         deliveryId: {type: string, format: uuid}
-        pickupEta: {type: string, format: date-time, description: Absent when the courier has the bag.}
+        pickupEta: {type: string, format: date-time, description: Estimated pickup time. Absent if the courier already has the bag.}
         dropoffEta: {type: string, format: date-time}
     CourierOfferPage:
       type: object
@@ -1874,24 +1858,24 @@ components:
         state: {$ref: '#/components/schemas/DeliveryState'}
         pickup: {$ref: '#/components/schemas/GeoPoint'}
         dropoff: {$ref: '#/components/schemas/GeoPoint', description: Not shown to stores.}
-        readyAt: {type: string, format: date-time, description: 'When the bag is expected to be ready, or was.'}
-        ready: {type: boolean, description: Whether the store has said so.}
-        promiseAt: {type: string, format: date-time}
-        load: {$ref: '#/components/schemas/BagLoad', description: Absent where nothing is known of it.}
-        collect: {$ref: '#/components/schemas/Collection', description: What the courier collects at the door.}
-        cell: {$ref: '#/components/schemas/DeliveryCell', description: 'The locker cell it goes to, without its codes. Not shown to stores.'}
+        readyAt: {type: string, format: date-time, description: 'When the bag is expected to be ready, or when it became ready.'}
+        ready: {type: boolean, description: Whether the store has marked the bag as ready.}
+        promiseAt: {type: string, format: date-time, description: The delivery time promised to the buyer.}
+        load: {$ref: '#/components/schemas/BagLoad', description: Absent if the load is unknown.}
+        collect: {$ref: '#/components/schemas/Collection', description: The payment that the courier collects at the door.}
+        cell: {$ref: '#/components/schemas/DeliveryCell', description: 'The destination locker cell, without its codes. Not shown to stores.'}
         unreachable: {$ref: '#/components/schemas/UnreachableChoice'}
         courierId: {type: string, format: uuid}
         fleetId: {type: string, format: uuid}
         pickupEta: {type: string, format: date-time}
         dropoffEta: {type: string, format: date-time}
-        attempt: {type: integer, format: int32, description: How many times it was assigned.}
-        unreachableFrom: {type: string, format: date-time, description: 'At the drop-off: from when the recipient may count as unreachable. Absent until the courier''s positions show them there.'}
+        attempt: {type: integer, format: int32, description: Number of times that the delivery was assigned.}
+        unreachableFrom: {type: string, format: date-time, description: The time from which the recipient may be reported as unreachable. Absent until the courier reports a position at the drop-off.}
         proof: {$ref: '#/components/schemas/DeliveryProof'}
-        photoId: {type: string, format: uuid, description: 'Of the hand-over, or of why it failed.'}
-        calledAt: {type: string, format: date-time, description: 'When the recipient was called in vain.'}
+        photoId: {type: string, format: uuid, description: The photo that documents the handover or the failure.}
+        calledAt: {type: string, format: date-time, description: The time of the unanswered call to the recipient.}
         collected: {$ref: '#/components/schemas/Collection'}
-        reason: {type: string, description: 'Why it is returning, returned or cancelled.'}
+        reason: {type: string, description: 'Why the delivery is returning, returned or cancelled.'}
         fault: {$ref: '#/components/schemas/Fault'}
         createdAt: {type: string, format: date-time}
         changedAt: {type: string, format: date-time}
@@ -1902,16 +1886,16 @@ components:
         holdId: {type: string, format: uuid}
         facilityId: {type: string, format: uuid}
         facilityName: {type: string}
-        cell: {type: string, description: What stands on its door.}
+        cell: {type: string, description: The label on the cell's door.}
         point: {$ref: '#/components/schemas/GeoPoint'}
-        openedAt: {type: string, format: date-time, description: When it was opened to put the bag in.}
+        openedAt: {type: string, format: date-time, description: When the cell was opened to deposit the bag.}
         code: {type: string}
-        offlineCode: {type: string, description: What the lock knows by itself.}
+        offlineCode: {type: string, description: A code that the lock verifies without a connection.}
     CellOpeningWish:
       type: object
       additionalProperties: false
       properties:
-        byOfflineCode: {type: boolean, default: false, description: It was opened with what the lock knows by itself.}
+        byOfflineCode: {type: boolean, default: false, description: 'Whether the cell was opened with the offline code. Default: false.'}
     DeliveryPage:
       type: object
       required: [items]
@@ -1960,14 +1944,14 @@ components:
       type: object
       additionalProperties: false
       properties:
-        happenedAt: {type: string, format: date-time, description: 'When it was done, if it is told later.'}
+        happenedAt: {type: string, format: date-time, description: 'Time of an action done offline, at most 24 hours ago. Default: now.'}
     PickUp:
       type: object
       additionalProperties: false
       required: [bagCode]
       properties:
         bagCode: {$ref: '#/components/schemas/Code'}
-        happenedAt: {type: string, format: date-time, description: 'When it was done, if it is told later.'}
+        happenedAt: {type: string, format: date-time, description: 'Time of an action done offline, at most 24 hours ago. Default: now.'}
     Code:
       type: string
       pattern: '^\d{6}$'
@@ -1978,38 +1962,38 @@ components:
       required: [proof]
       properties:
         proof: {$ref: '#/components/schemas/HandOverProof'}
-        recipientCode: {$ref: '#/components/schemas/Code', description: With `recipient_code`.}
-        photoId: {type: string, format: uuid, description: With `photo` and `left_at_door`.}
-        collected: {$ref: '#/components/schemas/Collection', description: Where something is to be collected.}
-        happenedAt: {type: string, format: date-time, description: 'When it was done, if it is told later.'}
+        recipientCode: {$ref: '#/components/schemas/Code', description: "The recipient's code, for the proof `recipient_code`."}
+        photoId: {type: string, format: uuid, description: 'The photo, for the proofs `photo` and `left_at_door`.'}
+        collected: {$ref: '#/components/schemas/Collection', description: 'The collected payment, if one is due.'}
+        happenedAt: {type: string, format: date-time, description: 'Time of an action done offline, at most 24 hours ago. Default: now.'}
     Failure:
       type: object
       additionalProperties: false
       required: [reason]
       properties:
         reason: {$ref: '#/components/schemas/FailureReason'}
-        photoId: {type: string, format: uuid, description: 'From the door.'}
-        calledAt: {type: string, format: date-time, description: 'When the recipient was called last, as the phone recorded it.'}
-        ownFault: {type: boolean, default: false, description: 'The courier gives up although the recipient need not answer for it, and answers for it.'}
-        happenedAt: {type: string, format: date-time, description: 'When it was done, if it is told later.'}
+        photoId: {type: string, format: uuid, description: A photo taken at the door.}
+        calledAt: {type: string, format: date-time, description: 'The time of the last call to the recipient, as recorded by the phone.'}
+        ownFault: {type: boolean, default: false, description: "Whether the courier gives up and accepts responsibility, although the conditions for the recipient's fault are not met. Default: false."}
+        happenedAt: {type: string, format: date-time, description: 'Time of an action done offline, at most 24 hours ago. Default: now.'}
     FailureReason:
       type: string
-      description: >-
-        At fault: the resident for `recipient_unreachable`, `recipient_refused`, `wrong_address`, `cannot_pay`, each only from the door, and nobody for a locker cell; the courier for `goods_damaged`, `vehicle_broken`.
+      description: |-
+        Why the delivery failed. The resident is at fault for `recipient_unreachable`, `recipient_refused`, `wrong_address` and `cannot_pay`, which must be reported from the door; for a locker cell, no party is at fault. The courier is at fault for `goods_damaged` and `vehicle_broken`.
       enum: [recipient_unreachable, recipient_refused, wrong_address, cannot_pay, goods_damaged, vehicle_broken]
     BagReturn:
       type: object
       additionalProperties: false
       properties:
-        bagCode: {$ref: '#/components/schemas/Code', description: Needed from couriers.}
-        happenedAt: {type: string, format: date-time, description: 'When it was done, if it is told later.'}
+        bagCode: {$ref: '#/components/schemas/Code', description: The bag code. Required from couriers.}
+        happenedAt: {type: string, format: date-time, description: 'Time of an action done offline, at most 24 hours ago. Default: now.'}
     HandOverCode:
       type: object
       required: [code, locked, wrongTries]
       properties:
         code: {$ref: '#/components/schemas/Code'}
-        locked: {type: boolean}
-        wrongTries: {type: integer, format: int32}
+        locked: {type: boolean, description: Whether too many wrong attempts have locked the code.}
+        wrongTries: {type: integer, format: int32, description: Number of wrong attempts to enter the code.}
     ReissuedCode:
       type: object
       required: [locked, wrongTries]
@@ -2022,9 +2006,9 @@ components:
       properties:
         photoId: {type: string, format: uuid}
         contentType: {type: string, description: 'image/jpeg, image/png or image/webp.'}
-        bytes: {type: integer, format: int64}
+        bytes: {type: integer, format: int64, description: File size in bytes.}
         uploadedAt: {type: string, format: date-time}
-        link: {type: string, format: uri-reference, description: 'A path of this API, or an address of the object store. No token is needed to follow it.'}
+        link: {type: string, format: uri-reference, description: A path of this API or a URL of the object store. The link needs no token.}
         linkExpiresAt: {type: string, format: date-time}
     IncidentState:
       type: string
@@ -2032,9 +2016,8 @@ components:
     IncidentReason:
       type: string
       enum: [courier_silent, overdue, not_seen_at_door]
-      description: >-
-        `courier_silent`: nothing was heard for 10 minutes. `overdue`: the bag is still out 60 minutes after it should have arrived. `not_seen_at_door`: the courier cannot hand
-        over, and their positions show them elsewhere.
+      description: |-
+        `courier_silent`: the courier has reported nothing for 10 minutes. `overdue`: the bag is still in transit 60 minutes after it was due. `not_seen_at_door`: the courier cannot hand over, and the reported positions are not at the door.
     IncidentDecision:
       type: string
       enum: [keep_going, bring_back, declare_lost]
@@ -2064,7 +2047,7 @@ components:
       required: [decision]
       properties:
         decision: {$ref: '#/components/schemas/IncidentDecision'}
-        fault: {$ref: '#/components/schemas/Fault', description: 'With `bring_back`: who answers for it; the courier if absent.'}
+        fault: {$ref: '#/components/schemas/Fault', description: 'The party at fault, for `bring_back`. Default: the courier.'}
         note: {type: string, maxLength: 500}
     EarningKind:
       type: string
@@ -2093,7 +2076,7 @@ components:
       properties:
         area: {type: string, description: Geohash of six characters.}
         centre: {$ref: '#/components/schemas/GeoPoint'}
-        freeCouriers: {type: integer, format: int32, description: 'On shift in the area with nothing to do. Room on a trip does not count: what can be added depends on what is carried.'}
+        freeCouriers: {type: integer, format: int32, description: 'Number of idle on-shift couriers in the area. Spare capacity on a trip is not counted, because what can be added depends on the current load.'}
         expectedArrivalSeconds: {type: integer, format: int64}
         at: {type: string, format: date-time}
     Supply:

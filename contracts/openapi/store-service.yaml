@@ -2,26 +2,29 @@ openapi: 3.1.0
 info:
   title: Yike store-service
   version: 1.0.0
-  summary: Stores, their hours, stock and offers, and the nearest-able-store decision with its stored reason.
+  summary: Stores, opening hours, stock and offers, and the routing of each order to a store, with the stored reasons.
   description: |
-    A **store** is registered by its chain or an operator. Its till or console, a client with the party `store:ID`, keeps
-    its availability, prices and stock true and answers offers.
+    A chain or an operator registers a **store**. The store's point of sale (POS) or console, a client with the party
+    `store:ID`, keeps its availability, prices and stock up to date and responds to offers.
 
-    An order that is to be routed is ranked over the eligible stores by the earliest promise
-    (max(preparation, expected courier arrival) + travel), its stock is reserved at the first, and the store is given an
-    **offer** with a deadline. A decline, or silence past `expiresAt`, gives the order to the next store.
+    To route an order, the service ranks the eligible stores by earliest promised time
+    (max(preparation, expected courier arrival) + travel), reserves the stock at the first store, and sends that store an
+    **offer** with a deadline. If the store declines or does not respond by `expiresAt`, the order goes to the next store.
 
-    `store:ID` sees and edits its own store, `chain:ID` the chain's stores, an operator all. Another's store or offer is 404.
+    `store:ID` can read and edit its own store, `chain:ID` the chain's stores, and an operator all stores. A request for
+    another party's store or offer returns 404.
 
-    A store's **place** (address and point) and its **licences** count once an operator has confirmed them. What an operator
-    writes is confirmed; a chain proposes, and until `reviewStore` the confirmed ones hold. A store proposes its licences with
-    `proposeLicences`. The place of a **trusted chain**'s store is confirmed automatically; its licences are not.
+    A store's **place** (address and point) and its **licences** take effect when an operator confirms them. An operator's
+    own changes are confirmed immediately. A chain's changes are proposals, and the confirmed values apply until `reviewStore`.
+    A store proposes its licences with `proposeLicences`. The place of a **trusted chain**'s store is confirmed automatically;
+    its licences are not.
 
     An item needs the licence that it states and the licence that its category requires (`getRestrictedCategories`).
 
-    Stock keeps `reserved` ≤ `onHand`. A count carries `countedAt`; what was sold or received after it is applied to it. A count
-    below what is reserved frees the newest reservations that no store has accepted (those orders go to another store);
-    what accepted orders still need beyond the count is the item's `shortage`: `onHand` − `shortage` is what was counted.
+    Stock always satisfies `reserved` ≤ `onHand`. A stock count has a `countedAt` time; later sales and receipts are applied
+    to the count. A count below the reserved quantity releases the newest reservations that are not yet accepted, and those
+    orders go to another store. The quantity that accepted orders need beyond the count is the item's `shortage`, so
+    `onHand` − `shortage` is the counted quantity.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -29,34 +32,33 @@ security:
   - oauth2: []
 tags:
   - name: Stores
-    description: Who they are, when they are open, how far they reach.
+    description: Store profiles, opening hours and delivery areas.
   - name: Items
     description: Price and stock of each item of a store.
   - name: TrustedChains
-    description: Chains whose stores need no confirmation one by one.
+    description: Chains whose store locations are confirmed automatically.
   - name: RestrictedCategories
     description: Item categories that require a licence.
   - name: Imports
-    description: Price and stock in bulk.
+    description: Bulk import of prices and stock.
   - name: Assortment
-    description: What can be had at a place here and now.
+    description: Items that can be ordered at a location now.
   - name: Offers
-    description: Orders offered to a store, and its answers.
+    description: Orders offered to a store, and the store's responses.
   - name: Routings
-    description: How an order found its store, or why it did not.
+    description: How an order was assigned to a store, or why routing failed.
   - name: Serviceability
-    description: Can these lines reach this place? For order-service.
+    description: Checks for order-service whether order lines can be delivered to a location.
   - name: Demand
-    description: What nobody could serve.
+    description: Demand that could not be served.
 paths:
   /v1/stores:
     post:
       tags: [Stores]
       operationId: registerStore
       summary: Register a store
-      description: >-
-        By a chain (its own store) or an operator. Its party is `store:id`; identity-service gives it to the store's clients. A chain's store is on no map and gets no orders
-        until an operator has confirmed where it is.
+      description: |-
+        A chain registers its own stores; an operator registers any store. The store's party is `store:id`, which identity-service assigns to the store's clients. A chain's store appears on no map and receives no orders until an operator confirms its location.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -67,7 +69,7 @@ paths:
             example: {name: Corner Shop Nanjing Road, address: 'Nanjing Road 12, Shanghai', point: {lat: 31.2304, lng: 121.4737, datum: wgs84}, timeZone: Asia/Shanghai, hours: {weekly: [{day: monday, opens: '07:00', closes: '23:00'}, {day: saturday, opens: '08:00', closes: '02:00'}], exceptions: [{date: '2027-01-01', openings: []}]}, capabilities: [{capability: breakfast, hours: {weekly: [{day: monday, opens: '06:00', closes: '10:00'}]}}, {capability: fresh}], reach: {radiusMetres: 3000}, licences: [{licence: food, number: JY13101, validUntil: '2028-12-31'}], preparationSeconds: 300, loadCap: 10, autoAccept: false, safetyStock: 1}
       responses:
         '201':
-          description: Registered, and open within its hours.
+          description: The store is registered, and open during its opening hours.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -87,35 +89,34 @@ paths:
       tags: [Stores]
       operationId: listStores
       summary: List own stores, or find stores nearby
-      description: >-
-        Without a point: the stores that the caller may see in full, newest first. With `lat` and `lng`: every store within
-        `radiusMetres` that meets the filters, nearest first, one page, open to every caller.
+      description: |-
+        Without a point, returns the stores that the caller may read in full, newest first. With `lat` and `lng`, returns one page of the stores within `radiusMetres` that match the filters, nearest first. Every caller may search by point.
       parameters:
         - name: lat
           in: query
-          description: With `lng`.
+          description: Latitude of the search point, in degrees. Requires `lng`.
           schema: {type: number, format: double, minimum: -90, maximum: 90}
           example: 31.2304
         - name: lng
           in: query
-          description: With `lat`.
+          description: Longitude of the search point, in degrees. Requires `lat`.
           schema: {type: number, format: double, minimum: -180, maximum: 180}
           example: 121.4737
         - name: datum
           in: query
-          description: Of `lat` and `lng`.
+          description: Geodetic datum of `lat` and `lng`.
           schema: {type: string, enum: [wgs84, gcj02, bd09], default: wgs84}
         - name: radiusMetres
           in: query
-          description: Only with a point.
+          description: Search radius in metres. Only with a point.
           schema: {type: integer, format: int32, minimum: 1, maximum: 20000, default: 1000}
         - name: capability
           in: query
-          description: Only stores that offer it.
+          description: Only stores with this capability.
           schema: {$ref: '#/components/schemas/Capability'}
         - name: openAt
           in: query
-          description: Only stores open at that time (with `capability`, for it), by their hours and availability.
+          description: Only stores that are open at this time, according to their hours and availability. With `capability`, the hours of that capability apply.
           schema: {type: string, format: date-time}
         - name: chainId
           in: query
@@ -123,13 +124,13 @@ paths:
           schema: {type: string, format: uuid}
         - name: waiting
           in: query
-          description: Only stores whose place or licences wait for an operator; not with a point.
+          description: Only stores whose place or licences await an operator's review. Cannot be combined with a point.
           schema: {type: boolean, default: false}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of stores.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StorePage'}
@@ -145,7 +146,7 @@ paths:
     get:
       tags: [Stores]
       operationId: getStore
-      summary: Read a store
+      summary: Get a store
       responses:
         '200':
           description: The store.
@@ -164,10 +165,9 @@ paths:
     put:
       tags: [Stores]
       operationId: editStore
-      summary: Edit a store
-      description: >-
-        Replaces the whole profile. `chainId` may be changed by operators only. Another place or other licences are a proposal of the chain, in place of its last one
-        (`proposed`); the profile keeps those that an operator confirmed. From a store they are refused. `licences` that a chain or store leaves out stay as they are.
+      summary: Update a store
+      description: |-
+        Replaces the whole profile. Only operators may change `chainId`. If a chain changes the place or the licences, the change becomes a proposal (`proposed`) that replaces its previous proposal, and the profile keeps the confirmed values. The same change from a store is rejected. If a chain or store omits `licences`, they are unchanged.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -178,7 +178,7 @@ paths:
             example: {name: Corner Shop Nanjing Road, address: 'Nanjing Road 12, Shanghai', point: {lat: 31.2304, lng: 121.4737, datum: wgs84}, timeZone: Asia/Shanghai, hours: {weekly: [{day: monday, opens: '07:00', closes: '23:00'}, {day: saturday, opens: '08:00', closes: '02:00'}], exceptions: [{date: '2027-01-01', openings: []}]}, capabilities: [{capability: breakfast, hours: {weekly: [{day: monday, opens: '06:00', closes: '10:00'}]}}, {capability: fresh}], reach: {radiusMetres: 3000}, licences: [{licence: food, number: JY13101, validUntil: '2028-12-31'}], preparationSeconds: 300, loadCap: 10, autoAccept: false, safetyStock: 1}
       responses:
         '200':
-          description: Edited.
+          description: The updated store.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -201,8 +201,8 @@ paths:
     post:
       tags: [Stores]
       operationId: reviewStore
-      summary: Confirm or refuse a store's proposed place and licences
-      description: '`If-Match` says which proposal was looked at: a newer one is 412. A refused one may still be confirmed.'
+      summary: Confirm or reject a store's proposed place and licences
+      description: '`If-Match` identifies the reviewed proposal; if a newer one exists, the request fails with 412. A rejected proposal can still be confirmed later.'
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -215,7 +215,7 @@ paths:
               refuse: {value: {decision: refuse, reason: The licence is not in the register.}}
       responses:
         '200':
-          description: Reviewed.
+          description: The review is stored.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -227,7 +227,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: Nothing waits for a decision (`nothing_proposed`).
+          description: No proposal awaits review (`nothing_proposed`).
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -236,7 +236,7 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: A refusal needs its reason (`reason_required`).
+          description: A rejection requires a reason (`reason_required`).
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -296,7 +296,7 @@ paths:
     get:
       tags: [TrustedChains]
       operationId: getChainTrust
-      summary: Read whether a chain is trusted
+      summary: Get a chain's trust status
       description: A chain is not trusted until an operator marks it.
       responses:
         '200':
@@ -341,7 +341,7 @@ paths:
     get:
       tags: [RestrictedCategories]
       operationId: getRestrictedCategories
-      summary: Read the categories that require a licence
+      summary: Get the categories that require a licence
       description: A new city has entries for medicine, alcohol and tobacco in Chinese, English and Portuguese.
       responses:
         '200':
@@ -393,7 +393,7 @@ paths:
     get:
       tags: [Stores]
       operationId: getAvailability
-      summary: Read whether a store takes orders
+      summary: Get a store's availability
       responses:
         '200':
           description: The availability.
@@ -410,10 +410,9 @@ paths:
     put:
       tags: [Stores]
       operationId: changeAvailability
-      summary: Open, be busy, pause or close
-      description: >-
-        `busy` takes no new offers; offers already made stand. `paused` and `closed` take none and give open offers to the next
-        store at once. At `until` the store is `open` again by itself (within its hours).
+      summary: Change a store's availability
+      description: |-
+        A `busy` store receives no new offers, and its open offers remain valid. A `paused` or `closed` store receives no offers, and its open offers go to the next store immediately. At `until`, the store returns to `open` automatically, subject to its opening hours.
       requestBody:
         required: true
         content:
@@ -422,7 +421,7 @@ paths:
             example: {state: paused, until: '2026-11-23T09:30:00Z'}
       responses:
         '200':
-          description: Changed.
+          description: The new availability.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Availability'}
@@ -434,7 +433,7 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: 'Refused: `until_not_ahead` (not after now, or more than 30 days ahead), `until_without_reason` (`open` takes no `until`).'
+          description: 'Rejected: `until_not_ahead` (not in the future, or more than 30 days ahead), `until_without_reason` (`open` does not accept `until`).'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -450,27 +449,27 @@ paths:
       tags: [Items]
       operationId: listItems
       summary: List a store's items
-      description: In the order of their SKU.
+      description: Sorted by SKU.
       parameters:
         - name: shortage
           in: query
-          description: Only items of which accepted orders need more than was counted.
+          description: Only items for which accepted orders need more than the counted stock.
           schema: {type: boolean, default: false}
         - name: q
           in: query
-          description: Parts of a name, in any order. Case and width of letters and digits do not matter.
+          description: Parts of a name, in any order. The search ignores case and character width (full or half).
           schema: {type: string, minLength: 1, maxLength: 100}
           example: milk
         - name: barcode
           in: query
-          description: As a scanner reads it. An item without a `barcode` is found by its SKU; zeros in front do not matter.
+          description: A scanned barcode. An item without a `barcode` is matched by its SKU. Leading zeros are ignored.
           schema: {type: string, minLength: 4, maxLength: 14, pattern: '^[0-9]+$'}
           example: '6901234567892'
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of items.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ItemPage'}
@@ -488,7 +487,7 @@ paths:
     get:
       tags: [Items]
       operationId: getItem
-      summary: Read an item
+      summary: Get an item
       responses:
         '200':
           description: The item.
@@ -505,10 +504,9 @@ paths:
     put:
       tags: [Items]
       operationId: setItem
-      summary: Set an item's price, and its stock if given
-      description: >-
-        Makes the item or replaces its name, price and needs. With `onHand` it is a count as well (`countedAt`, or now);
-        without, the stock stays as it is.
+      summary: Create or update an item
+      description: |-
+        Creates the item, or replaces its name, price and requirements. With `onHand`, the request is also a stock count at `countedAt` (default: now). Without `onHand`, the stock is unchanged.
       requestBody:
         required: true
         content:
@@ -517,7 +515,7 @@ paths:
             example: {name: Whole milk 1 l, price: {amount: 1250, currency: CNY}, onHand: 24}
       responses:
         '200':
-          description: Set.
+          description: The saved item.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Item'}
@@ -539,9 +537,9 @@ paths:
     put:
       tags: [Items]
       operationId: changeItemAvailability
-      summary: Take an item off sale, or put it back
-      description: >-
-        It keeps its price and stock. Orders that have it already are packed. Saying it again gives the same answer.
+      summary: Change whether an item is on sale
+      description: |-
+        The item keeps its price and stock. Orders that already contain it are still packed. The request is idempotent.
       requestBody:
         required: true
         content:
@@ -550,7 +548,7 @@ paths:
             example: {onSale: false}
       responses:
         '200':
-          description: The item as it is now.
+          description: The updated item.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Item'}
@@ -571,9 +569,9 @@ paths:
     put:
       tags: [Items]
       operationId: setItemPhoto
-      summary: Put a photo on an item
-      description: >-
-        In place of the one before. Buyers see it small, so some hundred pixels are enough. An import changes no photo.
+      summary: Set an item's photo
+      description: |-
+        Replaces the previous photo. Buyers see a thumbnail, so a few hundred pixels are enough. Imports do not change photos.
       requestBody:
         required: true
         content:
@@ -582,7 +580,7 @@ paths:
             example: {photoId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2a02}
       responses:
         '200':
-          description: The item as it is now.
+          description: The updated item.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Item'}
@@ -598,11 +596,11 @@ paths:
     delete:
       tags: [Items]
       operationId: removeItemPhoto
-      summary: Take an item's photo away
-      description: Saying it again gives the same answer.
+      summary: Remove an item's photo
+      description: The request is idempotent.
       responses:
         '200':
-          description: The item as it is now.
+          description: The updated item.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Item'}
@@ -620,8 +618,8 @@ paths:
     post:
       tags: [Items]
       operationId: adjustStock
-      summary: Add to or take from an item's stock
-      description: A take below what is reserved follows the rule of a count below what is reserved.
+      summary: Adjust an item's stock
+      description: An adjustment that takes the stock below the reserved quantity has the same effect as a count below that quantity.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -632,7 +630,7 @@ paths:
             example: {delta: -2, reason: sold_at_till}
       responses:
         '201':
-          description: Adjusted; the item as it is now.
+          description: The item after the adjustment.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Item'}
@@ -645,7 +643,7 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: 'Refused: `stock_negative` (more is taken than is there), `stock_too_large`, `idempotency_key_reused`.'
+          description: 'Rejected: `stock_negative` (the adjustment removes more than is in stock), `stock_too_large`, `idempotency_key_reused`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -662,8 +660,8 @@ paths:
     post:
       tags: [Items]
       operationId: countStock
-      summary: Report a count of an item
-      description: What was sold, received or taken after `countedAt` is applied to the count.
+      summary: Report a stock count
+      description: Sales, receipts and removals after `countedAt` are applied to the count.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -674,7 +672,7 @@ paths:
             example: {quantity: 24, countedAt: '2026-11-23T08:55:00Z'}
       responses:
         '201':
-          description: Counted; the item as it is now.
+          description: The item after the count.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Item'}
@@ -684,7 +682,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: 'Refused: `count_outdated` (a later count is known), `idempotency_key_in_progress`.'
+          description: 'Rejected: `count_outdated` (a more recent count exists), `idempotency_key_in_progress`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -694,7 +692,7 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: 'Refused: `counted_in_the_future`, `count_too_old` (more than 7 days), `idempotency_key_reused`.'
+          description: 'Rejected: `counted_in_the_future`, `count_too_old` (older than 7 days), `idempotency_key_reused`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -711,12 +709,11 @@ paths:
       tags: [Imports]
       operationId: exportItems
       summary: Export a store's items as CSV
-      description: >-
-        All of them, in the order of their SKU and in the form that `importItems` reads: changed in a spreadsheet, the file can be sent back. It is UTF-8 with a byte order
-        mark. What a spreadsheet would take for a formula begins with an apostrophe, which the import takes away.
+      description: |-
+        Exports all items, sorted by SKU, in the format that `importItems` reads, so the file can be edited in a spreadsheet and imported again. The encoding is UTF-8 with a byte order mark. A value that a spreadsheet would treat as a formula is prefixed with an apostrophe, which the import removes.
       responses:
         '200':
-          description: The table.
+          description: The CSV file.
           content:
             text/csv:
               schema: {type: string}
@@ -733,13 +730,13 @@ paths:
       tags: [Imports]
       operationId: listImports
       summary: List a store's imports
-      description: The newest first, without trials. `errors` is empty here; `listImportErrors` has them.
+      description: Newest first, excluding dry runs. `errors` is empty in this list; use `listImportErrors`.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of imports.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ItemImportPage'}
@@ -753,18 +750,21 @@ paths:
     post:
       tags: [Imports]
       operationId: importItems
-      summary: Import prices and counts in bulk
+      summary: Import prices and stock counts
       description: |
-        Up to 64 MiB. The whole file is looked at first: one that is refused as a whole changes nothing. Then each valid line has the effect of `setItem` for what it
-        names; the others are reported with their number, and hinder nobody. Lines take effect in batches, in order; of several lines for one SKU the last wins.
-        The same key after a broken connection starts again, which is harmless.
+        Accepts up to 64 MiB. The whole file is checked first, and a rejected file changes nothing. Each valid line then has the effect of
+        `setItem` for the fields that it contains. Invalid lines are reported with their line numbers and do not affect other lines. Lines are
+        applied in order, in batches; if several lines have the same SKU, the last one wins. After a broken connection, a retry with the same
+        idempotency key safely restarts the import.
 
-        A table is read as people save it: separated text or an `.xlsx`, whatever the encoding, separator and line ends. What it is, is told from its content, not from the
-        content type. Its heading names `sku` and any of `name`, `price`, `currency`, `onHand`, `countedAt`, `capability`, `licence`, `category`, `picture`,
-        `barcode`, `weightGrams`, `volumeMillilitres`, `cold`, `onSale`, in any letter case or by a common Chinese, English or Portuguese name (`条码`, `售价`, `库存`); `barcode` serves as `sku` where there is none. A column that is not
-        there changes nothing, an empty cell is an absent value, and other columns are ignored and named in the answer. A new item needs a name and a price.
+        A table may be delimited text or an `.xlsx` workbook, with any encoding, separator and line endings. The format is detected from the
+        content, not from the content type. The header row contains `sku` and any of `name`, `price`, `currency`, `onHand`, `countedAt`,
+        `capability`, `licence`, `category`, `picture`, `barcode`, `weightGrams`, `volumeMillilitres`, `cold`, `onSale`, in any letter case or
+        under a common Chinese, English or Portuguese name (`条码`, `售价`, `库存`). Without a SKU, `barcode` is used as `sku`. A missing column
+        changes nothing, and an empty cell is an absent value. Other columns are ignored and listed in the response. A new item requires a name
+        and a price.
 
-        `application/x-ndjson` has one object per line with the same names, and prices in minor units.
+        `application/x-ndjson` has one object per line, with the same field names and with prices in minor units.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/PriceUnit'}
@@ -775,7 +775,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
-          description: Imported; how many lines took effect, and the first hundred errors.
+          description: The import result, with the number of applied lines and the first 100 errors.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ItemImport'}
@@ -788,7 +788,7 @@ paths:
         '413': {$ref: '#/components/responses/FileTooLarge'}
         '415': {$ref: '#/components/responses/NoTable'}
         '422':
-          description: 'No line took effect (`nothing_imported`; the import is kept as `failed`, `detail` is its path, and `fields` are its first errors), or the key was used with another file (`idempotency_key_reused`).'
+          description: No line was applied (`nothing_imported`; the import is stored as `failed`, `detail` is its path, and `fields` lists its first errors), or the idempotency key was used with a different file (`idempotency_key_reused`).
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -803,9 +803,9 @@ paths:
     post:
       tags: [Imports]
       operationId: tryImport
-      summary: See what an import would change
-      description: >-
-        Takes what `importItems` takes, and answers the same, with `changes`. No item changes. For a day, the trial can be read like an import, its errors too.
+      summary: Preview an import (dry run)
+      description: |-
+        Accepts the same input as `importItems` and returns the same result, plus `changes`. No item is changed. For one day, the dry run and its errors can be read like an import.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/PriceUnit'}
@@ -816,7 +816,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
-          description: What would take effect.
+          description: The result that the import would have.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ItemImport'}
@@ -838,10 +838,10 @@ paths:
     get:
       tags: [Imports]
       operationId: getImport
-      summary: Read an import
+      summary: Get an import
       responses:
         '200':
-          description: The import, done or under way.
+          description: The import, finished or in progress.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ItemImport'}
@@ -859,14 +859,14 @@ paths:
     get:
       tags: [Imports]
       operationId: listImportErrors
-      summary: List the lines of an import that were refused
-      description: In the order of the lines.
+      summary: List an import's rejected lines
+      description: Sorted by line number.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of errors.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportErrorPage'}
@@ -884,13 +884,12 @@ paths:
     get:
       tags: [Imports]
       operationId: exportImportErrors
-      summary: Export the refused lines of an import as CSV
-      description: >-
-        The lines as they were sent, under their own heading, each with what is wrong with it in a last column, in Chinese or English (`Accept-Language`). Once mended, the file can be
-        sent again. Of an import that an earlier release made, the lines themselves are not known.
+      summary: Export an import's rejected lines as CSV
+      description: |-
+        Returns the rejected lines as they were sent, under their original header. An extra last column describes the error in Chinese or English (`Accept-Language`). The corrected file can be imported again. For an import made by an earlier release, the original lines are not available.
       responses:
         '200':
-          description: The table.
+          description: The CSV file.
           content:
             text/csv:
               schema: {type: string}
@@ -906,10 +905,9 @@ paths:
     get:
       tags: [Offers]
       operationId: listOffers
-      summary: List a store's offers, or wait for a change of them
-      description: >-
-        Newest first. With `waitSeconds` and the `ETag` of the answer before in `If-None-Match`, the answer is held until the first page differs or
-        the time is over (304). A till that keeps asking so learns of each offer at once.
+      summary: List or long-poll a store's offers
+      description: |-
+        Newest first. To long-poll, send `waitSeconds` and the previous response's `ETag` in `If-None-Match`. The request then waits until the first page changes or the wait times out (304). A POS that polls continuously receives each offer immediately.
       parameters:
         - name: state
           in: query
@@ -921,17 +919,17 @@ paths:
           schema: {type: string, format: uuid}
         - name: waitSeconds
           in: query
-          description: How long to hold an unchanged answer.
+          description: Maximum time to wait for a change, in seconds.
           schema: {type: integer, format: int32, minimum: 0, maximum: 25, default: 0}
         - name: If-None-Match
           in: header
-          description: The `ETag` of the answer before.
+          description: The `ETag` of the previous response.
           schema: {type: string, minLength: 3, maxLength: 80}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of offers.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -952,7 +950,7 @@ paths:
     get:
       tags: [Offers]
       operationId: getOffer
-      summary: Read an offer
+      summary: Get an offer
       responses:
         '200':
           description: The offer.
@@ -972,16 +970,11 @@ paths:
     post:
       tags: [Offers]
       operationId: acceptOffer
-      summary: Accept an offer, whole or in part
-      description: >-
-        Without `lines`: as offered. With `lines`: those named are changed (fewer, none, or a substitute), the others are as offered. Only lines whose `substitution` is
-        `allowed` may be changed: otherwise the offer counts as declined (`item_sold_out`), the order goes to the next store, and the answer is 422
-        `change_not_permitted`. A substitute stands for the pieces that are missing (one where none is missing is `more_than_ordered`) and must not cost more than the buyer
-        was to pay for them.
+      summary: Accept an offer in full or in part
+      description: |-
+        Without `lines`, the order is accepted as offered. With `lines`, the listed lines are changed (reduced, removed or substituted) and the others are accepted as offered. Only lines whose `substitution` is `allowed` may be changed. Changing any other line declines the offer (`item_sold_out`), sends the order to the next store and returns 422 `change_not_permitted`. A substitute replaces the missing units and must not cost more than the buyer would have paid for them. A substitute on a line with no missing units fails with `more_than_ordered`.
 
-
-        Accepting again gives the same answer. Until the order is ready, accepting again with other `lines` takes out or replaces what is missing when it is packed: those
-        named are changed, the others stay as accepted, and the buyer pays for no line more than before. A line that may not be changed stays as it is then.
+        The request is idempotent. Until the order is ready, the store can accept again with different `lines` to remove or replace goods that it finds missing while packing. The listed lines are changed, the others stay as accepted, and no line costs the buyer more than before. In that case, a line that may not be changed stays unchanged.
       requestBody:
         required: false
         content:
@@ -1002,8 +995,8 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: >-
-            Refused: `offer_expired`, `offer_declined`, `offer_withdrawn` (the order no longer needs the store, or the store paused), `offer_ready` (other `lines` for an order that is packed).
+          description: |-
+            Rejected: `offer_expired`, `offer_declined`, `offer_withdrawn` (the order no longer needs the store, or the store paused), `offer_ready` (different `lines` for an order that is already packed).
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -1015,9 +1008,8 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: >-
-            Refused: `change_not_permitted` (has the effect of a decline, unless the offer was accepted before), `nothing_accepted` (decline instead), `line_unknown`, `more_than_ordered`,
-            `more_than_accepted` (more pieces than were accepted before), `item_sold_out` (more pieces than the store has), `substitute_sold_out`, `substitute_too_expensive`, `substitute_not_sellable` (unknown item, the ordered one itself, or one that needs a licence or capability the store lacks).
+          description: |-
+            Rejected: `change_not_permitted` (declines the offer, unless it was already accepted), `nothing_accepted` (decline the offer instead), `line_unknown`, `more_than_ordered`, `more_than_accepted` (more units than previously accepted), `item_sold_out` (more units than the store has), `substitute_sold_out`, `substitute_too_expensive`, `substitute_not_sellable` (an unknown item, the ordered item itself, or an item that needs a licence or capability that the store lacks).
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -1040,7 +1032,7 @@ paths:
       tags: [Offers]
       operationId: declineOffer
       summary: Decline an offer
-      description: The stock is released and the order goes to the next store. Declining again gives the same answer.
+      description: Releases the reserved stock and sends the order to the next store. The request is idempotent.
       requestBody:
         required: true
         content:
@@ -1059,7 +1051,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: 'Refused: `offer_accepted`, `offer_expired`, `offer_withdrawn`.'
+          description: 'Rejected: `offer_accepted`, `offer_expired`, `offer_withdrawn`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -1077,8 +1069,8 @@ paths:
     post:
       tags: [Offers]
       operationId: markReady
-      summary: Say that an accepted order is packed and ready
-      description: Saying it again gives the same answer.
+      summary: Mark an accepted order as ready
+      description: Reports that the order is packed. The request is idempotent.
       requestBody:
         required: false
         content:
@@ -1097,7 +1089,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: 'Refused: `offer_not_accepted`, `offer_withdrawn` (the order was cancelled meanwhile).'
+          description: 'Rejected: `offer_not_accepted`, `offer_withdrawn` (the order has been cancelled).'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -1114,17 +1106,17 @@ paths:
       - name: orderId
         in: path
         required: true
-        description: The order.
+        description: The id of the order.
         schema: {type: string, format: uuid}
         example: 0199b3a0-0000-7000-8000-0000000000c1
     get:
       tags: [Routings]
       operationId: getRouting
-      summary: Read how an order was routed
+      summary: Get an order's routing
       description: For operators and services.
       responses:
         '200':
-          description: The routing with every candidate.
+          description: The routing, with all candidate stores.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Routing'}
@@ -1139,35 +1131,33 @@ paths:
     get:
       tags: [Assortment]
       operationId: listAssortment
-      summary: List what can be had at a place now
-      description: >-
-        Items of the stores that reach the place and are open, take orders, may sell them and have them. An item that several have is there once, as the store has it that
-        promises it soonest: a quote asks that one first. With `q` the best matches come first; otherwise, and among equals, in the order of the SKU. The answer may lag
-        behind the stores by a second.
+      summary: List the items available at a location
+      description: |-
+        Returns the in-stock items of the stores that serve the location, are open, accept orders and may sell the item. An item that several stores have appears once, with the data of the store that has the earliest promised time; a quote tries that store first. With `q`, the best matches come first. Otherwise, and among equal matches, items are sorted by SKU. The data may be up to a second old.
       parameters:
         - name: lat
           in: query
           required: true
-          description: Where it is to be brought, or from where it is fetched.
+          description: Latitude, in degrees, of the delivery destination or of the buyer's starting point for a pickup.
           schema: {type: number, format: double, minimum: -90, maximum: 90}
           example: 31.2311
         - name: lng
           in: query
           required: true
-          description: With `lat`.
+          description: Longitude of the same point, in degrees.
           schema: {type: number, format: double, minimum: -180, maximum: 180}
           example: 121.4752
         - name: datum
           in: query
-          description: Of `lat` and `lng`.
+          description: Geodetic datum of `lat` and `lng`.
           schema: {type: string, enum: [wgs84, gcj02, bd09], default: wgs84}
         - name: fulfilment
           in: query
-          description: Brought, which is the default, or fetched.
+          description: 'Delivery or pickup. Default: delivery.'
           schema: {$ref: '#/components/schemas/Fulfilment'}
         - name: q
           in: query
-          description: A name, parts of it, or a barcode. Case and width of letters and digits do not matter.
+          description: A name, parts of a name, or a barcode. The search ignores case and character width (full or half).
           schema: {type: string, minLength: 1, maxLength: 100}
           example: milk
         - name: category
@@ -1179,7 +1169,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of items.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AssortmentPage'}
@@ -1193,10 +1183,9 @@ paths:
     post:
       tags: [Serviceability]
       operationId: askServiceability
-      summary: Ask whether lines can reach a place
-      description: >-
-        Role `service` only. Ranks as for an order, reserves nothing. If no store has everything, the one is named that has all but the
-        least of the lines that may be changed, and what it lacks. With `storeId` only that store is looked at, as for a counter order (its stock is not asked).
+      summary: Check whether order lines can be served at a location
+      description: |-
+        Requires the role `service`. Ranks the stores as for an order, but reserves nothing. If no store has everything, the response names the store that lacks the least, counting only lines that may be changed, and lists what it lacks. With `storeId`, only that store is checked, as for a counter order, and its stock is not checked.
       requestBody:
         required: true
         content:
@@ -1207,7 +1196,7 @@ paths:
               at_most: {value: {fulfilment: delivery, lines: [{sku: milk-1l, quantity: 2, unitPrice: {amount: 1250, currency: CNY}, substitution: allowed}], destination: {lat: 31.2311, lng: 121.4752}}}
       responses:
         '200':
-          description: Yes with the first store and its figures, or no with the reason.
+          description: The best store and its estimates, or the reason why no store can serve the lines.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Serviceability'}
@@ -1226,26 +1215,26 @@ paths:
     get:
       tags: [Demand]
       operationId: listUnmetDemand
-      summary: List what nobody could serve
+      summary: List unmet demand
       description: Newest first. Operators only.
       parameters:
         - name: since
           in: query
-          description: Not before.
+          description: Only entries at or after this time.
           schema: {type: string, format: date-time}
         - name: before
           in: query
-          description: Before.
+          description: Only entries before this time.
           schema: {type: string, format: date-time}
         - name: reason
           in: query
-          description: Only with this reason.
+          description: Only entries with this reason.
           schema: {$ref: '#/components/schemas/UnmetReason'}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of unmet demand.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/UnmetDemandPage'}
@@ -1266,22 +1255,21 @@ components:
       name: storeId
       in: path
       required: true
-      description: The store.
+      description: The id of the store.
       schema: {type: string, format: uuid}
       example: 0199b3a0-0000-7000-8000-00000000000a
     Sku:
       name: sku
       in: path
       required: true
-      description: The item.
+      description: The SKU of the item.
       schema: {$ref: '#/components/schemas/Sku'}
       example: milk-1l
     PriceUnit:
       name: priceUnit
       in: query
-      description: >-
-        Of prices in a column that does not say it: `major` (euros, yuan) or `minor` (cents, fen). Absent, it is told from all prices of the file and from those that the store has; where they leave it open,
-        the file is refused with `price_unit_unclear`.
+      description: |-
+        The unit of prices in a column that does not state one: `major` (euros, yuan) or `minor` (cents, fen). Default: inferred from all prices in the file and the store's current prices. If the unit is ambiguous, the file is rejected with `price_unit_unclear`.
       schema: {type: string, enum: [major, minor]}
     FileColumns:
       name: columns
@@ -1303,20 +1291,20 @@ components:
     FileCountedAt:
       name: countedAt
       in: query
-      description: When the counts in the file were made, for lines that do not say it. Absent means when the import began.
+      description: 'The time of the stock counts, for lines that do not state one. Default: the start of the import.'
       schema: {type: string, format: date-time}
     ImportId:
       name: importId
       in: path
       required: true
-      description: The import.
+      description: The id of the import.
       schema: {type: string, format: uuid}
       example: 0199b3a0-0000-7000-8000-0000000000e1
     OfferId:
       name: offerId
       in: path
       required: true
-      description: The offer.
+      description: The id of the offer.
       schema: {type: string, format: uuid}
       example: 0199b3a0-0000-7000-8000-0000000000f1
   requestBodies:
@@ -1340,7 +1328,7 @@ components:
           schema: {type: string, format: binary}
   responses:
     UnreadableFile:
-      description: 'Nothing took effect: `malformed_request` (no table, no heading that names an item, or prices that could be in either unit), `validation_failed`.'
+      description: 'Nothing was imported: `malformed_request` (the file is not a table, no column identifies the item, or the price unit is ambiguous), `validation_failed`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1348,7 +1336,7 @@ components:
             column_missing: {value: {type: 'urn:yike:problem:malformed_request', title: The request is not valid, status: 400, code: malformed_request, fields: [{field: sku, code: column_missing}]}}
             price_unit_unclear: {value: {type: 'urn:yike:problem:malformed_request', title: The request is not valid, status: 400, code: malformed_request, fields: [{field: price, code: price_unit_unclear}]}}
     FileTooLarge:
-      description: More than 64 MiB (`body_too_large`), or more lines than there is room for items (`shelves_full`; `detail` says how many). Nothing took effect.
+      description: The file exceeds 64 MiB (`body_too_large`), or has more lines than the remaining item capacity (`shelves_full`; `detail` gives the number). Nothing was imported.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1356,27 +1344,26 @@ components:
             body_too_large: {value: {type: 'urn:yike:problem:body_too_large', title: The body is too large, status: 413, code: body_too_large}}
             shelves_full: {value: {type: 'urn:yike:problem:shelves_full', title: There is no room for so many items, status: 413, code: shelves_full, detail: 'The file has 3,000,000 lines; the store may have 1,198,372 items'}}
     NoTable:
-      description: The type is of no table (`unsupported_media_type`).
+      description: The content type is not a supported table format (`unsupported_media_type`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:unsupported_media_type', title: The content type is not supported, status: 415, code: unsupported_media_type}
     KeyInProgress:
-      description: The first request with this key is in progress (`idempotency_key_in_progress`).
+      description: The first request with this idempotency key is still in progress (`idempotency_key_in_progress`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first request is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
-      description: The key was used with another request (`idempotency_key_reused`).
+      description: The idempotency key was used with a different request (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another request, status: 422, code: idempotency_key_reused}
     StoreRefused:
-      description: >-
-        Refused: `time_zone_unknown`, `hours_overlap`, `reach_invalid` (neither or both of radius and polygon, or a polygon that is not simple or wider than 40 km),
-        `duplicate_entry` (a capability, licence or date twice), `chain_required` (a chain names another's, or is several and names none), `idempotency_key_reused`.
+      description: |-
+        Rejected: `time_zone_unknown`, `hours_overlap`, `reach_invalid` (neither or both of radius and polygon, or a polygon that is not simple or is wider than 40 km), `duplicate_entry` (a capability, licence or date is listed twice), `chain_required` (the caller names another chain, or acts for several chains and names none), `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1388,9 +1375,8 @@ components:
             chain_required: {value: {type: 'urn:yike:problem:chain_required', title: Not a chain of the caller, status: 422, code: chain_required, fields: [{field: chainId, code: chain_required}]}}
             idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another request, status: 422, code: idempotency_key_reused}}
     EditRefused:
-      description: >-
-        Refused: `time_zone_unknown`, `hours_overlap`, `reach_invalid`, `duplicate_entry`, `chain_required` (the chain may be changed by operators only),
-        `operator_required` (a store changes neither its place nor its licences).
+      description: |-
+        Rejected: `time_zone_unknown`, `hours_overlap`, `reach_invalid`, `duplicate_entry`, `chain_required` (only operators may change the chain), `operator_required` (a store cannot change its own place or licences).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1400,25 +1386,25 @@ components:
             chain_required: {value: {type: 'urn:yike:problem:chain_required', title: The chain may be changed by operators only, status: 422, code: chain_required, fields: [{field: chainId, code: chain_required}]}}
             operator_required: {value: {type: 'urn:yike:problem:operator_required', title: An operator confirms this, status: 422, code: operator_required, fields: [{field: licences, code: operator_required}]}}
     Stale:
-      description: The representation was edited meanwhile (`stale`); read it again.
+      description: The resource has changed since it was read (`stale`). Read it again.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:stale', title: It was edited meanwhile, status: 412, code: stale}
     NotThen:
-      description: It cannot have happened at `happenedAt` (`happened_at_invalid`).
+      description: The time in `happenedAt` is not valid for this action (`happened_at_invalid`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:happened_at_invalid', title: It cannot have happened then, status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
     CountOutdated:
-      description: A later count is known (`count_outdated`).
+      description: A more recent count exists (`count_outdated`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:count_outdated', title: A later count is known, status: 409, code: count_outdated}
     ItemRefused:
-      description: 'Refused: `currency_not_supported`, `counted_in_the_future`, `count_too_old` (more than 7 days).'
+      description: 'Rejected: `currency_not_supported`, `counted_in_the_future`, `count_too_old` (older than 7 days).'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1432,7 +1418,7 @@ components:
       enum: [breakfast, fresh, medicine, parcels, printing, repairs]
     Licence:
       type: string
-      description: What an item may need to be sold.
+      description: A licence that a store may need in order to sell an item.
       enum: [food, fresh_food, medicine, tobacco, alcohol, publications]
     Day:
       type: string
@@ -1445,19 +1431,19 @@ components:
       enum: [delivery, pickup]
     OfferState:
       type: string
-      description: >-
-        `open` waits for an answer; `withdrawn`: the order no longer needs the store; `completed`: handed over; `released`: cancelled or returned after it was accepted.
+      description: |-
+        `open`: awaiting a response. `withdrawn`: the order no longer needs the store. `completed`: handed over. `released`: cancelled or returned after acceptance.
       enum: [open, accepted, ready, completed, declined, expired, withdrawn, released]
     DeclineReason:
       type: string
       enum: [store_too_busy, item_sold_out, store_closed, price_wrong, equipment_failure, other]
     PassedOverReason:
       type: string
-      description: 'Why a candidate was passed over. `price_higher`: the goods cost more there, in all, than the buyer saw.'
+      description: 'Why a candidate store was skipped. `price_higher`: the total price at this store is higher than the buyer saw.'
       enum: [out_of_reach, store_closed, store_busy, store_paused, load_cap, licence_missing, capability_missing, item_not_carried, item_sold_out, price_higher, promise_unreachable, window_unreachable, declined, offer_expired, withdrawn]
     UnmetReason:
       type: string
-      description: 'Why nobody was left. `no_courier`: the bag stood ready, and nobody came for it.'
+      description: 'Why the demand could not be served. `no_courier`: the bag was ready, but no courier picked it up.'
       enum: [out_of_reach, store_closed, store_busy, licence_missing, capability_missing, item_not_carried, item_sold_out, price_higher, promise_unreachable, window_unreachable, stores_declined, routing_timeout, store_unknown, no_courier]
     Verdict:
       type: string
@@ -1479,12 +1465,12 @@ components:
     ClockTime:
       type: string
       pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$'
-      description: On the store's clock.
+      description: Time of day in the store's time zone.
       example: '07:00'
     Opening:
       type: object
       additionalProperties: false
-      description: From `opens` to `closes`; where `closes` is not after `opens`, it is on the next day.
+      description: An opening period from `opens` to `closes`. If `closes` is not after `opens`, the period ends on the next day.
       required: [opens, closes]
       properties:
         opens: {$ref: '#/components/schemas/ClockTime'}
@@ -1500,7 +1486,7 @@ components:
     HoursException:
       type: object
       additionalProperties: false
-      description: Replaces the openings of that date; none means closed.
+      description: Replaces the opening periods of one date. An empty list means closed.
       required: [date, openings]
       properties:
         date: {type: string, format: date}
@@ -1524,7 +1510,7 @@ components:
     OfferedCapability:
       type: object
       additionalProperties: false
-      description: Without `hours` it has the store's; with them, it is there when both are open.
+      description: A capability of the store. Without `hours`, the store's hours apply. With `hours`, it is available while both these and the store's hours are open.
       required: [capability]
       properties:
         capability: {$ref: '#/components/schemas/Capability'}
@@ -1532,12 +1518,12 @@ components:
     Reach:
       type: object
       additionalProperties: false
-      description: Where it delivers to, one of both. A polygon is given by its corners, without the first again at the end.
+      description: 'The delivery area: either a radius or a polygon. A polygon is a list of vertices that does not repeat the first vertex at the end.'
       properties:
         radiusMetres: {type: integer, format: int32, minimum: 50, maximum: 20000}
         polygon:
           type: array
-          description: At least three corners; fewer are `reach_invalid`, none at all the same as absent.
+          description: At least three vertices; fewer fail with `reach_invalid`. An empty list counts as absent.
           maxItems: 200
           items: {$ref: '#/components/schemas/GeoPoint'}
     HeldLicence:
@@ -1547,18 +1533,18 @@ components:
       properties:
         licence: {$ref: '#/components/schemas/Licence'}
         number: {type: string, minLength: 1, maxLength: 64}
-        validUntil: {type: string, format: date, description: Last day; absent means without end.}
+        validUntil: {type: string, format: date, description: The last day of validity. Absent if the licence does not expire.}
     StoreProfile:
       type: object
       additionalProperties: false
       required: [name, address, point, timeZone, hours, reach]
       properties:
         name: {type: string, minLength: 1, maxLength: 100}
-        chainId: {type: string, format: uuid, description: 'Whose store it is; absent for an independent one (operators only) or, from a chain, its own.'}
+        chainId: {type: string, format: uuid, description: 'The chain that owns the store. If an operator omits it, the store is independent. If a chain omits it, the store belongs to that chain.'}
         address: {type: string, minLength: 1, maxLength: 200}
-        phone: {type: string, maxLength: 16, pattern: '^(\+[1-9]\d{6,14})?$', description: 'E.164; buyers and couriers call it. Absent leaves it as it is, empty takes it away.'}
+        phone: {type: string, maxLength: 16, pattern: '^(\+[1-9]\d{6,14})?$', description: 'The number that buyers and couriers call, in E.164 format. Omit it to keep the current value; send an empty string to remove it.'}
         point: {$ref: '#/components/schemas/GeoPoint'}
-        timeZone: {type: string, minLength: 1, maxLength: 64, description: IANA name.}
+        timeZone: {type: string, minLength: 1, maxLength: 64, description: IANA time zone name.}
         hours: {$ref: '#/components/schemas/Hours'}
         capabilities:
           type: array
@@ -1569,10 +1555,10 @@ components:
           type: array
           maxItems: 6
           items: {$ref: '#/components/schemas/HeldLicence'}
-        preparationSeconds: {type: integer, format: int32, minimum: 0, maximum: 7200, default: 300, description: From acceptance to ready.}
-        loadCap: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 10, description: 'Most orders offered or accepted and not yet ready, at once.'}
-        autoAccept: {type: boolean, default: false, description: Offers are accepted whole the moment they are made.}
-        safetyStock: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 0, description: Pieces of each item that are not sold to routed orders.}
+        preparationSeconds: {type: integer, format: int32, minimum: 0, maximum: 7200, default: 300, description: 'Time from acceptance until the order is ready, in seconds. Default: 300.'}
+        loadCap: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 10, description: 'Maximum number of concurrent orders that are offered or accepted and not yet ready. Default: 10.'}
+        autoAccept: {type: boolean, default: false, description: 'Whether offers are accepted in full as soon as they are made. Default: false.'}
+        safetyStock: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 0, description: 'Units of each item that are withheld from routed orders. Default: 0.'}
     Store:
       type: object
       required: [id, name, address, point, timeZone, hours, capabilities, reach, licences, preparationSeconds, loadCap, autoAccept, safetyStock, availability, version, registeredAt]
@@ -1581,7 +1567,7 @@ components:
         name: {type: string}
         chainId: {type: string, format: uuid}
         address: {type: string}
-        phone: {type: string, description: E.164.}
+        phone: {type: string, description: Phone number in E.164 format.}
         point: {$ref: '#/components/schemas/GeoPoint'}
         timeZone: {type: string}
         hours: {$ref: '#/components/schemas/Hours'}
@@ -1591,16 +1577,16 @@ components:
         reach: {$ref: '#/components/schemas/Reach'}
         licences:
           type: array
-          description: As an operator confirmed them.
+          description: The licences that an operator confirmed.
           items: {$ref: '#/components/schemas/HeldLicence'}
-        confirmed: {type: boolean, description: Whether an operator has confirmed where it is. Before that it gets no orders.}
+        confirmed: {type: boolean, description: Whether the store's location is confirmed. An unconfirmed store receives no orders.}
         proposed: {$ref: '#/components/schemas/StoreProposal'}
-        preparationSeconds: {type: integer, format: int32}
-        loadCap: {type: integer, format: int32}
-        autoAccept: {type: boolean}
-        safetyStock: {type: integer, format: int32}
+        preparationSeconds: {type: integer, format: int32, description: 'Time from acceptance until the order is ready, in seconds.'}
+        loadCap: {type: integer, format: int32, description: Maximum number of concurrent orders that are offered or accepted and not yet ready.}
+        autoAccept: {type: boolean, description: Whether offers are accepted in full as soon as they are made.}
+        safetyStock: {type: integer, format: int32, description: Units of each item that are withheld from routed orders.}
         availability: {$ref: '#/components/schemas/Availability'}
-        version: {type: integer, format: int64, description: The number in the `ETag`.}
+        version: {type: integer, format: int64, description: 'The version number, as in the `ETag`.'}
         registeredAt: {type: string, format: date-time}
     StoreProposal:
       type: object
@@ -1613,7 +1599,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/HeldLicence'}
         state: {type: string, enum: [waiting, refused]}
-        reason: {type: string, description: Why it was refused.}
+        reason: {type: string, description: Why the proposal was rejected.}
         proposedAt: {type: string, format: date-time}
     LicenceProposal:
       type: object
@@ -1664,7 +1650,7 @@ components:
       required: [decision]
       properties:
         decision: {type: string, enum: [confirm, refuse]}
-        reason: {type: string, minLength: 1, maxLength: 500, description: Shown to the chain and the store; with `refuse`.}
+        reason: {type: string, minLength: 1, maxLength: 500, description: The reason for `refuse`. Shown to the chain and the store.}
     StoreSummary:
       type: object
       required: [id, name, address, point, capabilities, availability, openNow]
@@ -1673,14 +1659,14 @@ components:
         name: {type: string}
         chainId: {type: string, format: uuid}
         address: {type: string}
-        phone: {type: string, description: E.164.}
+        phone: {type: string, description: Phone number in E.164 format.}
         point: {$ref: '#/components/schemas/GeoPoint'}
-        distanceMetres: {type: integer, format: int32, description: Straight line; with a point only.}
+        distanceMetres: {type: integer, format: int32, description: 'Straight-line distance from the search point, in metres. Only in a search by point.'}
         capabilities:
           type: array
           items: {$ref: '#/components/schemas/Capability'}
         availability: {$ref: '#/components/schemas/AvailabilityState'}
-        openNow: {type: boolean, description: By hours and availability.}
+        openNow: {type: boolean, description: 'Whether the store is open now, according to its hours and availability.'}
         confirmed: {type: boolean, description: 'Whether its place is confirmed, so that it can get orders. Absent in a search by point.'}
         waiting: {type: boolean, description: Whether its place or licences wait for an operator. Absent in a search by point.}
         hasItemsOnSale: {type: boolean, description: 'Whether it is confirmed and has an item in stock that it may sell online, regardless of its hours. Up to a second old. Absent in a search by point.'}
@@ -1698,7 +1684,7 @@ components:
       required: [state]
       properties:
         state: {$ref: '#/components/schemas/AvailabilityState'}
-        until: {type: string, format: date-time, description: 'Back to `open` by itself then; absent means until changed.'}
+        until: {type: string, format: date-time, description: 'When the store returns to `open` automatically. If absent, the state lasts until it is changed.'}
     Availability:
       type: object
       required: [state, since, openNow]
@@ -1706,7 +1692,7 @@ components:
         state: {$ref: '#/components/schemas/AvailabilityState'}
         until: {type: string, format: date-time}
         since: {type: string, format: date-time}
-        openNow: {type: boolean, description: 'Open by its hours and not `paused` or `closed`.'}
+        openNow: {type: boolean, description: Whether the store is within its opening hours and neither `paused` nor `closed`.}
     ItemSetting:
       type: object
       additionalProperties: false
@@ -1716,19 +1702,19 @@ components:
         price: {$ref: '#/components/schemas/Price'}
         capability: {$ref: '#/components/schemas/Capability'}
         licence: {$ref: '#/components/schemas/Licence'}
-        category: {type: string, maxLength: 60, description: 'Under which buyers find it. Absent leaves it as it is, empty takes it away; so does `picture`.'}
-        picture: {type: string, maxLength: 500, pattern: '^(https://[^\s]+|[A-Za-z0-9._/-]*)$', description: 'An address (`https://…`), or an id that the buyers'' app knows.'}
-        barcode: {type: string, maxLength: 14, pattern: '^([0-9]{4,14})?$', description: 'What a scanner reads, where it is not the SKU. Absent leaves it as it is, empty takes it away.'}
-        weightGrams: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'Of a piece, packed: couriers get no more than they can carry. Absent leaves it as it is, 0 is not known; so does `volumeMillilitres`.'}
-        volumeMillilitres: {type: integer, format: int32, minimum: 0, maximum: 1000000}
-        cold: {type: boolean, description: 'It has to stay cold on its way. Absent leaves it as it is.'}
-        onSale: {type: boolean, description: Absent leaves it as it is; a new item is on sale.}
-        onHand: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'Counted, reserved pieces included.'}
-        countedAt: {type: string, format: date-time, description: 'When; only with `onHand`, else ignored.'}
+        category: {type: string, maxLength: 60, description: The category under which buyers find the item. Omit it to keep the current value; send an empty string to remove it.}
+        picture: {type: string, maxLength: 500, pattern: '^(https://[^\s]+|[A-Za-z0-9._/-]*)$', description: "A URL (`https://…`), or an image id defined by the buyers' app. Omit it to keep the current value; send an empty string to remove it."}
+        barcode: {type: string, maxLength: 14, pattern: '^([0-9]{4,14})?$', description: 'The barcode, if it differs from the SKU. Omit it to keep the current value; send an empty string to remove it.'}
+        weightGrams: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'Packed weight of one unit in grams, used to keep loads within what a courier can carry. Omit it to keep the current value; 0 means unknown.'}
+        volumeMillilitres: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: Packed volume of one unit in millilitres. Omit it to keep the current value; 0 means unknown.}
+        cold: {type: boolean, description: Whether the item must stay cold in transit. Omit it to keep the current value.}
+        onSale: {type: boolean, description: 'Whether the item is on sale. Omit it to keep the current value. Default for a new item: true.'}
+        onHand: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'The counted stock, including reserved units.'}
+        countedAt: {type: string, format: date-time, description: 'The time of the count. Ignored without `onHand`. Default: now.'}
     Price:
       type: object
       additionalProperties: false
-      description: Per piece, in minor units.
+      description: Price per unit, in minor currency units.
       required: [amount, currency]
       properties:
         amount: {type: integer, format: int64, minimum: 0, maximum: 100000000}
@@ -1753,16 +1739,16 @@ components:
         counterOnly: {type: boolean, description: 'It is sold only in a counter order that the buyer picks up: tobacco in China.'}
         category: {type: string}
         picture: {type: string}
-        photoId: {type: string, format: uuid, description: 'Of `POST /v1/photos`.'}
+        photoId: {type: string, format: uuid, description: The id of a photo uploaded with `POST /v1/photos`.}
         barcode: {type: string}
-        weightGrams: {type: integer, format: int32, description: Absent while it is not known.}
-        volumeMillilitres: {type: integer, format: int32, description: Absent while it is not known.}
-        cold: {type: boolean}
-        onSale: {type: boolean, description: 'Off sale, no order gets it.'}
-        onHand: {type: integer, format: int32, description: 'Never below `reserved`.'}
-        reserved: {type: integer, format: int32}
-        available: {type: integer, format: int32, description: '`onHand` − `reserved`, the safety stock included.'}
-        shortage: {type: integer, format: int32, description: Pieces that accepted orders need beyond what was counted.}
+        weightGrams: {type: integer, format: int32, description: Packed weight of one unit in grams. Absent if unknown.}
+        volumeMillilitres: {type: integer, format: int32, description: Packed volume of one unit in millilitres. Absent if unknown.}
+        cold: {type: boolean, description: Whether the item must stay cold in transit.}
+        onSale: {type: boolean, description: 'Whether the item is on sale. If false, new orders cannot include it.'}
+        onHand: {type: integer, format: int32, description: Units in stock. Never less than `reserved`.}
+        reserved: {type: integer, format: int32, description: Units reserved for orders.}
+        available: {type: integer, format: int32, description: '`onHand` − `reserved`, including the safety stock.'}
+        shortage: {type: integer, format: int32, description: Units that accepted orders need beyond the counted stock.}
         countedAt: {type: string, format: date-time}
         updatedAt: {type: string, format: date-time}
     ItemPage:
@@ -1778,7 +1764,7 @@ components:
       additionalProperties: false
       required: [photoId]
       properties:
-        photoId: {type: string, format: uuid, description: 'Of a photo that was uploaded with `POST /v1/photos`.'}
+        photoId: {type: string, format: uuid, description: The id of a photo uploaded with `POST /v1/photos`.}
     ItemAvailabilityChange:
       type: object
       additionalProperties: false
@@ -1789,22 +1775,21 @@ components:
     HappenedAt:
       type: string
       format: date-time
-      description: >-
-        When it was done, for a page that was offline meanwhile; absent means now. At most 24 hours ago, and not before what was reported of the same thing before. A clock
-        may be 2 minutes fast.
+      description: |-
+        Time of an action done offline. At most 24 hours ago, and not before the previous action on the same resource. The client's clock may be up to 2 minutes fast. Default: now.
     StockAdjustment:
       type: object
       additionalProperties: false
       required: [delta, reason]
       properties:
-        delta: {type: integer, format: int32, minimum: -1000000, maximum: 1000000}
+        delta: {type: integer, format: int32, minimum: -1000000, maximum: 1000000, description: Units to add (positive) or remove (negative).}
         reason: {$ref: '#/components/schemas/AdjustmentReason'}
     StockCount:
       type: object
       additionalProperties: false
       required: [quantity, countedAt]
       properties:
-        quantity: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'What is there, reserved pieces included.'}
+        quantity: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'The counted stock, including reserved units.'}
         countedAt: {type: string, format: date-time}
     ItemImport:
       type: object
@@ -1812,17 +1797,17 @@ components:
       properties:
         id: {type: string, format: uuid}
         state: {type: string, enum: [running, finished, failed]}
-        trial: {type: boolean, description: Nothing changed; it was only tried.}
-        lines: {type: integer, format: int64, description: Without the header and empty lines.}
-        accepted: {type: integer, format: int64}
-        rejected: {type: integer, format: int64}
+        trial: {type: boolean, description: 'Whether this was a dry run, which changes nothing.'}
+        lines: {type: integer, format: int64, description: 'Number of lines, excluding the header and empty lines.'}
+        accepted: {type: integer, format: int64, description: Number of valid lines.}
+        rejected: {type: integer, format: int64, description: Number of rejected lines.}
         errors:
           type: array
           maxItems: 100
-          description: The first hundred; all of them by `listImportErrors`.
+          description: The first 100 errors. `listImportErrors` returns all of them.
           items: {$ref: '#/components/schemas/ImportError'}
         ignoredColumns: {type: array, items: {type: string}, description: Columns of the file that were not read.}
-        priceUnit: {type: string, enum: [major, minor], description: 'How its prices were read: `major` (euros, yuan) or `minor` (cents, fen). Absent without prices.'}
+        priceUnit: {type: string, enum: [major, minor], description: 'The unit in which prices were read: `major` (euros, yuan) or `minor` (cents, fen). Absent if the file has no prices.'}
         changes: {$ref: '#/components/schemas/ImportChanges'}
         reading: {$ref: '#/components/schemas/ItemFileReading'}
         startedAt: {type: string, format: date-time}
@@ -1863,16 +1848,16 @@ components:
         text: {type: string, description: The beginning of the row.}
     ImportChanges:
       type: object
-      description: What an import would change; of a trial only.
+      description: The changes that the import would make. Only for a dry run.
       required: [added, absent, priceMoves, prices]
       properties:
-        added: {type: integer, format: int64, description: Items that the store does not have yet.}
-        absent: {type: integer, format: int64, description: Items on sale that the file does not name. They stay as they are.}
-        priceMoves: {type: integer, format: int64, description: Prices that would move by more than half.}
+        added: {type: integer, format: int64, description: Number of items that the store does not have yet.}
+        absent: {type: integer, format: int64, description: Number of items on sale that are not in the file. They remain unchanged.}
+        priceMoves: {type: integer, format: int64, description: Number of prices that would change by more than 50%.}
         prices:
           type: array
           maxItems: 100
-          description: The first hundred of them.
+          description: The first 100 of the price changes counted in `priceMoves`.
           items: {$ref: '#/components/schemas/PriceMove'}
     PriceMove:
       type: object
@@ -1894,10 +1879,10 @@ components:
       type: object
       required: [line, code]
       properties:
-        line: {type: integer, format: int64, description: 'From 1, the header included.'}
+        line: {type: integer, format: int64, description: 'Line number, starting at 1 and counting the header.'}
         field: {type: string}
         code: {type: string}
-        message: {type: string, description: 'What to do about it, in Chinese or English (`Accept-Language`).'}
+        message: {type: string, description: 'How to fix the error, in Chinese or English (`Accept-Language`).'}
     ImportErrorPage:
       type: object
       required: [items]
@@ -1914,11 +1899,11 @@ components:
         sku: {$ref: '#/components/schemas/Sku'}
         name: {type: string}
         quantity: {type: integer, format: int32}
-        reserved: {type: integer, format: int32, description: 'Pieces held for it. Fewer than `quantity` only where no store had everything: accepted as it stands, the order comes without the rest.'}
+        reserved: {type: integer, format: int32, description: 'Units reserved for this line. Less than `quantity` only if no store had everything; if the offer is accepted unchanged, the order is fulfilled without the rest.'}
         substitution: {type: string, enum: [allowed, refused]}
         storeUnitPrice:
           $ref: '#/components/schemas/Money'
-          description: The store's own; of an item that it does not carry, the most that a substitute for one may cost.
+          description: The store's own unit price. For an item that the store does not carry, the maximum price of a substitute for one unit.
     AcceptedLine:
       type: object
       required: [line, sku, quantity, outcome, storeUnitPrice]
@@ -1940,23 +1925,23 @@ components:
         state: {$ref: '#/components/schemas/OfferState'}
         kind: {type: string, enum: [routed, counter]}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
-        automatic: {type: boolean, description: Accepted by itself.}
+        automatic: {type: boolean, description: Whether the offer was accepted automatically.}
         lines:
           type: array
-          description: As ordered.
+          description: The lines as ordered.
           items: {$ref: '#/components/schemas/OfferLine'}
         acceptedLines:
           type: array
-          description: What the store packs; once accepted.
+          description: The lines that the store packs. Present after acceptance.
           items: {$ref: '#/components/schemas/AcceptedLine'}
         storeTotal: {$ref: '#/components/schemas/Money'}
         window: {$ref: '#/components/schemas/TimeWindow'}
-        reason: {type: string, description: 'Why it was declined, withdrawn or released.'}
+        reason: {type: string, description: 'Why the offer was declined, withdrawn or released.'}
         offeredAt: {type: string, format: date-time}
-        expiresAt: {type: string, format: date-time, description: Until when to answer.}
+        expiresAt: {type: string, format: date-time, description: The deadline for the store's response.}
         answeredAt: {type: string, format: date-time}
-        readyAt: {type: string, format: date-time, description: 'Expected; once `ready`, when it was.'}
-        promiseAt: {type: string, format: date-time, description: When the buyer is to have it.}
+        readyAt: {type: string, format: date-time, description: 'When the order is expected to be ready or, in state `ready`, when it became ready.'}
+        promiseAt: {type: string, format: date-time, description: The time promised to the buyer.}
     OfferPage:
       type: object
       required: [items]
@@ -1969,7 +1954,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        readyInSeconds: {type: integer, format: int32, minimum: 0, maximum: 7200, description: 'Else the store''s preparation time.'}
+        readyInSeconds: {type: integer, format: int32, minimum: 0, maximum: 7200, description: "Seconds until the order is ready. Default: the store's preparation time."}
         lines:
           type: array
           maxItems: 200
@@ -1980,12 +1965,12 @@ components:
       required: [line, quantity]
       properties:
         line: {type: integer, format: int32, minimum: 1, maximum: 1000}
-        quantity: {type: integer, format: int32, minimum: 0, maximum: 1000, description: Of the item ordered; 0 drops it.}
+        quantity: {type: integer, format: int32, minimum: 0, maximum: 1000, description: The new quantity of the ordered item; 0 removes it.}
         substitute: {$ref: '#/components/schemas/Substitute'}
     Substitute:
       type: object
       additionalProperties: false
-      description: In place of the pieces that are missing.
+      description: An item that replaces the missing units.
       required: [sku, quantity]
       properties:
         sku: {$ref: '#/components/schemas/Sku'}
@@ -2007,19 +1992,19 @@ components:
       properties:
         storeId: {type: string, format: uuid}
         name: {type: string}
-        distanceMetres: {type: integer, format: int32, description: Straight line.}
+        distanceMetres: {type: integer, format: int32, description: Straight-line distance in metres.}
         preparationSeconds: {type: integer, format: int32}
-        courierSeconds: {type: integer, format: int32, description: Expected arrival of a courier at the store.}
-        travelSeconds: {type: integer, format: int32, description: From the store to the destination.}
-        promiseSeconds: {type: integer, format: int32, description: 'max(preparation, courier) + travel.'}
+        courierSeconds: {type: integer, format: int32, description: 'Expected time until a courier arrives at the store, in seconds.'}
+        travelSeconds: {type: integer, format: int32, description: 'Travel time from the store to the destination, in seconds.'}
+        promiseSeconds: {type: integer, format: int32, description: 'max(preparation, courier) + travel, in seconds.'}
         verdict: {$ref: '#/components/schemas/Verdict'}
         reason: {$ref: '#/components/schemas/PassedOverReason'}
         storeTotal:
           $ref: '#/components/schemas/Money'
-          description: What the goods that it has cost there; with `eligible`, `offered` and `price_higher`.
+          description: The total price of the available goods at this store. Present with `eligible`, `offered` and `price_higher`.
         missing:
           type: array
-          description: What it lacks of lines that may be changed. Stores that have everything come first, then those that lack the fewest pieces.
+          description: The quantities that the store lacks, for lines that may be changed. Stores that have everything rank first, then those that lack the fewest units.
           items: {$ref: '#/components/schemas/WantedLine'}
     Routing:
       type: object
@@ -2029,7 +2014,7 @@ components:
         kind: {type: string, enum: [routed, counter]}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         state: {$ref: '#/components/schemas/RoutingState'}
-        reason: {type: string, description: Why it failed or was released.}
+        reason: {type: string, description: Why the routing failed or was released.}
         storeId: {type: string, format: uuid}
         storePoint: {$ref: '#/components/schemas/GeoPoint'}
         offerId: {type: string, format: uuid}
@@ -2037,7 +2022,7 @@ components:
         readyAt: {type: string, format: date-time}
         promiseAt: {type: string, format: date-time}
         startedAt: {type: string, format: date-time}
-        routeUntil: {type: string, format: date-time}
+        routeUntil: {type: string, format: date-time, description: The deadline for finding a store.}
         candidates:
           type: array
           maxItems: 60
@@ -2051,8 +2036,8 @@ components:
         quantity: {type: integer, format: int32, minimum: 1, maximum: 1000}
         unitPrice:
           $ref: '#/components/schemas/Price'
-          description: 'Only in a question: the most the buyer pays for a piece. Stores whose prices for these lines come to more in all are passed over (`price_higher`).'
-        substitution: {type: string, enum: [allowed, refused], description: 'Only in a question: whether the store may substitute, reduce or drop the line. Absent means `refused`.'}
+          description: 'Only in a request: the maximum that the buyer pays per unit. Stores with a higher total for these lines are skipped (`price_higher`).'
+        substitution: {type: string, enum: [allowed, refused], description: 'Only in a request: whether the store may substitute, reduce or remove the line. Default: `refused`.'}
     ServiceabilityQuestion:
       type: object
       additionalProperties: false
@@ -2066,7 +2051,7 @@ components:
           items: {$ref: '#/components/schemas/WantedLine'}
         destination: {$ref: '#/components/schemas/GeoPoint'}
         window: {$ref: '#/components/schemas/TimeWindow'}
-        storeId: {type: string, format: uuid, description: 'Only this store. `destination` may be absent only then, for a pickup.'}
+        storeId: {type: string, format: uuid, description: 'Check only this store. `destination` may be omitted only together with this field, for a pickup.'}
     PricedLine:
       type: object
       required: [sku, quantity, storeUnitPrice]
@@ -2082,22 +2067,22 @@ components:
         reason: {$ref: '#/components/schemas/UnmetReason'}
         storeId: {type: string, format: uuid}
         storePoint: {$ref: '#/components/schemas/GeoPoint'}
-        distanceMetres: {type: integer, format: int32, description: Straight line from the store to the destination.}
-        promiseSeconds: {type: integer, format: int32, description: 'From now, or from the start of preparation for a window.'}
+        distanceMetres: {type: integer, format: int32, description: 'Straight-line distance from the store to the destination, in metres.'}
+        promiseSeconds: {type: integer, format: int32, description: 'Seconds until the promised time, counted from now or, for a time window, from the start of preparation.'}
         lines:
           type: array
-          description: What the first store has, at its own prices.
+          description: The lines that the best store can supply, at its own prices.
           items: {$ref: '#/components/schemas/PricedLine'}
         missing:
           type: array
-          description: 'What the first store lacks, where no store has everything: only of lines whose `substitution` is `allowed`.'
+          description: The quantities that the best store lacks, if no store has everything. Only for lines whose `substitution` is `allowed`.
           items: {$ref: '#/components/schemas/WantedLine'}
         storeTotal:
           $ref: '#/components/schemas/Money'
-          description: What `lines` cost in all; whoever pays the store's price pays this.
+          description: The total price of `lines`. A buyer who pays the store's prices pays this amount.
         candidates:
           type: array
-          description: The first store, and some nearer ones that were passed over for it; or those that came closest.
+          description: The best store and some nearer stores that were skipped or, if none qualifies, the stores that came closest.
           maxItems: 60
           items: {$ref: '#/components/schemas/Candidate'}
     AssortmentItem:
@@ -2108,12 +2093,12 @@ components:
         name: {type: string}
         price: {$ref: '#/components/schemas/Money'}
         category: {type: string}
-        picture: {type: string, description: An address or an id.}
-        photoId: {type: string, format: uuid, description: 'The store''s photo of it; `GET /v1/photos/{photoId}` has its link.'}
-        storeId: {type: string, format: uuid, description: The store that promises it soonest.}
+        picture: {type: string, description: An image URL or id.}
+        photoId: {type: string, format: uuid, description: "The store's photo of the item. `GET /v1/photos/{photoId}` returns its link."}
+        storeId: {type: string, format: uuid, description: The store with the earliest promised time.}
         storeName: {type: string}
-        distanceMetres: {type: integer, format: int32, description: Straight line.}
-        otherStores: {type: integer, format: int32, description: How many others have it.}
+        distanceMetres: {type: integer, format: int32, description: 'Straight-line distance to the store, in metres.'}
+        otherStores: {type: integer, format: int32, description: Number of other stores that have the item.}
     AssortmentPage:
       type: object
       required: [items]
@@ -2123,11 +2108,11 @@ components:
           items: {$ref: '#/components/schemas/AssortmentItem'}
         categories:
           type: array
-          description: Of all that can be had there now, whatever is asked for; on the first page.
+          description: The categories of all items available at the location now, regardless of filters. Only on the first page.
           items: {type: string}
-        nextCursor: {type: string, description: Absent on the last page. A page may be shorter than `limit` and have one.}
+        nextCursor: {type: string, description: Absent on the last page. A page with fewer than `limit` entries can still have a cursor.}
     UnmetDemand:
-      description: 'What nobody could serve. Where it was wanted is told to about a kilometre.'
+      description: Demand that could not be served. The location is accurate to about one kilometre.
       type: object
       required: [orderId, at, reason, fulfilment, lines]
       properties:
