@@ -1,170 +1,170 @@
 booking-service:
   createFacility:
-    any: {operator: lets facilities in}
+    any: {operator: onboards facilities}
   listFacilities:
-    everybody: what is shared is shown to whoever may share it
+    everybody: shared resources are visible to all authenticated callers
   getFacility:
-    everybody: what is shared is shown to whoever may share it
+    everybody: shared resources are visible to all authenticated callers
   editFacility:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   setMember:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   createResource:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   listResources:
-    everybody: what is shared is shown to whoever may share it
+    everybody: shared resources are visible to all authenticated callers
   getResource:
-    everybody: what is shared is shown to whoever may share it
+    everybody: shared resources are visible to all authenticated callers
   editResource:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   createCell:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   listCells:
-    everybody: what is shared is shown to whoever may share it
+    everybody: shared resources are visible to all authenticated callers
   editCell:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   openCellByCode:
     own: {device: is the keypad of the facility}
   createParcel:
-    own: {fleet: carries it}
+    own: {fleet: carries the parcel}
   sendParcel:
-    own: {resident: sends it}
+    own: {resident: sends the parcel}
   listCellHolds:
-    own: {resident: 'it is theirs, or they may collect it', platform: of its order, fleet: its parcel, keeper: keeps the facility, agent: 'acts for the resident, who has agreed'}
+    own: {resident: owns the hold or is a named collector, platform: placed the order, fleet: carries the parcel, keeper: manages the facility, agent: has a mandate from the resident}
     any: {operator: settles disputes}
   getCellHold:
-    own: {resident: 'it is theirs, or they may collect it', platform: of its order, fleet: its parcel, keeper: keeps the facility, agent: 'acts for the resident, who has agreed'}
+    own: {resident: owns the hold or is a named collector, platform: placed the order, fleet: carries the parcel, keeper: manages the facility, agent: has a mandate from the resident}
     any: {operator: settles disputes}
   getCellCode:
-    own: {resident: 'to collect what is theirs, or what they may collect', platform: to collect what is in its order, fleet: to put in and take back its parcel, keeper: to take back what nobody collected, agent: 'acts for the resident, who has agreed'}
-    any: {service: for the courier who brings it}
+    own: {resident: collects as the owner or as a named collector, platform: collects its order, fleet: deposits and takes back its parcel, keeper: removes uncollected contents, agent: has a mandate from the resident}
+    any: {service: acts for the delivering courier}
   openCell:
-    own: {resident: 'to collect what is theirs, or what they may collect', platform: to collect what is in its order, fleet: to put in and take back its parcel, keeper: to take back what nobody collected, agent: 'acts for the resident, who has agreed'}
-    any: {service: for the courier who brings it}
+    own: {resident: collects as the owner or as a named collector, platform: collects its order, fleet: deposits and takes back its parcel, keeper: removes uncollected contents, agent: has a mandate from the resident}
+    any: {service: acts for the delivering courier}
   releaseCell:
-    own: {fleet: its parcel, resident: 'what they took out of it'}
+    own: {fleet: carries the parcel, resident: has emptied the cell}
   nameCollector:
-    own: {resident: it is theirs}
+    own: {resident: is the owner}
   dropCollector:
-    own: {resident: it is theirs}
+    own: {resident: is the owner}
   createMedicine:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   listMedicines:
-    everybody: what is shared is shown to whoever may share it
+    everybody: shared resources are visible to all authenticated callers
   editMedicine:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   addLot:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   listLots:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   recallLot:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   dispense:
-    own: {keeper: keeps the facility}
+    own: {keeper: manages the facility}
   dispenseFromBox:
     own: {device: is the box of the facility}
   issueMedicineCode:
-    own: {resident: for themselves}
+    own: {resident: requests their own code}
   issueMedicineCodeFor:
-    own: {agent: 'acts for the resident, who has agreed'}
+    own: {agent: has a mandate from the resident}
   listOwnDispensings:
-    own: {resident: they were given it}
+    own: {resident: received the medicine}
   listDispensings:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   addUnit:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   editUnit:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   getBookingServices:
-    everybody: shows only which kinds of things are shared
+    everybody: shows only which booking services exist
   searchResources:
-    everybody: what is shared is shown to whoever may share it
+    everybody: shared resources are visible to all authenticated callers
   createCalendar:
-    own: {resident: of their own bookings, keeper: 'of a resource of the facility, named or not theirs to see'}
+    own: {resident: links their own bookings, keeper: links a resource of their own facility}
   listCalendars:
-    own: {resident: it is theirs, keeper: keeps the facility}
+    own: {resident: is the owner, keeper: manages the facility}
   revokeCalendar:
-    own: {resident: it is theirs, keeper: keeps the facility}
+    own: {resident: is the owner, keeper: manages the facility}
   getCalendarFeed:
-    public: the secret in the link is the permission
+    public: the secret in the link is the credential
   getAvailabilityFeed:
-    everybody: times without anybody's name
+    everybody: free times contain no personal data
   exportBookings:
-    own: {keeper: keeps the facility}
+    own: {keeper: manages the facility}
   getFreeTimes:
-    everybody: times without anybody's name
+    everybody: free times contain no personal data
   createBooking:
-    own: {resident: books for themselves, keeper: 'of the facility, for a resident who consented'}
+    own: {resident: books for themselves, keeper: books at their facility for a resident who consented}
     any: {agent: 'books for a resident who consented; the consent is recorded'}
   listBookings:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'acts for the resident, who has agreed'}
+    own: {resident: is the owner, keeper: manages the facility, agent: has a mandate from the resident}
     any: {operator: settles disputes}
   getBooking:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'booked it for the resident, or acts for them'}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
     any: {operator: settles disputes}
   confirmBooking:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'booked it for the resident, or acts for them'}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
   changeTime:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'booked it for the resident, or acts for them'}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
   cancelBooking:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'booked it for the resident, or acts for them'}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
   approveBooking:
-    own: {keeper: keeps the facility}
+    own: {keeper: manages the facility}
   refuseBooking:
-    own: {keeper: keeps the facility}
+    own: {keeper: manages the facility}
   getBookingCancellationTerms:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'booked it for the resident, or acts for them'}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
   settleDeposit:
-    own: {keeper: keeps the facility}
+    own: {keeper: manages the facility}
   reportDamage:
-    own: {resident: they had it, keeper: keeps the facility}
+    own: {resident: had the booking, keeper: manages the facility}
   listDamages:
-    own: {resident: it is theirs, keeper: keeps the facility}
+    own: {resident: is the owner, keeper: manages the facility}
     any: {operator: settles disputes}
   getSeries:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'booked it for the resident, or acts for them'}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
     any: {operator: settles disputes}
   cancelSeries:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'booked it for the resident, or acts for them'}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
   getSeriesCancellationTerms:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'booked it for the resident, or acts for them'}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
   createSeries:
-    own: {resident: books for themselves, keeper: 'of the facility, for a resident who consented'}
+    own: {resident: books for themselves, keeper: books at their facility for a resident who consented}
     any: {agent: 'books for a resident who consented; the consent is recorded'}
   joinWaitingList:
-    own: {resident: waits for themselves, agent: 'acts for the resident, who has agreed'}
+    own: {resident: joins for themselves, agent: has a mandate from the resident}
   listWaiting:
-    own: {resident: they wait, agent: 'acts for the resident, who has agreed'}
+    own: {resident: owns the waiting list entry, agent: has a mandate from the resident}
   leaveWaitingList:
-    own: {resident: they wait, agent: 'acts for the resident, who has agreed'}
+    own: {resident: owns the waiting list entry, agent: has a mandate from the resident}
   getAccessCode:
-    own: {resident: it is theirs, keeper: keeps the facility, agent: 'acts for the resident, who has agreed'}
+    own: {resident: is the owner, keeper: manages the facility, agent: has a mandate from the resident}
   openResource:
     own: {device: is the lock of the facility}
   setOfflineCode:
-    own: {keeper: keeps the facility}
-    any: {operator: helps a keeper who is away}
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   openDoor:
-    own: {resident: it is theirs, keeper: keeps the facility}
+    own: {resident: is the owner, keeper: manages the facility}
   handOut:
-    own: {keeper: keeps the facility}
+    own: {keeper: manages the facility}
   takeBack:
-    own: {keeper: keeps the facility}
+    own: {keeper: manages the facility}
   listUnderWay:
-    any: {service: forgets nobody before it has ended}
+    any: {service: checks what blocks an erasure}
   getResidentRecord:
-    any: {service: gives residents all that is known of them}
+    any: {service: builds the personal data export}

@@ -1,81 +1,81 @@
 city-service:
   listOutlets:
-    public: what a neighbourhood has is no secret
+    public: outlets are public information
   addOutlet:
-    any: {operator: keeps the register of outlets, resident: says what nobody knows yet}
+    any: {operator: maintains the outlet register, resident: reports an unlisted outlet}
   getOutlet:
-    public: what a neighbourhood has is no secret
+    public: outlets are public information
   editOutlet:
-    any: {operator: keeps the register of outlets}
+    any: {operator: maintains the outlet register}
   splitOutlet:
-    any: {operator: keeps the register of outlets}
+    any: {operator: maintains the outlet register}
   reportSighting:
-    any: {resident: says what they saw, operator: has sent an inspector}
+    any: {resident: reports a sighting, operator: records an inspection}
   listOutletImports:
-    any: {operator: keeps the register of outlets}
+    any: {operator: maintains the outlet register}
   importOutlets:
-    any: {operator: keeps the register of outlets}
+    any: {operator: maintains the outlet register}
   getOutletImport:
-    any: {operator: keeps the register of outlets}
+    any: {operator: maintains the outlet register}
   listOutletImportLines:
-    any: {operator: keeps the register of outlets}
+    any: {operator: maintains the outlet register}
   decideOutletImportLine:
-    any: {operator: keeps the register of outlets}
+    any: {operator: maintains the outlet register}
   getRulebook:
-    public: by which rules a circle is judged is no secret
+    public: the grading rules are public information
   editRulebook:
-    any: {operator: answers for the rules}
+    any: {operator: is responsible for the rulebook}
   importPopulation:
-    any: {operator: has the figures of the city}
+    any: {operator: maintains the population data}
   listSpaces:
-    any: {operator: decides what opens there}
+    any: {operator: manages vacant spaces}
   addSpace:
-    any: {operator: decides what opens there}
+    any: {operator: manages vacant spaces}
   importSpaces:
-    any: {operator: decides what opens there}
+    any: {operator: manages vacant spaces}
   removeSpace:
-    any: {operator: decides what opens there}
+    any: {operator: manages vacant spaces}
   getReach:
-    public: says nothing of who asks
+    public: reveals nothing about the caller
   getCoverage:
-    any: {operator: plans what opens next}
+    any: {operator: plans new outlets}
   getCoverageHistory:
-    any: {operator: plans what opens next}
+    any: {operator: plans new outlets}
   getGaps:
-    any: {operator: plans what opens next}
+    any: {operator: plans new outlets}
   studySites:
-    any: {operator: plans what opens next}
+    any: {operator: plans new outlets}
   getSiteStudy:
-    any: {operator: plans what opens next}
+    any: {operator: plans new outlets}
   listProjects:
-    public: what became of a need is told to everybody
+    public: project outcomes are public information
   addNeed:
-    any: {operator: plans what opens next}
+    any: {operator: plans new outlets}
   getProject:
-    public: what became of a need is told to everybody
+    public: project outcomes are public information
   stepProject:
-    any: {operator: answers for the project}
+    any: {operator: is responsible for the project}
   listWishes:
-    public: wishes are told without who made them
+    public: wishes are returned without their authors
   makeWish:
-    own: {resident: wishes for themselves, agent: 'says it for the resident, who has agreed'}
+    own: {resident: creates their own wish, agent: acts for the resident with their consent}
   voteForWish:
-    any: {resident: wishes for the same, agent: 'says it for the resident, who has agreed'}
+    any: {resident: supports the wish, agent: acts for the resident with their consent}
   mergeWish:
-    any: {operator: puts together what is the same}
+    any: {operator: merges duplicate wishes}
   listSurveys:
-    any: {resident: is asked, agent: 'asks for the resident, who has agreed', operator: sees what came of it}
+    any: {resident: is a survey participant, agent: acts for the resident with their consent, operator: reviews the results}
   addSurvey:
-    any: {operator: asks whether it helped}
+    any: {operator: measures satisfaction}
   answerSurvey:
-    any: {resident: is asked, agent: 'says it for the resident, who has agreed'}
+    any: {resident: is a survey participant, agent: acts for the resident with their consent}
   listCircles:
-    public: a circle's page is for everybody
+    public: circle pages are public
   getCircle:
-    public: a circle's page is for everybody
+    public: circle pages are public
   putCircle:
-    any: {operator: draws the circles}
+    any: {operator: defines the circles}
   getCircleTable:
-    public: a circle's page is for everybody
+    public: circle pages are public
   getResidentRecord:
-    any: {service: gives residents all that is known of them}
+    any: {service: builds the personal data export}

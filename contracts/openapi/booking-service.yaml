@@ -2,26 +2,26 @@ openapi: 3.1.0
 info:
   title: Yike booking-service
   version: 1.0.0
-  summary: What a neighbourhood shares - rooms and tools, when they are free, who has them when.
+  summary: Shared rooms and tools, their availability and their bookings.
   description: |
-    A facility has opening hours, special days and a keeper; its resources are rooms, which may have parts, and items, of
-    which there are several units alike. A booking is of one or more resources of one facility for one time: all of them
-    or none. No two bookings ever have the same room or unit at the same time; booking a room books its parts, and the
-    reverse. A booking of items is for one of the units; which one may change until it is handed out.
+    A facility has opening hours, special days and a keeper. Its resources are rooms, which may have parts, and items,
+    which have several identical units. A booking reserves one or more resources of one facility for one time range,
+    atomically. Two bookings never have the same room or unit at the same time. Booking a room blocks its parts, and the
+    reverse. A booking of items is assigned a unit, which may change until hand-out.
 
-    A booking is `held` for ten minutes, and ends unless it is `confirmed`. Where the resource asks for its keeper's
-    approval, it is `requested` instead, and `confirmed` when the keeper approves; refused, or not decided in time, it is
-    `refused`. Another time for it has to be approved again. It is `in_use` from the first opening of the
-    door or the hand-out of its items, and `completed` when its time is over or all is back. Not begun in time it is a
-    `no_show`, and not brought back in time `overdue`.
+    A new booking is `held` for ten minutes and expires unless it is `confirmed`. If the resource requires approval, the
+    booking becomes `requested` instead, and `confirmed` when the keeper approves it. It becomes `refused` if the keeper
+    refuses it or does not decide in time. A change of time needs a new approval. A booking is `in_use` from the first
+    door opening or the hand-out, and `completed` when its time is over or all items are returned. It becomes `no_show`
+    if it does not start in time, and `overdue` if items are not returned in time.
 
-    All rules are of the facility's time zone; all times in requests and answers are instants. Lengths are counted on its clock:
-    two days are two days, and Monday from nine to five is eight hours, also when the clocks change.
+    All rules use the facility's time zone. All times in requests and responses are instants. Durations are measured in
+    local time: Monday from nine to five is eight hours and two days are two days, even across a daylight saving change.
 
-    Whoever comes too late for a time gets 409 `taken`, and the next times that are free as entries of `fields` with the
-    code `next_free`: `message` is an interval of ISO 8601, `2026-11-26T12:00:00Z/2026-11-26T13:30:00Z`.
+    A request for a time that is already booked fails with 409 `taken`. The next free times are entries of `fields` with
+    the code `next_free`, whose `message` is an ISO 8601 interval: `2026-11-26T12:00:00Z/2026-11-26T13:30:00Z`.
 
-    Nothing new is taken for a resident who was forgotten, whoever asks: 403 `resident_forgotten`.
+    Any request to create something for an erased resident fails with 403 `resident_forgotten`.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -29,29 +29,29 @@ security:
   - oauth2: []
 tags:
   - name: Facilities
-    description: Houses, rooms and items, kept by their keepers.
+    description: Facilities, rooms and items, managed by their keepers.
   - name: Units
-    description: The single ones of like items.
+    description: Individual units of an item resource.
   - name: Availability
-    description: When something is free.
+    description: Free times of resources.
   - name: Bookings
-    description: Who has what, when.
+    description: Reservations of rooms and items.
   - name: Series
-    description: The same time again and again.
+    description: Recurring bookings.
   - name: Waiting
-    description: In line for a time that somebody else has.
+    description: The waiting list for times that are already booked.
   - name: Medicines
-    description: What is given out over the counter, lot by lot.
+    description: Over-the-counter medicines, tracked by lot.
   - name: Cells
-    description: Locker cells that are held for bags and parcels.
+    description: Locker cells and their holds for orders and parcels.
   - name: Feeds
-    description: Calendars, availability and tables for other programs.
+    description: Calendar feeds, availability feeds and CSV exports.
   - name: Money
     description: Fees, deposits and damage.
   - name: Access
-    description: Codes, doors and hand-over.
+    description: Access codes, locks, hand-out and return.
   - name: Residents
-    description: What is here of a resident, for other services.
+    description: Internal access to a resident's data for other services.
 paths:
   /v1/facilities:
     post:
@@ -70,7 +70,7 @@ paths:
         '201':
           description: Created.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -94,7 +94,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FacilityPage'}
@@ -128,8 +128,8 @@ paths:
       tags: [Facilities]
       operationId: editFacility
       summary: Edit a facility
-      description: >-
-        Bookings that were made under former hours stay.
+      description: |-
+        Existing bookings are not affected by a change of opening hours.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -164,9 +164,9 @@ paths:
     put:
       tags: [Facilities]
       operationId: setMember
-      summary: Say which groups a resident belongs to
-      description: >-
-        A resource may be for groups only. Without groups, the resident belongs to none.
+      summary: Set a resident's groups
+      description: |-
+        A resource can be restricted to groups. An empty list removes the resident from all groups.
       requestBody:
         required: true
         content:
@@ -175,7 +175,7 @@ paths:
             example: {groups: [elderly]}
       responses:
         '200':
-          description: Set.
+          description: Saved.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Member'}
@@ -194,9 +194,9 @@ paths:
     post:
       tags: [Facilities]
       operationId: createResource
-      summary: Create a room or a kind of items
-      description: >-
-        A room with a `parentId` is a part of that room. A room that has bookings ahead cannot be divided.
+      summary: Create a room or an item resource
+      description: |-
+        A room with a `parentId` is a part of that room. A room with upcoming bookings cannot be divided.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -209,7 +209,7 @@ paths:
         '201':
           description: Created.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -229,8 +229,8 @@ paths:
       tags: [Facilities]
       operationId: listResources
       summary: List a facility's resources
-      description: >-
-        All of them, by name.
+      description: |-
+        Returns all resources, sorted by name.
       responses:
         '200':
           description: The resources.
@@ -249,9 +249,9 @@ paths:
     post:
       tags: [Cells]
       operationId: createCell
-      summary: Put up a locker cell
-      description: >-
-        A facility with cells is a locker. What stands on the door is the cell's alone in the facility.
+      summary: Create a locker cell
+      description: |-
+        A facility with cells is a locker. A cell's label must be unique within the facility.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -262,7 +262,7 @@ paths:
             example: {label: A-07, size: medium, lockId: bank-3-door-7, offlineCode: '90412277'}
       responses:
         '201':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Cell'}
@@ -281,11 +281,11 @@ paths:
       tags: [Cells]
       operationId: listCells
       summary: List locker cells
-      description: >-
-        By what stands on their doors, and whether they are free. Who has one is not said.
+      description: |-
+        Returns the cells sorted by label, and whether each is free. The response does not identify who holds a cell.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellList'}
@@ -301,9 +301,9 @@ paths:
     put:
       tags: [Cells]
       operationId: editCell
-      summary: Change a locker cell
-      description: >-
-        Its size and what stands on its door stay. A cell that is retired is held by nobody any more; what is in it is still collected.
+      summary: Edit a locker cell
+      description: |-
+        The size and label cannot be changed. A retired cell accepts no new holds, but its contents can still be collected.
       requestBody:
         required: true
         content:
@@ -312,7 +312,7 @@ paths:
             example: {lockId: bank-3-door-7, offlineCode: '11725540', retired: false}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Cell'}
@@ -332,9 +332,8 @@ paths:
       tags: [Cells]
       operationId: openCellByCode
       summary: Open a cell with a code
-      description: >-
-        What the keypad of the locker asks. A door may fall shut before anything is moved: for five minutes the same code opens it again, then the code is dead. What was taken out keeps its cell until then.
-        After five wrong codes at one locker within a quarter of an hour, other codes are 409 `door_locked` until the quarter is over. Whose it is gets in all the same: by naming the `cell`, which wrong codes for other cells do not lock, or with a code that was read in the last two hours.
+      description: |-
+        Called by the locker's keypad. The same code reopens the door for five minutes, in case it closes too early, and then expires. An emptied cell stays held until then. After five wrong codes at one locker within 15 minutes, further codes fail with 409 `door_locked` until that period ends. A legitimate user can still open a cell during the lockout: by sending `cell`, which wrong codes for other cells do not lock, or with a code that was read in the last two hours.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -345,7 +344,7 @@ paths:
             example: {code: '482913'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellOpening'}
@@ -365,8 +364,8 @@ paths:
       tags: [Cells]
       operationId: createParcel
       summary: Hold a cell for a parcel
-      description: >-
-        For a carrier, which is a fleet here. The carrier has a code to put it in; from then on the resident has one to collect it, and so has whoever they name. Not collected in time, it is the carrier's again, with a code to take it back.
+      description: |-
+        Called by a carrier, which is represented as a fleet. The carrier gets a code to deposit the parcel. After the deposit, the resident and their named collectors get a code to collect it. If it is not collected in time, the carrier gets a code to take it back.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -377,7 +376,7 @@ paths:
             example: {fleetId: 01937f40-0000-7000-8000-0000000000fe, facilityId: 01937f40-0000-7000-8000-0000000000f1, size: medium, residentId: 01937f40-0000-7000-8000-0000000000d1, reference: SF1029384756}
       responses:
         '201':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellHold'}
@@ -395,9 +394,9 @@ paths:
     post:
       tags: [Cells]
       operationId: sendParcel
-      summary: Hold a cell for a parcel to send
-      description: >-
-        For a resident, three at a time. They have a code to put it in; from then on the carrier whom they name has one to collect it. Not collected in time, it is theirs again, with a code to take it back.
+      summary: Hold a cell for an outgoing parcel
+      description: |-
+        Called by a resident, who can have three outgoing parcels at a time. The resident gets a code to deposit the parcel. After the deposit, the named carrier gets a code to collect it. If it is not collected in time, the resident gets a code to take it back.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -408,7 +407,7 @@ paths:
             example: {fleetId: 01937f40-0000-7000-8000-0000000000fe, facilityId: 01937f40-0000-7000-8000-0000000000f1, size: medium, reference: SF1029384756}
       responses:
         '201':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellHold'}
@@ -426,26 +425,26 @@ paths:
     get:
       tags: [Cells]
       operationId: listCellHolds
-      summary: List holds of cells
-      description: >-
-        Newest first: the caller's own, those they may collect, those of the lockers they keep, or those of residents who let an agent act for them.
+      summary: List cell holds
+      description: |-
+        Returns, newest first, the caller's own holds, holds the caller may collect, holds at a keeper's lockers, or holds of residents who gave an agent a mandate.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
         - name: state
           in: query
           required: false
-          description: Only those in this state.
+          description: Filters by state.
           schema: {$ref: '#/components/schemas/CellHoldState'}
         - name: orderId
           in: query
           required: false
-          description: Only those for this order.
+          description: Filters by order.
           schema: {type: string, format: uuid}
-        - {name: residentId, in: query, required: false, description: 'Only what this resident may collect or sends. An agent names whom it acts for.', schema: {type: string, format: uuid}}
+        - {name: residentId, in: query, required: false, description: Filters by the resident who may collect or who sends. An agent passes the resident it acts for., schema: {type: string, format: uuid}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellHoldPage'}
@@ -461,12 +460,12 @@ paths:
     get:
       tags: [Cells]
       operationId: getCellHold
-      summary: Read the hold of a cell
-      description: >-
-        As it stands.
+      summary: Read a cell hold
+      description: |-
+        Returns the current state of the hold.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellHold'}
@@ -483,12 +482,12 @@ paths:
     get:
       tags: [Cells]
       operationId: getCellCode
-      summary: Read the code of a cell
-      description: >-
-        The one that is alive now, for whom it is for: to put something in, to collect it, or to take back what was not collected. A platform or an agent reads it as long as the resident lets them act for them. Each is dead five minutes after its first use. `offlineCode` is what the lock knows by itself, for when its provider cannot be reached.
+      summary: Read a cell's code
+      description: |-
+        Returns the caller's currently valid code: to deposit, to collect, or to take back uncollected contents. A platform or an agent can read it while the resident authorises it to act for them. Each code expires five minutes after its first use. `offlineCode` is stored in the lock, for use when the lock provider is unavailable.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellCode'}
@@ -506,9 +505,9 @@ paths:
     post:
       tags: [Cells]
       operationId: openCell
-      summary: Open a cell from afar
-      description: >-
-        By whoever may read its code, with the same effect as entering it, also again within five minutes. A lock whose provider cannot be reached is 503 `lock_unreachable`: open it with what it knows by itself, and say so with `byOfflineCode`.
+      summary: Open a cell remotely
+      description: |-
+        Available to any caller who may read the cell's code. It has the same effect as entering the code, and can be repeated within five minutes. If the lock provider is unavailable, the request fails with 503 `lock_unreachable`. In that case, open the lock with its offline code and report that with `byOfflineCode`.
       requestBody:
         required: true
         content:
@@ -517,7 +516,7 @@ paths:
             example: {byOfflineCode: false}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellOpening'}
@@ -537,12 +536,12 @@ paths:
     post:
       tags: [Cells]
       operationId: releaseCell
-      summary: Give a cell up, or say that it is empty
-      description: >-
-        The carrier, before anything was put in; whoever took it out, so that the next has the cell before the five minutes are over in which the door opens again.
+      summary: Release a cell
+      description: |-
+        The carrier can release a cell before the deposit. The collector can release it after collection, which frees the cell before the five-minute reopening period ends.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellHold'}
@@ -561,12 +560,12 @@ paths:
     put:
       tags: [Cells]
       operationId: nameCollector
-      summary: Let somebody collect for you
-      description: >-
-        They read the code, and open the cell, as you do.
+      summary: Add a collector
+      description: |-
+        The collector can read the code and open the cell, like the resident.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellHold'}
@@ -581,12 +580,12 @@ paths:
     delete:
       tags: [Cells]
       operationId: dropCollector
-      summary: Let somebody collect for you no more
-      description: >-
-        The code that they may have read is dead; there is another one.
+      summary: Remove a collector
+      description: |-
+        The current code is revoked and replaced, because the collector may have read it.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CellHold'}
@@ -603,9 +602,9 @@ paths:
     post:
       tags: [Medicines]
       operationId: createMedicine
-      summary: Put a medicine on the list
-      description: >-
-        Only what needs no prescription.
+      summary: Create a medicine
+      description: |-
+        Only over-the-counter medicines are accepted.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -616,7 +615,7 @@ paths:
             example: {name: Paracetamol 500 mg, overTheCounter: true, perPersonPerDay: 4, perDay: 40}
       responses:
         '201':
-          description: Done.
+          description: Success.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -637,11 +636,11 @@ paths:
       tags: [Medicines]
       operationId: listMedicines
       summary: List medicines
-      description: >-
-        By name, with how much of each there is that is neither expired nor recalled.
+      description: |-
+        Returns the medicines sorted by name, each with its stock that is neither expired nor recalled.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MedicineList'}
@@ -657,9 +656,9 @@ paths:
     post:
       tags: [Medicines]
       operationId: issueMedicineCode
-      summary: Get a code for the medicine box
-      description: >-
-        A resident enters it at the box, or says it to the keeper, who then know for whom it is. It is good for ten minutes and one use; one before is dead.
+      summary: Issue a medicine box code
+      description: |-
+        The code identifies the resident, who enters it at the box or gives it to the keeper. It is valid for ten minutes and one use, and replaces any previous code.
       responses:
         '200':
           description: The code.
@@ -680,9 +679,9 @@ paths:
     post:
       tags: [Medicines]
       operationId: issueMedicineCodeFor
-      summary: Get a code for the medicine box for somebody else
-      description: >-
-        Role `agent`, for a resident who lets it act for them: to be told to the resident, who enters it at the box. One before is dead.
+      summary: Issue a medicine box code on behalf of a resident
+      description: |-
+        Requires the role `agent` and a mandate from the resident. The agent passes the code to the resident, who enters it at the box. It replaces any previous code.
       responses:
         '200':
           description: The code.
@@ -702,15 +701,15 @@ paths:
     get:
       tags: [Medicines]
       operationId: listOwnDispensings
-      summary: List what you were given, newest first
-      description: >-
-        Of a resident, at this facility.
+      summary: List the caller's dispensings, newest first
+      description: |-
+        Returns the medicines dispensed to the calling resident at this facility.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DispensingPage'}
@@ -729,8 +728,8 @@ paths:
       tags: [Medicines]
       operationId: editMedicine
       summary: Edit a medicine
-      description: >-
-        Retired, it is not given out any more.
+      description: |-
+        A retired medicine is no longer dispensed.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -741,7 +740,7 @@ paths:
             example: {name: Paracetamol 500 mg, perPersonPerDay: 2, perDay: 40, retired: false}
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -764,9 +763,9 @@ paths:
     post:
       tags: [Medicines]
       operationId: addLot
-      summary: Put a lot into the box
-      description: >-
-        From the day of its expiry on, nothing of it goes out.
+      summary: Add a lot
+      description: |-
+        A lot is not dispensed on or after its expiry date.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -777,7 +776,7 @@ paths:
             example: {code: L-2291, expiresOn: '2027-03-01', quantity: 24}
       responses:
         '201':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Lot'}
@@ -796,11 +795,11 @@ paths:
       tags: [Medicines]
       operationId: listLots
       summary: List lots
-      description: >-
-        What expires first, first.
+      description: |-
+        Returns the lots sorted by expiry date, earliest first.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LotList'}
@@ -820,8 +819,8 @@ paths:
       tags: [Medicines]
       operationId: recallLot
       summary: Recall a lot
-      description: >-
-        Nothing of it goes out from then on. Recalled already, the answer is the same again.
+      description: |-
+        A recalled lot is no longer dispensed. Repeating the request returns the same response.
       requestBody:
         required: true
         content:
@@ -830,7 +829,7 @@ paths:
             example: {reason: Recalled by the maker}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Lot'}
@@ -850,9 +849,9 @@ paths:
     post:
       tags: [Medicines]
       operationId: dispenseFromBox
-      summary: Give out from the box
-      description: >-
-        What the box asks. The resident enters a code of theirs (`POST /v1/facilities/{facilityId}/medicine-codes`), or the box knows who stands before it. What expires first goes first; as many pieces as asked for, or none.
+      summary: Dispense a medicine from the box
+      description: |-
+        Called by the medicine box. The resident enters a code (`POST /v1/facilities/{facilityId}/medicine-codes`), or the box identifies the resident itself. The lot that expires first is used first. Either the full quantity is dispensed or nothing.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -863,7 +862,7 @@ paths:
             example: {residentId: 01937f40-0000-7000-8000-0000000000d1, quantity: 2}
       responses:
         '201':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Dispensing'}
@@ -885,9 +884,9 @@ paths:
     post:
       tags: [Medicines]
       operationId: dispense
-      summary: Give out
-      description: >-
-        By the keeper's hand. What expires first goes first; as many pieces as asked for, or none.
+      summary: Dispense a medicine at the counter
+      description: |-
+        Called by the keeper. The lot that expires first is used first. Either the full quantity is dispensed or nothing.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -898,7 +897,7 @@ paths:
             example: {residentId: 01937f40-0000-7000-8000-0000000000d1, quantity: 2}
       responses:
         '201':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Dispensing'}
@@ -916,13 +915,13 @@ paths:
     get:
       tags: [Medicines]
       operationId: listDispensings
-      summary: List what was given out, newest first
+      summary: List a medicine's dispensings, newest first
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DispensingPage'}
@@ -937,8 +936,8 @@ paths:
     get:
       tags: [Availability]
       operationId: getBookingServices
-      summary: Get the kinds of shared things that the city offers
-      description: Lets a client hide what the city has not set up. Retired facilities and retired things do not count.
+      summary: Get the booking services that the city offers
+      description: Lets a client hide what the city has not set up. Retired facilities and retired resources do not count.
       responses:
         '200':
           description: The kinds on offer.
@@ -953,24 +952,24 @@ paths:
     get:
       tags: [Availability]
       operationId: searchResources
-      summary: Find what is shared
-      description: >-
-        By place, nearest first, or without one by name; by kind, by features (all of them), and by when it is free: with `from` and `until`, only what can be booked for so many minutes beginning in that span. "Free near me in the next hour" is a place, now and an hour from now. Looks at the 200 nearest that match.
+      summary: Search resources
+      description: |-
+        Returns resources nearest first, or sorted by name if no location is given. Filters by kind, by features (all must match) and by availability: with `from` and `until`, only resources that can be booked for `minutes` with a start in that range. For "free near me in the next hour", send a location, now and one hour from now. At most the 200 nearest matches are considered.
       parameters:
-        - {name: lat, in: query, required: false, description: 'With `lng`.', schema: {type: number, format: double, minimum: -90, maximum: 90}, example: 31.2304}
-        - {name: lng, in: query, required: false, description: 'With `lat`.', schema: {type: number, format: double, minimum: -180, maximum: 180}, example: 121.4737}
-        - {name: datum, in: query, required: false, description: Of `lat` and `lng`., schema: {$ref: '#/components/schemas/Datum'}}
-        - {name: withinMetres, in: query, required: false, description: Of the place., schema: {type: integer, format: int32, minimum: 1, maximum: 50000, default: 2000}}
+        - {name: lat, in: query, required: false, description: Latitude in degrees. Requires `lng`., schema: {type: number, format: double, minimum: -90, maximum: 90}, example: 31.2304}
+        - {name: lng, in: query, required: false, description: Longitude in degrees. Requires `lat`., schema: {type: number, format: double, minimum: -180, maximum: 180}, example: 121.4737}
+        - {name: datum, in: query, required: false, description: Coordinate system of `lat` and `lng`., schema: {$ref: '#/components/schemas/Datum'}}
+        - {name: withinMetres, in: query, required: false, description: 'Search radius around the location, in metres. Default: 2000.', schema: {type: integer, format: int32, minimum: 1, maximum: 50000, default: 2000}}
         - {name: kind, in: query, required: false, schema: {$ref: '#/components/schemas/ResourceKind'}}
-        - {name: feature, in: query, required: false, description: 'May stand there several times.', schema: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Feature'}}}
-        - {name: from, in: query, required: false, description: 'With `until`.', schema: {type: string, format: date-time}, example: '2026-11-26T10:00:00Z'}
-        - {name: until, in: query, required: false, description: 'With `from`; at most 14 days later.', schema: {type: string, format: date-time}, example: '2026-11-26T11:00:00Z'}
-        - {name: minutes, in: query, required: false, description: 'For how long; else the shortest that it may be booked for.', schema: {type: integer, format: int32, minimum: 5, maximum: 43200}}
-        - {name: quantity, in: query, required: false, description: Of items; how many at once., schema: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1}}
+        - {name: feature, in: query, required: false, description: A required feature. Repeat the parameter to require several., schema: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Feature'}}}
+        - {name: from, in: query, required: false, description: Start of the range in which the booking would start. Requires `until`., schema: {type: string, format: date-time}, example: '2026-11-26T10:00:00Z'}
+        - {name: until, in: query, required: false, description: 'End of that range, at most 14 days after `from`. Requires `from`.', schema: {type: string, format: date-time}, example: '2026-11-26T11:00:00Z'}
+        - {name: minutes, in: query, required: false, description: 'Booking duration in minutes. Default: the resource''s minimum duration.', schema: {type: integer, format: int32, minimum: 5, maximum: 43200}}
+        - {name: quantity, in: query, required: false, description: 'Number of units needed at the same time, for items. Default: 1.', schema: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1}}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: What matches.
+          description: The matching resources.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FoundList'}
@@ -1005,8 +1004,8 @@ paths:
       tags: [Facilities]
       operationId: editResource
       summary: Edit a resource
-      description: >-
-        Retired, it is not booked any more; bookings that were made stay.
+      description: |-
+        A retired resource accepts no new bookings. Existing bookings are not affected.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -1040,7 +1039,7 @@ paths:
     post:
       tags: [Units]
       operationId: addUnit
-      summary: Add a unit to items
+      summary: Add a unit to an item resource
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1053,7 +1052,7 @@ paths:
         '201':
           description: Added.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Unit'}
@@ -1075,8 +1074,8 @@ paths:
       tags: [Units]
       operationId: editUnit
       summary: Edit a unit
-      description: >-
-        Its bookings move to other units when it is retired; if there is no way to seat them all, it is refused.
+      description: |-
+        Retiring a unit moves its bookings to other units. The request fails if they cannot all be reassigned.
       requestBody:
         required: true
         content:
@@ -1105,16 +1104,16 @@ paths:
     get:
       tags: [Availability]
       operationId: getFreeTimes
-      summary: Say when a resource is free
-      description: >-
-        Spans in which it can be booked by its rules, at most 100 days at once: a booking begins on a step of the rules and ends in the same span. What may be kept overnight is free across closed hours too, and its bookings begin and end while the facility is open. Buffers are accounted for.
+      summary: Get a resource's availability
+      description: |-
+        Returns the time ranges in which the resource's rules allow a booking, for at most 100 days per request. A booking must start on a step and end in the same range. For a resource that may be kept overnight, ranges include closed hours, but a booking must start and end while the facility is open. Buffers are accounted for.
       parameters:
         - {name: from, in: query, required: true, schema: {type: string, format: date-time}, example: '2026-11-26T00:00:00Z'}
         - {name: until, in: query, required: true, schema: {type: string, format: date-time}, example: '2026-11-27T00:00:00Z'}
-        - {name: quantity, in: query, required: false, description: Of items; how many at once., schema: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1}}
+        - {name: quantity, in: query, required: false, description: 'Number of units needed at the same time, for items. Default: 1.', schema: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1}}
       responses:
         '200':
-          description: Free spans, earliest first.
+          description: Free time ranges, earliest first.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Availability'}
@@ -1129,9 +1128,9 @@ paths:
     post:
       tags: [Feeds]
       operationId: createCalendar
-      summary: Make a link to a calendar
-      description: >-
-        A resident's of their bookings, or a keeper's of a resource. Whoever has the link can read the calendar until it is revoked; what opens it stands in no table.
+      summary: Create a calendar link
+      description: |-
+        A resident gets a calendar of their bookings, and a keeper gets the calendar of a resource. Anyone with the link can read the calendar until the link is revoked. The link's secret is not stored.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1142,7 +1141,7 @@ paths:
             example: {}
       responses:
         '201':
-          description: Made.
+          description: Created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Calendar'}
@@ -1159,9 +1158,9 @@ paths:
     get:
       tags: [Feeds]
       operationId: listCalendars
-      summary: List links to calendars, newest first
-      description: >-
-        A resident's own, and those of resources at a keeper's facilities, without what opens them.
+      summary: List calendar links, newest first
+      description: |-
+        Returns a resident's own links, and the links of resources at a keeper's facilities, without their secrets.
       responses:
         '200':
           description: The links.
@@ -1180,7 +1179,7 @@ paths:
     post:
       tags: [Feeds]
       operationId: revokeCalendar
-      summary: Revoke a link to a calendar
+      summary: Revoke a calendar link
       responses:
         '200':
           description: Revoked.
@@ -1200,21 +1199,20 @@ paths:
     get:
       tags: [Feeds]
       operationId: getCalendarFeed
-      summary: Read a calendar
-      description: >-
-        iCalendar (RFC 5545) of what is booked from a month ago on; the link is the permission, no other token is needed. A resource's calendar names nobody. A wrong or revoked link is answered as if there were no calendar.
-        Whoever sends the last `ETag` as `If-None-Match` gets the calendar only if something changed.
+      summary: Read a calendar feed
+      description: |-
+        Returns the bookings from one month ago onwards as iCalendar (RFC 5545). The link is the credential; no access token is needed. A resource's calendar contains no names. An invalid or revoked link is treated as not found. With the last `ETag` in `If-None-Match`, the calendar is returned only if it has changed.
       security: []
       responses:
         '200':
           description: The calendar.
           headers:
-            ETag: {description: Changes with the calendar., schema: {type: string}}
+            ETag: {description: 'Version of the calendar, for `If-None-Match`.', schema: {type: string}}
           content:
             text/calendar:
               schema: {type: string}
         '304':
-          description: Nothing has changed.
+          description: Not modified.
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
@@ -1225,9 +1223,9 @@ paths:
     get:
       tags: [Feeds]
       operationId: getAvailabilityFeed
-      summary: When everything at a facility is free
-      description: >-
-        The free spans of the next 7 days, for whoever collects them: one call a minute for a whole house instead of one for each thing in it.
+      summary: Get a facility's availability feed
+      description: |-
+        Returns the free time ranges of all resources for the next 7 days. An aggregator can poll it once a minute instead of querying each resource.
       responses:
         '200':
           description: The feed.
@@ -1247,14 +1245,14 @@ paths:
       tags: [Feeds]
       operationId: exportBookings
       summary: Export a facility's bookings as CSV
-      description: >-
-        Those whose time touches the span, at most 400 days, earliest first, for a spreadsheet: RFC 4180 in UTF-8 with a byte order mark, and times of the facility's clock. What would be taken for a formula is quoted.
+      description: |-
+        Exports the bookings that overlap the time range (at most 400 days), earliest first. The format is RFC 4180 in UTF-8 with a byte order mark, with times in the facility's time zone. Values that a spreadsheet would treat as formulas are escaped.
       parameters:
         - {name: from, in: query, required: true, schema: {type: string, format: date-time}, example: '2026-11-01T00:00:00Z'}
         - {name: until, in: query, required: true, schema: {type: string, format: date-time}, example: '2026-12-01T00:00:00Z'}
       responses:
         '200':
-          description: The table.
+          description: The CSV file.
           content:
             text/csv:
               schema: {type: string}
@@ -1269,9 +1267,9 @@ paths:
     post:
       tags: [Bookings]
       operationId: createBooking
-      summary: Book
-      description: >-
-        All lines or none, held for ten minutes. A resident books for themselves; a keeper or an agent names the resident and how they consented. An agent whom the resident lets act for them, by a mandate of identity-service, need not say how. Whoever booked as an agent reads, confirms, changes and cancels that booking; with a mandate, all that the resident has booked, and reads the access codes, to tell the resident.
+      summary: Create a booking
+      description: |-
+        Holds all lines for ten minutes, or none. A resident books for themselves. A keeper or an agent specifies the resident and how they consented; an agent with a mandate (from identity-service) may omit the consent. An agent can read, confirm, change and cancel the bookings it created. With a mandate, it can do so for all of the resident's bookings, and can read access codes to pass them to the resident.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1284,7 +1282,7 @@ paths:
         '201':
           description: Held.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Booking'}
@@ -1302,19 +1300,19 @@ paths:
       tags: [Bookings]
       operationId: listBookings
       summary: List bookings, newest first
-      description: >-
-        A resident's own, those at a keeper's facilities, those of residents who let an agent act for them, or all for an operator. A keeper's day is what is between two midnights; `residentName` and `deskCode` say who stands at the desk.
+      description: |-
+        Returns a resident's own bookings, those at a keeper's facilities, those of residents who gave an agent a mandate, or all bookings for an operator. For a keeper's daily list, query from midnight to midnight; `residentName` and `deskCode` identify the resident at the desk.
       parameters:
-        - {name: state, in: query, required: false, description: Only in this state., schema: {$ref: '#/components/schemas/BookingState'}}
-        - {name: facilityId, in: query, required: false, description: Only at this facility., schema: {type: string, format: uuid}}
-        - {name: from, in: query, required: false, description: Only what ends later., schema: {type: string, format: date-time}}
-        - {name: until, in: query, required: false, description: Only what begins before., schema: {type: string, format: date-time}}
-        - {name: residentId, in: query, required: false, description: 'Only of this resident. An agent names whom it acts for; without it, all for whom it has acted here.', schema: {type: string, format: uuid}}
+        - {name: state, in: query, required: false, description: Filters by state., schema: {$ref: '#/components/schemas/BookingState'}}
+        - {name: facilityId, in: query, required: false, description: Filters by facility., schema: {type: string, format: uuid}}
+        - {name: from, in: query, required: false, description: Returns only bookings that end after this time., schema: {type: string, format: date-time}}
+        - {name: until, in: query, required: false, description: Returns only bookings that start before this time., schema: {type: string, format: date-time}}
+        - {name: residentId, in: query, required: false, description: 'Filters by resident. An agent passes the resident it acts for. Default for an agent: all residents it has acted for in this service.', schema: {type: string, format: uuid}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BookingPage'}
@@ -1351,8 +1349,8 @@ paths:
       tags: [Bookings]
       operationId: changeTime
       summary: Change the time of a booking
-      description: >-
-        In one step: the present time is kept unless the new one is got. Where the keeper approves of the new one, the booking is `requested` and keeps its `presentTime`, too: that is what it has again if they refuse, or do not decide before it begins. The access code becomes another. What would be kept of the fee if the resident cancelled now is kept also if they cancel later. Of a booking that has begun the end can change: earlier for the same price, or later if nobody comes after and no keeper approves of the time. What costs more needs a `payment`; the end moves when its money is held, which takes a moment.
+      description: |-
+        The change is atomic: the booking keeps its current time unless the new time is granted. If the new time needs approval, the booking becomes `requested` and also holds its `presentTime`. It returns to that time if the keeper refuses or does not decide before it starts. The access code is replaced. The cancellation fee that applies at the time of the change also applies to a later cancellation. After a booking has started, only its end can change: earlier at the same price, or later if no booking follows and no approval is required. A higher price requires a `payment`; the end moves when the payment is authorised, which is asynchronous.
       requestBody:
         required: true
         content:
@@ -1383,9 +1381,8 @@ paths:
       tags: [Bookings]
       operationId: confirmBooking
       summary: Confirm a held booking
-      description: >-
-        What costs something needs a payment: its fee and deposit are held, which takes a moment; until then the booking stays `held`, with `payments` under way. If the payment is refused, another one may be tried as long as the hold lasts. Confirmed or requested already, the answer is the same again. A keeper who confirms approves, and only they take cash; once another time for the booking has been refused, there is nothing to approve until it is asked for anew (`booking_not_requested`).
-
+      description: |-
+        A booking with a price requires a payment. Its fee and deposit are authorised asynchronously; until then the booking stays `held`, with `payments` in progress. If the payment is declined, another can be tried until the hold expires. Repeating the request on a confirmed or requested booking returns the same response. Confirmation by a keeper includes approval, and only a keeper can accept cash. After a change of time was refused, there is nothing to approve until a change is requested again (`booking_not_requested`).
         In a city without a payment provider, `payAtCounter` confirms the booking unpaid, and `dueAtCounter` of the booking is its fee plus its deposit. The keeper records the cash by confirming again with the method `cash`. Until then the booking has no access code, cannot be handed out, and is cancelled free of charge.
       requestBody:
         required: false
@@ -1395,7 +1392,7 @@ paths:
             example: {payment: {method: provider, token: tok_7f3a}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Booking'}
@@ -1417,8 +1414,8 @@ paths:
       tags: [Bookings]
       operationId: cancelBooking
       summary: Cancel a booking
-      description: >-
-        What was booked is free at once, and the access code dead. Of a room that is in use, what is left of its time is free, and the booking `completed` at its full price. What goes back of a fee can be read before; whoever names what they were shown is not surprised. Cancelled already, the answer is the same again.
+      description: |-
+        Frees the resources and revokes the access code immediately. For a room in use, the remaining time is freed and the booking is `completed` at its full price. Read the cancellation terms first, and send the amount shown as `keptAtMost` to guard against a higher fee. Repeating the request returns the same response.
       requestBody:
         required: false
         content:
@@ -1427,7 +1424,7 @@ paths:
             example: {keptAtMost: {amount: 1000, currency: CNY}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Booking'}
@@ -1448,8 +1445,8 @@ paths:
       tags: [Bookings]
       operationId: approveBooking
       summary: Approve a booking
-      description: >-
-        Of something that is had with its keeper's approval. Approved already, the answer is the same again.
+      description: |-
+        Applies to a booking that requires the keeper's approval. Repeating the request returns the same response.
       responses:
         '200':
           description: Approved.
@@ -1471,8 +1468,8 @@ paths:
       tags: [Bookings]
       operationId: refuseBooking
       summary: Refuse a booking
-      description: >-
-        That waits for its keeper's approval. What was asked for is free at once; the resident reads the reason. Of a booking that was to have another time, only that is refused: it is `confirmed` at the one that it had, and `notMoved` says why. Refused already, the answer is the same again.
+      description: |-
+        Applies to a booking that awaits the keeper's approval. The requested time is freed immediately, and the resident can read the reason. If the request was a change of time, only the change is refused: the booking is `confirmed` at its previous time, and `notMoved` gives the reason. Repeating the request returns the same response.
       requestBody:
         required: true
         content:
@@ -1501,12 +1498,12 @@ paths:
     get:
       tags: [Money]
       operationId: getBookingCancellationTerms
-      summary: Say what goes back on cancelling
-      description: >-
-        Of the fee, if the caller cancelled now. A keeper who cancels keeps nothing.
+      summary: Get a booking's cancellation terms
+      description: |-
+        Returns the refund that applies if the caller cancels now. Cancellation by a keeper refunds the full fee.
       responses:
         '200':
-          description: The terms now.
+          description: The current terms.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CancellationTerms'}
@@ -1524,9 +1521,9 @@ paths:
     post:
       tags: [Money]
       operationId: settleDeposit
-      summary: Let a deposit go, or keep a part of it
-      description: >-
-        Of a booking that is over, or overdue; once. A part is kept for a damage that was reported. Three days after the booking, what is still held is let go.
+      summary: Settle a deposit
+      description: |-
+        Releases the deposit or retains part of it for reported damage. Possible once, when the booking is over or overdue. A deposit that is still held three days after the booking is released automatically.
       requestBody:
         required: true
         content:
@@ -1556,9 +1553,9 @@ paths:
     post:
       tags: [Money]
       operationId: reportDamage
-      summary: Report what is broken or missing
-      description: >-
-        By whoever had it, or the keeper.
+      summary: Report damage or loss
+      description: |-
+        Called by the resident who had the booking, or by the keeper.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1587,7 +1584,7 @@ paths:
     get:
       tags: [Money]
       operationId: listDamages
-      summary: List what was reported of a booking, oldest first
+      summary: List a booking's damage reports, oldest first
       responses:
         '200':
           description: The reports.
@@ -1605,9 +1602,9 @@ paths:
     post:
       tags: [Series]
       operationId: createSeries
-      summary: Book again and again
-      description: >-
-        The first time, and those that follow by a rule of RFC 5545 (`FREQ` of `DAILY`, `WEEKLY` or `MONTHLY`, `INTERVAL`, `COUNT` or `UNTIL`, and `BYDAY` with `WEEKLY`), by the clock on the wall, 100 at most. Each is judged by itself: what can be had is confirmed (what costs something is held, to be confirmed one by one with its payment), what cannot is named with its code. If nothing can be had, the answer is that of the first.
+      summary: Create a recurring booking series
+      description: |-
+        Books the first occurrence and those that follow from an RFC 5545 rule (`FREQ` of `DAILY`, `WEEKLY` or `MONTHLY`, `INTERVAL`, `COUNT` or `UNTIL`, and `BYDAY` with `WEEKLY`), in local time, at most 100. Each occurrence is checked separately. An available one is confirmed, or held if it has a price and must be confirmed with its own payment. An unavailable one is returned with its problem code. If none is available, the request fails with the problem of the first.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1618,7 +1615,7 @@ paths:
             example: {recurrence: 'FREQ=WEEKLY;COUNT=2', booking: {start: '2026-11-26T10:00:00Z', end: '2026-11-26T11:30:00Z', people: 4, lines: [{resourceId: 01937f40-0000-7000-8000-0000000000a1, quantity: 1}]}}
       responses:
         '201':
-          description: Booked, all or some of them.
+          description: All or some occurrences were booked.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Series'}
@@ -1639,8 +1636,8 @@ paths:
       tags: [Series]
       operationId: getSeries
       summary: Read a series
-      description: >-
-        The times that were booked, earliest first, each with its state now.
+      description: |-
+        Returns the booked occurrences, earliest first, each with its current state.
       responses:
         '200':
           description: The series.
@@ -1660,9 +1657,9 @@ paths:
     post:
       tags: [Series]
       operationId: cancelSeries
-      summary: Cancel what is left of a series
-      description: >-
-        All its times that have neither begun nor ended, in one step; the others stay as they are. What is kept of their fees can be read before; whoever names what they were shown is not surprised. Cancelled already, the answer is the same again.
+      summary: Cancel the rest of a series
+      description: |-
+        Atomically cancels all occurrences that have neither started nor ended. Read the cancellation terms first, and send the amount shown as `keptAtMost` to guard against a higher fee. Repeating the request returns the same response.
       requestBody:
         required: false
         content:
@@ -1691,12 +1688,12 @@ paths:
     get:
       tags: [Series]
       operationId: getSeriesCancellationTerms
-      summary: Say what goes back on cancelling a series
-      description: >-
-        Of the fees of all its times that have neither begun nor ended, if the caller cancelled now. A keeper who cancels keeps nothing.
+      summary: Get the cancellation terms of a series
+      description: |-
+        Returns the refund for all occurrences that have neither started nor ended, if the caller cancels now. Cancellation by a keeper refunds the full fees.
       responses:
         '200':
-          description: The terms now.
+          description: The current terms.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CancellationTerms'}
@@ -1711,9 +1708,9 @@ paths:
     post:
       tags: [Waiting]
       operationId: joinWaitingList
-      summary: Wait for a time
-      description: >-
-        When the time becomes free, it is held for whoever has waited longest: a booking in state `held`, to be confirmed within half an hour; then the next is asked. A time that is free is offered at once. Nobody waits for what they could never be offered. An agent names the resident who lets it act for them, and confirms for them what became free.
+      summary: Join the waiting list
+      description: |-
+        When the time becomes free, it is offered to the resident who has waited longest, as a booking in state `held`. If it is not confirmed within 30 minutes, it is offered to the next resident. A time that is already free is offered immediately. A request that could never be fulfilled is rejected. An agent specifies a resident who gave it a mandate, and confirms the offer for them.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1724,9 +1721,9 @@ paths:
             example: {resourceId: 01937f40-0000-7000-8000-0000000000a1, start: '2026-11-26T10:00:00Z', end: '2026-11-26T11:30:00Z'}
       responses:
         '201':
-          description: In line, or offered already.
+          description: Added to the waiting list, or already offered.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Waiting'}
@@ -1743,14 +1740,14 @@ paths:
     get:
       tags: [Waiting]
       operationId: listWaiting
-      summary: List what a resident waits for, newest first
+      summary: List a resident's waiting list entries, newest first
       parameters:
-        - {name: residentId, in: query, required: false, description: 'Whose; needed of an agent, who acts for them.', schema: {type: string, format: uuid}}
+        - {name: residentId, in: query, required: false, description: The resident whose entries are listed. Required for an agent., schema: {type: string, format: uuid}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: One page of results.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WaitingPage'}
@@ -1767,12 +1764,12 @@ paths:
     post:
       tags: [Waiting]
       operationId: leaveWaitingList
-      summary: Stop waiting
-      description: >-
-        By the resident, or an agent whom they let act for them. What has been offered is given back by cancelling the booking.
+      summary: Leave the waiting list
+      description: |-
+        Called by the resident, or by an agent with a mandate. To decline an offer, cancel the offered booking.
       responses:
         '200':
-          description: Left.
+          description: Removed from the waiting list.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Waiting'}
@@ -1791,8 +1788,8 @@ paths:
       tags: [Access]
       operationId: getAccessCode
       summary: Read a booking's access code
-      description: >-
-        Of a booking that is confirmed or in use. It opens from a quarter of an hour before the time until its end. An agent reads it once the resident has confirmed them, by a mandate of identity-service; that it did is written down.
+      description: |-
+        Available for a booking that is confirmed or in use. The code is valid from 15 minutes before the start until the end. An agent needs a mandate (from identity-service), and its access is audit-logged.
       responses:
         '200':
           description: The code.
@@ -1813,9 +1810,9 @@ paths:
     post:
       tags: [Access]
       operationId: openResource
-      summary: Open with an access code
-      description: >-
-        What the lock at the door asks. The first opening begins the booking. After five wrong codes at one door within a quarter of an hour, wrong ones are 409 `door_locked` until the quarter is over; a right one opens.
+      summary: Open a door with an access code
+      description: |-
+        Called by the door lock. The first opening starts the booking. After five wrong codes at one door within 15 minutes, further wrong codes fail with 409 `door_locked` until that period ends. A correct code still opens the door.
       requestBody:
         required: true
         content:
@@ -1845,9 +1842,9 @@ paths:
     put:
       tags: [Access]
       operationId: setOfflineCode
-      summary: Say which code a lock knows by itself
-      description: >-
-        For when its provider cannot be reached: shown with the access code of a booking whose own code the lock does not know yet, while that is valid. Change it at the lock after it has been shown.
+      summary: Set a lock's offline code
+      description: |-
+        The offline code is a fallback for when the lock provider is unavailable. It is returned with a booking's valid access code while that code has not reached the lock. Change it at the lock after it has been shown.
       requestBody:
         required: true
         content:
@@ -1855,7 +1852,7 @@ paths:
             schema: {$ref: '#/components/schemas/OfflineCode'}
             example: {code: '90412277'}
       responses:
-        '204': {description: Set.}
+        '204': {description: Saved.}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -1871,9 +1868,9 @@ paths:
     post:
       tags: [Access]
       operationId: openDoor
-      summary: Open the door from afar
-      description: >-
-        While the access code is valid, the locks of what is booked are told to open; the first opening begins the booking. A lock whose provider cannot be reached is 503 `lock_unreachable`: use the code.
+      summary: Open a door remotely
+      description: |-
+        Opens the locks of the booked resources while the access code is valid. The first opening starts the booking. If the lock provider is unavailable, the request fails with 503 `lock_unreachable`; use the code instead.
       responses:
         '200':
           description: Open.
@@ -1894,9 +1891,9 @@ paths:
     post:
       tags: [Access]
       operationId: handOut
-      summary: Hand out
-      description: >-
-        The keeper gives what was booked; the booking is in use from now. Units may be named that are given instead of those planned. Handed out already, the answer is the same again. What was handed out before it became a `no_show`, and is reported only then, was none: it is in use, costs its fee once, and does not count against the resident; a deposit that was let go is not held again.
+      summary: Hand out booked resources
+      description: |-
+        The keeper hands out the booked resources, and the booking is then in use. The request can name units that replace the planned ones. Repeating the request returns the same response. A hand-out that happened before the booking became a `no_show` but is reported later reverses the no-show: the booking is in use, its fee is charged once, and it does not count against the resident. A deposit that was already released is not held again.
       requestBody:
         required: true
         content:
@@ -1926,9 +1923,9 @@ paths:
     post:
       tags: [Access]
       operationId: takeBack
-      summary: Take back
-      description: >-
-        Units may come back one by one; with the last the booking is completed. A unit that is damaged is not booked any more until its keeper says so.
+      summary: Record the return of booked resources
+      description: |-
+        Units can be returned separately; the last one completes the booking. A damaged unit cannot be booked until the keeper changes its condition.
       requestBody:
         required: true
         content:
@@ -1937,7 +1934,7 @@ paths:
             example: {units: [{unitId: 01937f40-0000-7000-8000-0000000000b1, condition: worn, note: Cable frayed}]}
       responses:
         '200':
-          description: Taken back.
+          description: Return recorded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Booking'}
@@ -1958,12 +1955,12 @@ paths:
     get:
       tags: [Residents]
       operationId: listUnderWay
-      summary: List what a resident has under way
-      description: >-
-        Internal, role `service`; the gateway does not route it. Nobody is forgotten before these have ended: what is in use or overdue, and cells of lockers that hold something for them.
+      summary: List a resident's active bookings and holds
+      description: |-
+        Internal, role `service`; the gateway does not route it. Returns what blocks the resident's erasure: bookings that are in use or overdue, and locker cells that hold something for the resident.
       responses:
         '200':
-          description: All of it; empty when nothing is.
+          description: All active bookings and holds; empty if there are none.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/UnderWayList'}
@@ -1979,12 +1976,12 @@ paths:
     get:
       tags: [Residents]
       operationId: getResidentRecord
-      summary: Read all that is known of a resident
-      description: >-
-        Internal, role `service`; the gateway does not route it. A section for each kind of thing, for the file that residents get of themselves.
+      summary: Export a resident's data
+      description: |-
+        Internal, role `service`; the gateway does not route it. Returns one section per kind of data, for the resident's personal data export.
       responses:
         '200':
-          description: What is known; empty sections of somebody who has never been here.
+          description: The resident's data. The sections are empty for an unknown resident.
           content:
             application/json:
               schema: {type: object, additionalProperties: true}
@@ -2069,8 +2066,8 @@ components:
       example: 01937f40-0000-7000-8000-0000000000e1
   responses:
     Stale:
-      description: >-
-        The representation was edited meanwhile (`stale`); read it again.
+      description: |-
+        The resource has changed since it was read (`stale`); read it again.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2078,8 +2075,8 @@ components:
             stale:
               value: {type: 'urn:yike:problem:stale', title: "It was edited meanwhile", status: 412, code: stale}
     FacilityRefused:
-      description: >-
-        `zone_unknown`: no such time zone. `hours_invalid`: an opening begins at 24:00, or a date stands there twice. `idempotency_key_reused`.
+      description: |-
+        `zone_unknown`: the time zone does not exist. `hours_invalid`: an opening period starts at 24:00, or a date is listed twice. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2089,14 +2086,14 @@ components:
             hours_invalid:
               value: {type: 'urn:yike:problem:hours_invalid', title: "The hours are not possible", status: 422, code: hours_invalid, fields: [{field: 'hours.weekly[0]', code: hours_invalid}]}
     KeyInProgress:
-      description: The first call with this key has not ended (`idempotency_key_in_progress`).
+      description: The first request with this key is still in progress (`idempotency_key_in_progress`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first call with this key has not ended, status: 409, code: idempotency_key_in_progress}
     ResourceConflict:
-      description: >-
-        `parent_has_bookings`: the room has bookings ahead, so it cannot be divided now. `idempotency_key_in_progress`.
+      description: |-
+        `parent_has_bookings`: the room has upcoming bookings and cannot be divided. `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2104,8 +2101,8 @@ components:
             parent_has_bookings:
               value: {type: 'urn:yike:problem:parent_has_bookings', title: "The room has bookings ahead", status: 409, code: parent_has_bookings, fields: [{field: 'parentId', code: parent_has_bookings}]}
     ResourceRefused:
-      description: >-
-        `parent_unknown`: no such room here. `parent_not_a_room`: only rooms have parts, and parts are rooms. `rules_invalid`. `blackout_invalid`. `pricing_invalid`: no price, prices in another currency than the city's, or refunds of which a later one is more. `idempotency_key_reused`.
+      description: |-
+        `parent_unknown`: the parent room is not in this facility. `parent_not_a_room`: the parent and its parts must be rooms. `rules_invalid`. `blackout_invalid`. `pricing_invalid`: there is no price, a price is not in the city's currency, or a later refund tier is higher than an earlier one. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2119,8 +2116,8 @@ components:
             blackout_invalid:
               value: {type: 'urn:yike:problem:blackout_invalid', title: "It ends before it begins", status: 422, code: blackout_invalid, fields: [{field: 'blackouts[0].end', code: blackout_invalid}]}
     RulesRefused:
-      description: >-
-        `rules_invalid`: the longest time is shorter than the shortest, or no multiple of the step. `blackout_invalid`: it ends before it begins. `pricing_invalid`.
+      description: |-
+        `rules_invalid`: the maximum duration is below the minimum, or is not a multiple of the step. `blackout_invalid`: a blackout ends before it starts. `pricing_invalid`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2146,8 +2143,8 @@ components:
             not_items:
               value: {type: 'urn:yike:problem:not_items', title: "A room has no units", status: 422, code: not_items, fields: [{field: 'resourceId', code: not_items}]}
     UnitNeeded:
-      description: >-
-        `unit_needed`: without it there is no way to seat all bookings. `unit_is_out`: somebody has it.
+      description: |-
+        `unit_needed`: the unit's bookings cannot all be reassigned. `unit_is_out`: the unit is handed out.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2157,8 +2154,8 @@ components:
             unit_is_out:
               value: {type: 'urn:yike:problem:unit_is_out', title: "Somebody has it", status: 409, code: unit_is_out, fields: [{field: 'retired', code: unit_is_out}]}
     RangeRefused:
-      description: >-
-        `range_empty`: it ends before it begins. `range_too_large`: more than 100 days, or 14 where it is searched, 400 where it is exported.
+      description: |-
+        `range_empty`: the range ends before it starts. `range_too_large`: the range exceeds 100 days (14 for a search, 400 for an export).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2168,8 +2165,8 @@ components:
             range_too_large:
               value: {type: 'urn:yike:problem:range_too_large', title: "The span is too long", status: 422, code: range_too_large, fields: [{field: 'until', code: range_too_large}]}
     Taken:
-      description: >-
-        `taken`: somebody has it at that time; the next times that are free are among the fields. `idempotency_key_in_progress`.
+      description: |-
+        `taken`: the resource is already booked at that time; the next free times are in the fields. `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2177,8 +2174,8 @@ components:
             taken:
               value: {type: 'urn:yike:problem:taken', title: "Somebody has it at that time", status: 409, code: taken, fields: [{field: start, code: taken}, {field: start, code: next_free, message: '2026-11-26T12:00:00Z/2026-11-26T13:30:00Z'}]}
     ChangeConflict:
-      description: >-
-        `taken`: somebody has it at that time; the booking keeps its present time. `not_changeable`: it has ended, or begun and more than its end would change; overdue, its keeper changes that. `price_differs`: it is paid for, and would cost another amount; how much more staying longer costs, in minor units, stands among the fields as `costs_now`.
+      description: |-
+        `taken`: the resource is already booked at that time; the booking keeps its current time. `not_changeable`: the booking has ended, or has started and more than its end would change; only the keeper can change an overdue booking. `price_differs`: the booking is paid and its price would change; the extra cost of an extension, in minor units, is in the fields as `costs_now`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2190,8 +2187,8 @@ components:
             price_differs:
               value: {type: 'urn:yike:problem:price_differs', title: "It costs more", status: 409, code: price_differs, fields: [{field: payment, code: price_differs}, {field: costsAtMost, code: costs_now, message: '1000'}]}
     TimeRefused:
-      description: >-
-        `end_before_start`, also of no length. `too_short`, `too_long`, `not_on_a_step`: by the rules of the resource named. `too_soon`: before now, or within the lead time. `too_far_ahead`: beyond the horizon. `closed`: not within the opening hours. `blacked_out`: not at that time. `resource_retired`: not booked any more. `payment_method_not_offered`: there is no provider, or only the keeper takes cash. Fair use: `weekly_limit_reached`, `cooling_down` after bookings to which the resident did not come, `kept_for_a_group` until a while before; an entry of `fields` with the code `lifts_at` says until when, as its `message`.
+      description: |-
+        `end_before_start`: the end is not after the start. `too_short`, `too_long`, `not_on_a_step`: the time violates the rules of the named resource. `too_soon`: the start is in the past or within the lead time. `too_far_ahead`: the start is beyond the booking horizon. `closed`: the time is outside the opening hours. `blacked_out`: the resource is blocked at that time. `resource_retired`: the resource is retired. `payment_method_not_offered`: there is no payment provider, or a caller other than the keeper chose cash. Fair use: `weekly_limit_reached`, `cooling_down` after no-shows, `kept_for_a_group` while the time is reserved for a group; an entry of `fields` with the code `lifts_at` has the end of the restriction as its `message`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2223,8 +2220,8 @@ components:
             payment_method_not_offered:
               value: {type: 'urn:yike:problem:payment_method_not_offered', title: "Not to be paid like that", status: 422, code: payment_method_not_offered, fields: [{field: 'payment.method', code: payment_method_not_offered}]}
     BookingRefused:
-      description: >-
-        `end_before_start`, also of no length. `too_short`, `too_long`, `not_on_a_step`: by the rules of the resource named. `too_soon`: before now, or within the lead time. `too_far_ahead`: beyond the horizon. `closed`: not within the opening hours. `blacked_out`: not at that time. `resource_unknown`: no such thing, or of another facility than the first. `resource_twice`: it stands in two lines, or one of them in another. `resource_retired`: not booked any more. `quantity_too_large`: there are not so many. `too_many_people`: more than it holds. `group_required`: for certain residents only. `resident_required`, `resident_not_yours`, `consent_required`: for whom it is. `idempotency_key_reused`. Fair use: `weekly_limit_reached`, `cooling_down` after bookings to which the resident did not come, `kept_for_a_group` until a while before; an entry of `fields` with the code `lifts_at` says until when, as its `message`.
+      description: |-
+        `end_before_start`: the end is not after the start. `too_short`, `too_long`, `not_on_a_step`: the time violates the rules of the named resource. `too_soon`: the start is in the past or within the lead time. `too_far_ahead`: the start is beyond the booking horizon. `closed`: the time is outside the opening hours. `blacked_out`: the resource is blocked at that time. `resource_unknown`: the resource does not exist, or is not in the same facility as the first. `resource_twice`: a resource is in two lines, or one is a part of another. `resource_retired`: the resource is retired. `quantity_too_large`: the quantity exceeds the number of units. `too_many_people`: the number of people exceeds the capacity. `group_required`: the resource is restricted to groups. `resident_required`, `resident_not_yours`, `consent_required`: the resident or their consent is missing or not valid. `idempotency_key_reused`. Fair use: `weekly_limit_reached`, `cooling_down` after no-shows, `kept_for_a_group` while the time is reserved for a group; an entry of `fields` with the code `lifts_at` has the end of the restriction as its `message`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2270,8 +2267,8 @@ components:
             consent_required:
               value: {type: 'urn:yike:problem:consent_required', title: "The consent is missing", status: 422, code: consent_required, fields: [{field: 'consent', code: consent_required}]}
     WaitingAlready:
-      description: >-
-        `waiting_already`: for the same time of the same. `idempotency_key_in_progress`.
+      description: |-
+        `waiting_already`: the resident is already waiting for this resource and time. `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2279,8 +2276,8 @@ components:
             waiting_already:
               value: {type: 'urn:yike:problem:waiting_already', title: "You wait for that already", status: 409, code: waiting_already, fields: [{field: 'resourceId', code: waiting_already}]}
     WaitingRefused:
-      description: >-
-        `end_before_start`, also of no length. `too_short`, `too_long`, `not_on_a_step`: by the rules of the resource named. `too_soon`: before now, or within the lead time. `too_far_ahead`: beyond the horizon. `closed`: not within the opening hours. `blacked_out`: not at that time. `resource_unknown`: no such thing. `resource_retired`, `quantity_too_large`, `group_required`: they could never have it. `mandate_required`: the resident who is named does not let the caller act for them. `idempotency_key_reused`.
+      description: |-
+        `end_before_start`: the end is not after the start. `too_short`, `too_long`, `not_on_a_step`: the time violates the rules of the named resource. `too_soon`: the start is in the past or within the lead time. `too_far_ahead`: the start is beyond the booking horizon. `closed`: the time is outside the opening hours. `blacked_out`: the resource is blocked at that time. `resource_unknown`: the resource does not exist. `resource_retired`, `quantity_too_large`, `group_required`: the request could never be fulfilled. `mandate_required`: the caller has no mandate from the resident. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2312,8 +2309,8 @@ components:
             group_required:
               value: {type: 'urn:yike:problem:group_required', title: "For certain residents only", status: 422, code: group_required, fields: [{field: 'resourceId', code: group_required}]}
     NotWaiting:
-      description: >-
-        `not_waiting`: it has been offered, or you have left.
+      description: |-
+        `not_waiting`: the time was already offered, or the resident left the waiting list.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2321,8 +2318,8 @@ components:
             not_waiting:
               value: {type: 'urn:yike:problem:not_waiting', title: "It has been offered, or you have left", status: 409, code: not_waiting}
     SeriesRefused:
-      description: >-
-        `recurrence_not_understood`; `recurrence_without_end`: neither `COUNT` nor `UNTIL`; `recurrence_too_long`: more than 100 times. And all that refuses a single booking, as it refuses the first: `resource_unknown`, `too_far_ahead`, ….
+      description: |-
+        `recurrence_not_understood`; `recurrence_without_end`: the rule has neither `COUNT` nor `UNTIL`; `recurrence_too_long`: the rule has more than 100 occurrences. Any problem of a single booking can also be returned for the first occurrence: `resource_unknown`, `too_far_ahead`, ….
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2338,8 +2335,8 @@ components:
             too_far_ahead:
               value: {type: 'urn:yike:problem:too_far_ahead', title: "Too far ahead", status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
     StateConflict:
-      description: >-
-        `booking_ended`: it has ended. `booking_not_begun`: it has not begun. `booking_begun`: it has begun already.
+      description: |-
+        `booking_ended`: the booking has ended. `booking_not_begun`: the booking has not started. `booking_begun`: the booking has already started.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2351,8 +2348,8 @@ components:
             booking_begun:
               value: {type: 'urn:yike:problem:booking_begun', title: "It has begun already", status: 409, code: booking_begun}
     ConfirmConflict:
-      description: >-
-        `booking_ended`: it has ended. `booking_not_requested`: of a keeper, after another time was refused.
+      description: |-
+        `booking_ended`: the booking has ended. `booking_not_requested`: a keeper confirms after a change of time was refused.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2362,8 +2359,8 @@ components:
             booking_not_requested:
               value: {type: 'urn:yike:problem:booking_not_requested', title: "It does not wait for approval", status: 409, code: booking_not_requested}
     MandateRequired:
-      description: >-
-        `mandate_required`: the resident who is named does not let the caller act for them; `POST /v1/mandates` asks them.
+      description: |-
+        `mandate_required`: the caller has no mandate from the resident; request one with `POST /v1/mandates`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2371,8 +2368,8 @@ components:
             mandate_required:
               value: {type: 'urn:yike:problem:mandate_required', title: "The resident has not confirmed you", status: 422, code: mandate_required, fields: [{field: 'residentId', code: mandate_required}]}
     DecisionConflict:
-      description: >-
-        `booking_not_requested`: nobody has asked for approval, or it is decided. `booking_ended`: it has ended.
+      description: |-
+        `booking_not_requested`: approval was not requested, or is already decided. `booking_ended`: the booking has ended.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2382,8 +2379,8 @@ components:
             booking_ended:
               value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
     PaymentRefused:
-      description: >-
-        `payment_required`: it costs something. `payment_method_not_offered`: there is no provider, or only the keeper takes cash.
+      description: |-
+        `payment_required`: the booking has a price. `payment_method_not_offered`: there is no payment provider, or a caller other than the keeper chose cash.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2393,8 +2390,8 @@ components:
             payment_method_not_offered:
               value: {type: 'urn:yike:problem:payment_method_not_offered', title: "Not to be paid like that", status: 422, code: payment_method_not_offered, fields: [{field: 'payment.method', code: payment_method_not_offered}]}
     CancelConflict:
-      description: >-
-        `booking_begun`: something of it has not come back. `booking_ended`: it has ended. `terms_changed`: more of the fee would be kept than `keptAtMost`; how much now, in minor units, stands among the fields as `kept_now`.
+      description: |-
+        `booking_begun`: some units have not been returned. `booking_ended`: the booking has ended. `terms_changed`: the cancellation fee exceeds `keptAtMost`; the current fee, in minor units, is in the fields as `kept_now`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2406,8 +2403,8 @@ components:
             terms_changed:
               value: {type: 'urn:yike:problem:terms_changed', title: "More would be kept", status: 409, code: terms_changed, fields: [{field: 'keptAtMost', code: terms_changed}, {field: keptAtMost, code: kept_now, message: '2000'}]}
     SeriesCancelConflict:
-      description: >-
-        `terms_changed`: more of the fees would be kept than `keptAtMost`; how much now, in minor units, stands among the fields as `kept_now`.
+      description: |-
+        `terms_changed`: the cancellation fees exceed `keptAtMost`; the current total, in minor units, is in the fields as `kept_now`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2415,8 +2412,8 @@ components:
             terms_changed:
               value: {type: 'urn:yike:problem:terms_changed', title: "More would be kept", status: 409, code: terms_changed, fields: [{field: 'keptAtMost', code: terms_changed}, {field: keptAtMost, code: kept_now, message: '2000'}]}
     TermsConflict:
-      description: >-
-        `booking_begun`: something of it has not come back. `booking_ended`: it has ended.
+      description: |-
+        `booking_begun`: some units have not been returned. `booking_ended`: the booking has ended.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2426,8 +2423,8 @@ components:
             booking_ended:
               value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
     DepositConflict:
-      description: >-
-        `booking_not_over`: neither over nor overdue. `deposit_not_held`: there is none, or it is settled.
+      description: |-
+        `booking_not_over`: the booking is neither over nor overdue. `deposit_not_held`: there is no deposit, or it is already settled.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2437,8 +2434,8 @@ components:
             deposit_not_held:
               value: {type: 'urn:yike:problem:deposit_not_held', title: "There is none, or it is settled", status: 409, code: deposit_not_held}
     DepositRefused:
-      description: >-
-        `keep_too_large`: more than is held, or another currency. `damage_unknown`: a part is kept for a damage that was reported of this booking.
+      description: |-
+        `keep_too_large`: the amount exceeds the deposit, or is in another currency. `damage_unknown`: retaining an amount requires a damage report of this booking.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2448,8 +2445,8 @@ components:
             damage_unknown:
               value: {type: 'urn:yike:problem:damage_unknown', title: "A part is kept for a damage of this booking", status: 422, code: damage_unknown, fields: [{field: 'damageId', code: damage_unknown}]}
     DamageRefused:
-      description: >-
-        `unit_unknown`: the booking never had it. `idempotency_key_reused`.
+      description: |-
+        `unit_unknown`: the unit was never part of the booking. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2457,8 +2454,8 @@ components:
             unit_unknown:
               value: {type: 'urn:yike:problem:unit_unknown', title: "It is not of this booking", status: 422, code: unit_unknown, fields: [{field: 'unitId', code: unit_unknown}]}
     MedicineRefused:
-      description: >-
-        `prescription_required`: only what needs none is given out here. `idempotency_key_reused`.
+      description: |-
+        `prescription_required`: only over-the-counter medicines are accepted. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2475,8 +2472,8 @@ components:
             lot_code_taken:
               value: {type: 'urn:yike:problem:lot_code_taken', title: "Another lot has this number", status: 409, code: lot_code_taken, fields: [{field: 'code', code: lot_code_taken}]}
     LotRefused:
-      description: >-
-        `lot_expired`: it does not go out any more. `idempotency_key_reused`.
+      description: |-
+        `lot_expired`: the lot has expired. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2484,8 +2481,8 @@ components:
             lot_expired:
               value: {type: 'urn:yike:problem:lot_expired', title: "It does not go out any more", status: 422, code: lot_expired, fields: [{field: 'expiresOn', code: lot_expired}]}
     DispenseConflict:
-      description: >-
-        `out_of_stock`: there are not so many that are neither expired nor recalled. `medicine_retired`. `idempotency_key_in_progress`.
+      description: |-
+        `out_of_stock`: there is not enough stock that is neither expired nor recalled. `medicine_retired`. `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2495,8 +2492,8 @@ components:
             medicine_retired:
               value: {type: 'urn:yike:problem:medicine_retired', title: "It is not given out any more", status: 409, code: medicine_retired}
     DispenseRefused:
-      description: >-
-        `code_wrong`: it is nobody's code now. `resident_required`: neither a code nor a resident. `person_limit_reached`: as many as one may have on a day. `day_limit_reached`: as many as are given out on a day. An entry of `fields` with the code `lifts_at` says until when, as its `message`. `idempotency_key_reused`.
+      description: |-
+        `code_wrong`: the code is wrong or expired. `resident_required`: the request has neither a code nor a resident. `person_limit_reached`: the resident's daily limit is reached. `day_limit_reached`: the medicine's total daily limit is reached. An entry of `fields` with the code `lifts_at` has the end of the restriction as its `message`. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2510,8 +2507,8 @@ components:
             day_limit_reached:
               value: {type: 'urn:yike:problem:day_limit_reached', title: "As many as are given out today", status: 422, code: day_limit_reached, fields: [{field: 'quantity', code: day_limit_reached}]}
     CalendarRefused:
-      description: >-
-        `resource_unknown`: no such thing at the keeper's facilities. `resident_required`: it is not clear whose. `idempotency_key_reused`.
+      description: |-
+        `resource_unknown`: the resource is not at one of the keeper's facilities. `resident_required`: the resident cannot be determined. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2521,8 +2518,8 @@ components:
             resident_required:
               value: {type: 'urn:yike:problem:resident_required', title: "It is not clear for whom", status: 422, code: resident_required, fields: [{field: 'resourceId', code: resident_required}]}
     LockRefused:
-      description: >-
-        `no_lock`: the resource has none at a provider.
+      description: |-
+        `no_lock`: the resource has no lock at a lock provider.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2530,8 +2527,8 @@ components:
             no_lock:
               value: {type: 'urn:yike:problem:no_lock', title: "It has no lock", status: 422, code: no_lock, fields: [{field: 'resourceId', code: no_lock}]}
     CellConflict:
-      description: >-
-        `cell_label_taken`: another cell of the facility has it on its door. `idempotency_key_in_progress`.
+      description: |-
+        `cell_label_taken`: another cell of the facility has this label. `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2548,8 +2545,8 @@ components:
             idempotency_key_reused:
               value: {type: 'urn:yike:problem:idempotency_key_reused', title: "The key was used for something else", status: 422, code: idempotency_key_reused, fields: [{field: 'Idempotency-Key', code: idempotency_key_reused}]}
     CellsFull:
-      description: >-
-        `cells_full`: no cell that is large enough is free; other lockers that have one are among the fields with the code `alternative`, their id as `message`. `too_many_parcels`: a resident sends three at a time. `idempotency_key_in_progress`.
+      description: |-
+        `cells_full`: no large enough cell is free; lockers that have one are in the fields with the code `alternative` and their ID as `message`. `too_many_parcels`: a resident can have three outgoing parcels at a time. `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2559,8 +2556,8 @@ components:
             cells_full:
               value: {type: 'urn:yike:problem:cells_full', title: "No cell is free", status: 409, code: cells_full, fields: [{field: 'size', code: cells_full}, {field: facilityId, code: alternative, message: 01937f40-0000-7000-8000-0000000000f2}]}
     ParcelRefused:
-      description: >-
-        `locker_unknown`: no such facility, or one without cells. `fleet_required`, `fleet_unknown`: whose parcel it is, if the caller has several, and one of theirs. `idempotency_key_reused`.
+      description: |-
+        `locker_unknown`: the facility does not exist or has no cells. `fleet_required`, `fleet_unknown`: a caller with several fleets must specify one of its own. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2572,10 +2569,10 @@ components:
             fleet_required:
               value: {type: 'urn:yike:problem:fleet_required', title: "Which of your fleets", status: 422, code: fleet_required, fields: [{field: 'fleetId', code: fleet_required}]}
     CellDoorLocked:
-      description: >-
-        `door_locked`: too many wrong codes. Name your `cell`, or read your code again, and it opens. `idempotency_key_in_progress`.
+      description: |-
+        `door_locked`: too many wrong codes. To open the cell, send `cell` or read the code again. `idempotency_key_in_progress`.
       headers:
-        Retry-After: {schema: {type: integer}, description: Seconds.}
+        Retry-After: {schema: {type: integer}, description: Seconds to wait before retrying.}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2583,8 +2580,8 @@ components:
             door_locked:
               value: {type: 'urn:yike:problem:door_locked', title: "Too many wrong codes", status: 409, code: door_locked}
     CellCodeWrong:
-      description: >-
-        `code_wrong`: it opens nothing here now. `cell_unknown`: no cell has that label. `idempotency_key_reused`.
+      description: |-
+        `code_wrong`: the code is not currently valid at this locker. `cell_unknown`: no cell has that label. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2594,8 +2591,8 @@ components:
             cell_unknown:
               value: {type: 'urn:yike:problem:cell_unknown', title: "No cell here has this on its door", status: 422, code: cell_unknown, fields: [{field: 'cell', code: cell_unknown}]}
     NoCellCode:
-      description: >-
-        `no_cell_code`: as things stand, there is nothing for the caller to open.
+      description: |-
+        `no_cell_code`: the caller has no code in the hold's current state.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2603,8 +2600,8 @@ components:
             no_cell_code:
               value: {type: 'urn:yike:problem:no_cell_code', title: "There is no code for you now", status: 409, code: no_cell_code}
     CellOpenConflict:
-      description: >-
-        `no_cell_code`: as things stand, there is nothing for the caller to open. `no_lock`: the cell has none at a provider. `lock_refuses`: the provider does not open it.
+      description: |-
+        `no_cell_code`: the caller has no code in the hold's current state. `no_lock`: the cell has no lock at a lock provider. `lock_refuses`: the provider refused to open the lock.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2616,8 +2613,8 @@ components:
             lock_refuses:
               value: {type: 'urn:yike:problem:lock_refuses', title: "The lock does not open", status: 409, code: lock_refuses}
     CellNotHeld:
-      description: >-
-        `cell_not_held`: something lies in it, or it is over.
+      description: |-
+        `cell_not_held`: the cell is occupied, or the hold has ended.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2625,8 +2622,8 @@ components:
             cell_not_held:
               value: {type: 'urn:yike:problem:cell_not_held', title: "It does not wait for anything", status: 409, code: cell_not_held}
     CellCollectConflict:
-      description: >-
-        `cell_hold_ended`: it is over. `too_many_collectors`: ten at most.
+      description: |-
+        `cell_hold_ended`: the hold has ended. `too_many_collectors`: a hold has at most ten collectors.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2636,8 +2633,8 @@ components:
             too_many_collectors:
               value: {type: 'urn:yike:problem:too_many_collectors', title: "Ten at most", status: 409, code: too_many_collectors, fields: [{field: 'residentId', code: too_many_collectors}]}
     OpenConflict:
-      description: >-
-        `no_access_code`: the booking is neither confirmed nor in use, or it is not its time. `no_lock`: nothing of it has a lock at a provider. `lock_refuses`: the provider does not open it.
+      description: |-
+        `no_access_code`: the booking is neither confirmed nor in use, or its code is not valid at this time. `no_lock`: no booked resource has a lock at a lock provider. `lock_refuses`: the provider refused to open the lock.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2649,8 +2646,8 @@ components:
             lock_refuses:
               value: {type: 'urn:yike:problem:lock_refuses', title: "The lock does not open", status: 409, code: lock_refuses}
     NoCode:
-      description: >-
-        `no_access_code`: the booking is neither confirmed nor in use. `mandate_required`: the resident has not confirmed the agent who asks; `POST /v1/mandates` asks them.
+      description: |-
+        `no_access_code`: the booking is neither confirmed nor in use. `mandate_required`: the agent has no mandate from the resident; request one with `POST /v1/mandates`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2660,10 +2657,10 @@ components:
             mandate_required:
               value: {type: 'urn:yike:problem:mandate_required', title: "The resident has not confirmed you", status: 409, code: mandate_required}
     DoorLocked:
-      description: >-
-        `door_locked`: too many wrong codes, and this is another one.
+      description: |-
+        `door_locked`: the code is wrong, and the limit of wrong codes is reached.
       headers:
-        Retry-After: {schema: {type: integer}, description: Seconds.}
+        Retry-After: {schema: {type: integer}, description: Seconds to wait before retrying.}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2671,8 +2668,8 @@ components:
             door_locked:
               value: {type: 'urn:yike:problem:door_locked', title: "Too many wrong codes", status: 409, code: door_locked}
     CodeWrong:
-      description: >-
-        `code_wrong`: no booking of this has such a code now.
+      description: |-
+        `code_wrong`: the code is not currently valid for any booking of this resource.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2680,8 +2677,8 @@ components:
             code_wrong:
               value: {type: 'urn:yike:problem:code_wrong', title: "The code does not open this now", status: 422, code: code_wrong, fields: [{field: 'code', code: code_wrong}]}
     HandOutConflict:
-      description: >-
-        `booking_ended`, `booking_not_confirmed`: only a confirmed booking is handed out, or one that was at `happenedAt`. `booking_begun`: with other units. `too_early`: more than an hour before its time. `unit_is_out`: somebody still has a unit. `unit_needed`: another booking needs that unit, and no other is left for it.
+      description: |-
+        `booking_ended`, `booking_not_confirmed`: the booking must be confirmed, now or at `happenedAt`. `booking_begun`: it was already handed out with other units. `too_early`: the booking starts in more than an hour. `unit_is_out`: a unit has not been returned yet. `unit_needed`: another booking needs that unit and cannot be reassigned.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2695,8 +2692,8 @@ components:
             unit_needed:
               value: {type: 'urn:yike:problem:unit_needed', title: "Another booking needs it", status: 409, code: unit_needed, fields: [{field: 'units', code: unit_needed}]}
     UnitUnknown:
-      description: >-
-        `unit_unknown`: no unit that this booking could have, or one that it does not have. `happened_at_invalid`: it cannot have been done then. `payment_required`: the booking is still to be paid at the counter (hand-out only).
+      description: |-
+        `unit_unknown`: the unit cannot be assigned to this booking, or is not part of it. `happened_at_invalid`: the reported time is not valid. `payment_required`: the booking is still to be paid at the counter (hand-out only).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2711,7 +2708,7 @@ components:
     ClockTime:
       type: string
       pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$'
-      description: Local time in the facility's zone. An opening that does not end later than it begins ends on the next day.
+      description: Local time in the facility's time zone. If an opening period's end is not after its start, it ends on the next day.
       example: '08:00'
     WeeklyOpening:
       type: object
@@ -2738,7 +2735,7 @@ components:
         openings:
           type: array
           maxItems: 12
-          description: Instead of the weekly ones; none is a closing day.
+          description: Replaces the weekly opening periods. An empty list means closed all day.
           items: {$ref: '#/components/schemas/DayOpening'}
     Hours:
       type: object
@@ -2761,26 +2758,26 @@ components:
         name: {type: string, minLength: 1, maxLength: 120}
         address: {type: string, minLength: 1, maxLength: 300}
         location: {$ref: '#/components/schemas/GeoPoint'}
-        zone: {type: string, minLength: 3, maxLength: 60, description: IANA name of the time zone of all rules., example: Asia/Shanghai}
+        zone: {type: string, minLength: 3, maxLength: 60, description: IANA time zone in which all rules apply., example: Asia/Shanghai}
         hours: {$ref: '#/components/schemas/Hours'}
         fairUse: {$ref: '#/components/schemas/FairUse'}
-        retired: {type: boolean, default: false, description: 'It is closed for good: nothing of it is booked, held or given out any more, and what is under way ends as it would.'}
+        retired: {type: boolean, default: false, description: 'Whether the facility is permanently closed. It then accepts no new bookings, holds or dispensings; those in progress finish normally. Default: false.'}
     FairUse:
       type: object
       additionalProperties: false
-      description: What one resident may have at the facility.
+      description: Limits per resident at the facility.
       properties:
-        perWeek: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Bookings that begin in one week, Monday to Sunday.'}
+        perWeek: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Maximum number of bookings that start in one week, Monday to Sunday.'}
         coolDown: {$ref: '#/components/schemas/CoolDown'}
     CoolDown:
       type: object
       additionalProperties: false
-      description: Who did not come so often within so many days cannot book for so many days after the last time.
+      description: After `noShows` no-shows within `withinDays` days, the resident cannot book for `days` days from the last no-show.
       required: [noShows, withinDays, days]
       properties:
-        noShows: {type: integer, format: int32, minimum: 1, maximum: 100}
-        withinDays: {type: integer, format: int32, minimum: 1, maximum: 400}
-        days: {type: integer, format: int32, minimum: 1, maximum: 400}
+        noShows: {type: integer, format: int32, minimum: 1, maximum: 100, description: Number of no-shows that triggers the restriction.}
+        withinDays: {type: integer, format: int32, minimum: 1, maximum: 400, description: 'Period in which no-shows are counted, in days.'}
+        days: {type: integer, format: int32, minimum: 1, maximum: 400, description: 'Length of the restriction, in days.'}
     Facility:
       type: object
       required: [facilityId, name, location, zone, hours, createdAt]
@@ -2813,35 +2810,35 @@ components:
       properties:
         residentId: {type: string, format: uuid}
         groups: {type: array, items: {$ref: '#/components/schemas/Group'}}
-    ResourceKind: {type: string, enum: [room, items], description: '`items`: several units alike, each with a code and a condition.'}
+    ResourceKind: {type: string, enum: [room, items], description: '`items`: several identical units, each with a code and a condition.'}
     Rules:
       type: object
       additionalProperties: false
       required: [stepMinutes, minMinutes, maxMinutes]
       properties:
-        stepMinutes: {type: integer, format: int32, minimum: 5, maximum: 1440, description: 'Bookings begin on a step from midnight on, and last a number of steps.'}
-        minMinutes: {type: integer, format: int32, minimum: 5, maximum: 43200}
-        maxMinutes: {type: integer, format: int32, minimum: 5, maximum: 43200}
-        leadMinutes: {type: integer, format: int32, minimum: 0, maximum: 43200, default: 0, description: How long before it begins it must be booked.}
-        horizonDays: {type: integer, format: int32, minimum: 1, maximum: 400, default: 60, description: How far ahead it may begin.}
-        bufferBeforeMinutes: {type: integer, format: int32, minimum: 0, maximum: 1440, default: 0}
-        bufferAfterMinutes: {type: integer, format: int32, minimum: 0, maximum: 1440, default: 0}
-        noShowMinutes: {type: integer, format: int32, minimum: 5, maximum: 1440, default: 30, description: 'Not begun so long after its start, a booking is over.'}
-        capacity: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 10000, description: People at once.}
-        groups: {type: array, maxItems: 20, description: Only for residents of one of these; for all if empty., items: {$ref: '#/components/schemas/Group'}}
-        perWeek: {type: integer, format: int32, minimum: 1, maximum: 1000, description: Bookings of one resident that begin in one week.}
+        stepMinutes: {type: integer, format: int32, minimum: 5, maximum: 1440, description: 'Slot length in minutes. Bookings start at a multiple of it from midnight, and last a multiple of it.'}
+        minMinutes: {type: integer, format: int32, minimum: 5, maximum: 43200, description: 'Minimum duration of a booking, in minutes.'}
+        maxMinutes: {type: integer, format: int32, minimum: 5, maximum: 43200, description: 'Maximum duration of a booking, in minutes.'}
+        leadMinutes: {type: integer, format: int32, minimum: 0, maximum: 43200, default: 0, description: 'Minimum time between booking and start, in minutes. Default: 0.'}
+        horizonDays: {type: integer, format: int32, minimum: 1, maximum: 400, default: 60, description: 'How far ahead a booking may start, in days. Default: 60.'}
+        bufferBeforeMinutes: {type: integer, format: int32, minimum: 0, maximum: 1440, default: 0, description: 'Minutes blocked before each booking. Default: 0.'}
+        bufferAfterMinutes: {type: integer, format: int32, minimum: 0, maximum: 1440, default: 0, description: 'Minutes blocked after each booking. Default: 0.'}
+        noShowMinutes: {type: integer, format: int32, minimum: 5, maximum: 1440, default: 30, description: 'Minutes after its start at which an unused booking becomes a no-show. Default: 30.'}
+        capacity: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 10000, description: 'Maximum number of people at the same time. Default: 10000.'}
+        groups: {type: array, maxItems: 20, description: 'Groups whose members may book. If empty, all residents may book.', items: {$ref: '#/components/schemas/Group'}}
+        perWeek: {type: integer, format: int32, minimum: 1, maximum: 1000, description: Maximum number of bookings per resident that start in one week.}
         kept: {$ref: '#/components/schemas/Kept'}
-        approvalHours: {type: integer, format: int32, minimum: 1, maximum: 720, description: 'The keeper decides about each booking within so many hours, and before it begins; silence is a refusal. Without it, nobody is asked.'}
-        overnight: {type: boolean, default: false, description: 'It may be kept while the facility is closed: a booking begins and ends while it is open.'}
+        approvalHours: {type: integer, format: int32, minimum: 1, maximum: 720, description: 'Hours within which the keeper must approve a booking, at the latest by its start. An undecided booking is refused. Default: no approval is required.'}
+        overnight: {type: boolean, default: false, description: 'Whether the resource may be kept while the facility is closed. A booking must still start and end while it is open. Default: false.'}
     Kept:
       type: object
       additionalProperties: false
-      description: A share of each day is for a group, until so many hours before a booking would begin.
+      description: Reserves `percent` of each day for `group`, until `untilHoursBefore` hours before a booking would start.
       required: [group, percent, untilHoursBefore]
       properties:
         group: {$ref: '#/components/schemas/Group'}
-        percent: {type: integer, format: int32, minimum: 1, maximum: 100}
-        untilHoursBefore: {type: integer, format: int32, minimum: 1, maximum: 720}
+        percent: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'Reserved share of each day, in percent.'}
+        untilHoursBefore: {type: integer, format: int32, minimum: 1, maximum: 720, description: Hours before a booking's start at which the reservation ends.}
     Feature: {type: string, minLength: 1, maxLength: 40, pattern: '^[a-z][a-z0-9_]*$', example: step_free}
     PhotoReference: {type: string, minLength: 1, maxLength: 200, pattern: '^[^\x00-\x1F]*$'}
     NewResource:
@@ -2850,13 +2847,13 @@ components:
       required: [kind, name, rules]
       properties:
         kind: {$ref: '#/components/schemas/ResourceKind'}
-        parentId: {type: string, format: uuid, description: The room that this is a part of.}
+        parentId: {type: string, format: uuid, description: The room that this room is a part of.}
         name: {type: string, minLength: 1, maxLength: 120}
-        features: {type: array, maxItems: 40, description: 'What it has, and for whom it is accessible.', items: {$ref: '#/components/schemas/Feature'}}
+        features: {type: array, maxItems: 40, description: Equipment and accessibility features., items: {$ref: '#/components/schemas/Feature'}}
         photos: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/PhotoReference'}}
-        photoIds: {type: array, maxItems: 10, description: 'Of photos that were uploaded with `POST /v1/photos`.', items: {type: string, format: uuid}}
+        photoIds: {type: array, maxItems: 10, description: IDs of photos uploaded with `POST /v1/photos`., items: {type: string, format: uuid}}
         rules: {$ref: '#/components/schemas/Rules'}
-        blackouts: {type: array, maxItems: 100, description: When it cannot be had., items: {$ref: '#/components/schemas/TimeWindow'}}
+        blackouts: {type: array, maxItems: 100, description: Periods in which the resource cannot be booked., items: {$ref: '#/components/schemas/TimeWindow'}}
         pricing: {$ref: '#/components/schemas/Pricing'}
         lockId: {$ref: '#/components/schemas/LockId'}
     ResourceEdit:
@@ -2867,7 +2864,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 120}
         features: {type: array, maxItems: 40, items: {$ref: '#/components/schemas/Feature'}}
         photos: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/PhotoReference'}}
-        photoIds: {type: array, maxItems: 10, description: 'Of photos that were uploaded with `POST /v1/photos`.', items: {type: string, format: uuid}}
+        photoIds: {type: array, maxItems: 10, description: IDs of photos uploaded with `POST /v1/photos`., items: {type: string, format: uuid}}
         rules: {$ref: '#/components/schemas/Rules'}
         blackouts: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/TimeWindow'}}
         pricing: {$ref: '#/components/schemas/Pricing'}
@@ -2890,8 +2887,8 @@ components:
         pricing: {$ref: '#/components/schemas/Pricing'}
         lockId: {$ref: '#/components/schemas/LockId'}
         retired: {type: boolean}
-        units: {type: array, description: Of items., items: {$ref: '#/components/schemas/Unit'}}
-        parts: {type: array, description: 'Rooms in this room, one below.', items: {type: string, format: uuid}}
+        units: {type: array, description: The units of an item resource., items: {$ref: '#/components/schemas/Unit'}}
+        parts: {type: array, description: The rooms that are direct parts of this room., items: {type: string, format: uuid}}
         createdAt: {type: string, format: date-time}
     ResourceList:
       type: object
@@ -2904,7 +2901,7 @@ components:
       additionalProperties: false
       required: [code]
       properties:
-        code: {type: string, minLength: 1, maxLength: 60, pattern: '^[^\x00-\x1F]*$', description: As on its label.}
+        code: {type: string, minLength: 1, maxLength: 60, pattern: '^[^\x00-\x1F]*$', description: The code on the unit's label.}
         condition: {$ref: '#/components/schemas/Condition'}
     UnitEdit:
       type: object
@@ -2929,37 +2926,37 @@ components:
         resourceId: {type: string, format: uuid}
         zone: {type: string}
         free: {type: array, items: {$ref: '#/components/schemas/TimeWindow'}}
-    BookingState: {type: string, enum: [held, requested, confirmed, in_use, completed, expired, refused, cancelled, no_show, overdue], description: '`requested`: confirmed by the resident, and the keeper has to approve.'}
+    BookingState: {type: string, enum: [held, requested, confirmed, in_use, completed, expired, refused, cancelled, no_show, overdue], description: '`requested`: confirmed by the resident and awaiting the keeper''s approval.'}
     NewLine:
       type: object
       additionalProperties: false
       required: [resourceId]
       properties:
         resourceId: {type: string, format: uuid}
-        quantity: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1, description: Of items.}
+        quantity: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1, description: 'The units of an item resource. Default: 1.'}
     Consent:
       type: object
       additionalProperties: false
       required: [by, at]
       properties:
-        by: {type: string, enum: [phone, in_person, in_writing], description: How the resident agreed.}
+        by: {type: string, enum: [phone, in_person, in_writing], description: How the resident gave consent.}
         at: {type: string, format: date-time}
     NewBooking:
       type: object
       additionalProperties: false
       required: [start, end, lines]
       properties:
-        residentId: {type: string, format: uuid, description: For whom; needed of a keeper or an agent.}
-        residentName: {type: string, minLength: 1, maxLength: 120, pattern: '^[^\x00-\x1F]*$', description: 'Who comes, for the keeper to call them.'}
+        residentId: {type: string, format: uuid, description: The resident that the booking is for. Required for a keeper or an agent.}
+        residentName: {type: string, minLength: 1, maxLength: 120, pattern: '^[^\x00-\x1F]*$', description: The name by which the keeper can address the resident.}
         consent: {$ref: '#/components/schemas/Consent'}
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
-        people: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 1}
+        people: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 1, description: 'Number of people. Default: 1.'}
         lines: {type: array, minItems: 1, maxItems: 20, items: {$ref: '#/components/schemas/NewLine'}}
     Price:
       type: object
       additionalProperties: false
-      description: An amount in minor units (fen for CNY), not below zero.
+      description: A non-negative amount in minor units (fen for CNY).
       required: [amount, currency]
       properties:
         amount: {type: integer, format: int64, minimum: 0, maximum: 100000000}
@@ -2970,17 +2967,17 @@ components:
       additionalProperties: false
       required: [untilHoursBefore, percent]
       properties:
-        untilHoursBefore: {type: integer, format: int32, minimum: 0, maximum: 8760}
-        percent: {type: integer, format: int32, minimum: 0, maximum: 100}
+        untilHoursBefore: {type: integer, format: int32, minimum: 0, maximum: 8760, description: The tier applies until this many hours before the start.}
+        percent: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Refunded share of the fee, in percent.'}
     Pricing:
       type: object
       additionalProperties: false
-      description: What one of it costs, in the city's currency; without it, nothing.
+      description: Prices per room or unit, in the city's currency. A resource without pricing is free.
       properties:
         perBooking: {$ref: '#/components/schemas/Price'}
         perHour: {$ref: '#/components/schemas/Price'}
         deposit: {$ref: '#/components/schemas/Price'}
-        refunds: {type: array, maxItems: 10, description: 'So much of the fee goes back on cancelling until so long before; later than the last, nothing. Without any, all of it goes back.', items: {$ref: '#/components/schemas/RefundTier'}}
+        refunds: {type: array, maxItems: 10, description: 'Refund tiers: `percent` of the fee is refunded on cancellation until `untilHoursBefore` hours before the start. Nothing is refunded after the last tier. Without tiers, the full fee is refunded.', items: {$ref: '#/components/schemas/RefundTier'}}
     PaymentMethod: {type: string, enum: [provider, cash]}
     Payment:
       x-name: BookingPaymentMeans
@@ -2989,7 +2986,7 @@ components:
       required: [method]
       properties:
         method: {$ref: '#/components/schemas/PaymentMethod'}
-        token: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]*$', description: What the wallet or card gave to pay with.}
+        token: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]*$', description: Payment token from the wallet or card.}
     BookingServices:
       type: object
       required: [rooms, tools, medicine, lockers]
@@ -3016,7 +3013,7 @@ components:
         refund: {$ref: '#/components/schemas/Price'}
         kept: {$ref: '#/components/schemas/Price'}
         deposit: {$ref: '#/components/schemas/Price'}
-        changesAt: {type: string, format: date-time, description: 'From then on, less goes back. Absent if nothing changes before it begins.'}
+        changesAt: {type: string, format: date-time, description: Time at which the refund next decreases. Absent if it does not change before the start.}
     Charges:
       type: object
       required: [fee, deposit]
@@ -3025,7 +3022,7 @@ components:
         deposit: {$ref: '#/components/schemas/Price'}
     BookingPayment:
       type: object
-      description: '`authorised`: held. `capturing`, `captured`: as much of it as `taken` says. `capture_refused`: the provider does not pay what it held. `releasing`, `released`: let go.'
+      description: '`authorised`: the amount is held. `capturing`, `captured`: the amount in `taken` is charged. `capture_refused`: the provider refused to capture the held amount. `releasing`, `released`: the hold is released.'
       required: [purpose, method, amount, state]
       properties:
         purpose: {type: string, enum: [fee, deposit]}
@@ -3033,7 +3030,7 @@ components:
         amount: {$ref: '#/components/schemas/Price'}
         state: {type: string, enum: [pending, authorised, refused, capturing, captured, capture_refused, releasing, released]}
         taken: {$ref: '#/components/schemas/Price'}
-        until: {type: string, format: date-time, description: 'Of a booking that is kept longer: when it ends, once this is held.'}
+        until: {type: string, format: date-time, description: 'For an extension: the booking''s new end, which applies once this payment is authorised.'}
     DepositSettlement:
       type: object
       additionalProperties: false
@@ -3049,7 +3046,7 @@ components:
         unitId: {type: string, format: uuid}
         description: {type: string, minLength: 1, maxLength: 1000, pattern: '^[^\x00]*$'}
         photo: {$ref: '#/components/schemas/PhotoReference'}
-        photoIds: {type: array, maxItems: 10, description: 'Of photos that were uploaded with `POST /v1/photos`.', items: {type: string, format: uuid}}
+        photoIds: {type: array, maxItems: 10, description: IDs of photos uploaded with `POST /v1/photos`., items: {type: string, format: uuid}}
     Damage:
       type: object
       required: [damageId, bookingId, description, reportedAt]
@@ -3073,9 +3070,9 @@ components:
       required: [name, overTheCounter, perPersonPerDay]
       properties:
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^[^\x00-\x1F]*$'}
-        overTheCounter: {type: boolean, description: 'That it needs no prescription.'}
-        perPersonPerDay: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Pieces for one resident on one day, by the facility''s calendar.'}
-        perDay: {type: integer, format: int32, minimum: 1, maximum: 100000, description: Pieces for all on one day.}
+        overTheCounter: {type: boolean, description: Confirms that the medicine needs no prescription.}
+        perPersonPerDay: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Maximum pieces per resident per calendar day, in the facility''s time zone.'}
+        perDay: {type: integer, format: int32, minimum: 1, maximum: 100000, description: Maximum pieces per day for all residents together.}
     MedicineEdit:
       type: object
       additionalProperties: false
@@ -3095,8 +3092,8 @@ components:
         perPersonPerDay: {type: integer, format: int32}
         perDay: {type: integer, format: int32}
         retired: {type: boolean}
-        available: {type: integer, format: int32, description: Pieces that are neither expired nor recalled.}
-        nextExpiry: {type: string, format: date, description: Of what goes out first.}
+        available: {type: integer, format: int32, description: Number of pieces that are neither expired nor recalled.}
+        nextExpiry: {type: string, format: date, description: Expiry date of the lot that is dispensed next.}
         createdAt: {type: string, format: date-time}
     MedicineList:
       type: object
@@ -3108,9 +3105,9 @@ components:
       additionalProperties: false
       required: [code, expiresOn, quantity]
       properties:
-        code: {type: string, minLength: 1, maxLength: 60, pattern: '^[^\x00-\x1F]*$', description: As on the package.}
+        code: {type: string, minLength: 1, maxLength: 60, pattern: '^[^\x00-\x1F]*$', description: The lot number on the package.}
         expiresOn: {type: string, format: date}
-        quantity: {type: integer, format: int32, minimum: 1, maximum: 100000, description: Pieces.}
+        quantity: {type: integer, format: int32, minimum: 1, maximum: 100000, description: Number of pieces.}
     LotRecall:
       type: object
       additionalProperties: false
@@ -3125,9 +3122,9 @@ components:
         medicineId: {type: string, format: uuid}
         code: {type: string}
         expiresOn: {type: string, format: date}
-        received: {type: integer, format: int32}
-        remaining: {type: integer, format: int32}
-        recalled: {type: string, description: Why nothing of it goes out any more.}
+        received: {type: integer, format: int32, description: Number of pieces received.}
+        remaining: {type: integer, format: int32, description: Number of pieces left.}
+        recalled: {type: string, description: 'Reason for the recall, if the lot is recalled.'}
     LotList:
       type: object
       required: [items]
@@ -3138,8 +3135,8 @@ components:
       additionalProperties: false
       required: [quantity]
       properties:
-        residentId: {type: string, format: uuid, description: 'For whom, if there is no `code`.'}
-        code: {type: string, minLength: 6, maxLength: 6, pattern: '^[0-9]{6}$', description: That the resident has for this.}
+        residentId: {type: string, format: uuid, description: 'The receiving resident, if no `code` is given.'}
+        code: {type: string, minLength: 6, maxLength: 6, pattern: '^[0-9]{6}$', description: The resident's medicine box code.}
         quantity: {type: integer, format: int32, minimum: 1, maximum: 1000}
     MedicineCode:
       type: object
@@ -3163,7 +3160,7 @@ components:
         medicineName: {type: string}
         residentId: {type: string, format: uuid}
         quantity: {type: integer, format: int32}
-        parts: {type: array, items: {$ref: '#/components/schemas/DispensingPart'}}
+        parts: {type: array, items: {$ref: '#/components/schemas/DispensingPart'}, description: The lots that the pieces came from.}
         at: {type: string, format: date-time}
     DispensingPage:
       type: object
@@ -3183,7 +3180,7 @@ components:
         kind: {$ref: '#/components/schemas/ResourceKind'}
         name: {type: string}
         features: {type: array, items: {$ref: '#/components/schemas/Feature'}}
-        distanceMetres: {type: integer, format: int32, description: 'As the crow flies, if a place was given.'}
+        distanceMetres: {type: integer, format: int32, description: 'Straight-line distance in metres, if a location was given.'}
         free: {$ref: '#/components/schemas/TimeWindow'}
     FoundList:
       type: object
@@ -3194,7 +3191,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        resourceId: {type: string, format: uuid, description: 'Of a keeper; without it, the calendar of a resident.'}
+        resourceId: {type: string, format: uuid, description: 'For a keeper: the resource whose calendar is linked. Default: the calling resident''s calendar.'}
     Calendar:
       type: object
       required: [calendarId, revoked, createdAt]
@@ -3202,7 +3199,7 @@ components:
         calendarId: {type: string, format: uuid}
         residentId: {type: string, format: uuid}
         resourceId: {type: string, format: uuid}
-        path: {type: string, description: Where the calendar is; told to whoever makes the link only.}
+        path: {type: string, description: Path of the calendar feed. Returned only when the link is created.}
         revoked: {type: boolean}
         createdAt: {type: string, format: date-time}
     CalendarList:
@@ -3234,15 +3231,15 @@ components:
       required: [lastUpdated, ttlSeconds, data]
       properties:
         lastUpdated: {type: string, format: date-time}
-        ttlSeconds: {type: integer, format: int32}
+        ttlSeconds: {type: integer, format: int32, description: Seconds until the feed should be polled again.}
         data: {$ref: '#/components/schemas/FeedContent'}
-    LockId: {type: string, minLength: 1, maxLength: 100, pattern: '^[A-Za-z0-9_-]+$', description: 'Its lock''s or box''s name at the lock provider.'}
+    LockId: {type: string, minLength: 1, maxLength: 100, pattern: '^[A-Za-z0-9_-]+$', description: ID of the lock or box at the lock provider.}
     LockState:
       type: object
       required: [resourceId, state]
       properties:
         resourceId: {type: string, format: uuid}
-        state: {type: string, enum: [setting, set, refused], description: '`set`: the lock knows the code.'}
+        state: {type: string, enum: [setting, set, refused], description: '`set`: the code is stored in the lock.'}
     OfflineCode:
       type: object
       additionalProperties: false
@@ -3255,7 +3252,7 @@ components:
       required: [reason]
       properties:
         reason: {type: string, enum: [unsuitable, needed_otherwise, not_for_this_resident, other]}
-        note: {type: string, minLength: 1, maxLength: 500, pattern: '^[^\x00]*$', description: For the resident to read.}
+        note: {type: string, minLength: 1, maxLength: 500, pattern: '^[^\x00]*$', description: A note shown to the resident.}
     Refusal:
       type: object
       required: [reason]
@@ -3275,8 +3272,8 @@ components:
       type: object
       required: [unitId, out]
       properties:
-        unitId: {type: string, format: uuid, description: 'The unit that is planned or given; of a room, the room or its parts.'}
-        out: {type: boolean, description: Whether it has been given and not come back.}
+        unitId: {type: string, format: uuid, description: 'The planned or handed-out unit. For a room, the room or its parts.'}
+        out: {type: boolean, description: Whether the unit is handed out and not yet returned.}
     BookingLine:
       type: object
       required: [resourceId, quantity, units]
@@ -3291,27 +3288,27 @@ components:
         bookingId: {type: string, format: uuid}
         facilityId: {type: string, format: uuid}
         residentId: {type: string, format: uuid}
-        residentName: {type: string, description: 'Who comes, if they said so.'}
-        deskCode: {type: string, description: 'What the resident shows at the desk, for the keeper to compare. It opens nothing.', example: 7QK2}
+        residentName: {type: string, description: 'The resident''s name, if one was given.'}
+        deskCode: {type: string, description: Code that the resident shows to the keeper at the desk. It does not open any lock., example: 7QK2}
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
         people: {type: integer, format: int32}
         lines: {type: array, items: {$ref: '#/components/schemas/BookingLine'}}
         state: {$ref: '#/components/schemas/BookingState'}
-        heldUntil: {type: string, format: date-time, description: While held.}
-        decideBy: {type: string, format: date-time, description: 'While requested: until when the keeper decides.'}
+        heldUntil: {type: string, format: date-time, description: Expiry time of the hold. Present while the booking is held.}
+        decideBy: {type: string, format: date-time, description: Deadline for the keeper's decision. Present while the booking is requested.}
         presentTime: {$ref: '#/components/schemas/TimeWindow'}
         refused: {$ref: '#/components/schemas/Refusal'}
         notMoved: {$ref: '#/components/schemas/Refusal'}
         consent: {$ref: '#/components/schemas/Consent'}
-        bookedBy: {type: string, description: 'Who booked for the resident, if somebody else did.'}
-        seriesId: {type: string, format: uuid, description: The series that it is of.}
+        bookedBy: {type: string, description: 'The caller who booked on behalf of the resident, if any.'}
+        seriesId: {type: string, format: uuid, description: The series that the booking belongs to.}
         charges: {$ref: '#/components/schemas/Charges'}
         payments: {type: array, items: {$ref: '#/components/schemas/BookingPayment'}}
         canPayAtCounter: {type: boolean, description: 'True on a held booking with a price, in a city without a payment provider. Otherwise absent.'}
         dueAtCounter: {$ref: '#/components/schemas/Price'}
         kept: {$ref: '#/components/schemas/Price'}
-        version: {type: integer, format: int64, minimum: 1, description: Counts its changes.}
+        version: {type: integer, format: int64, minimum: 1, description: Increases with each change.}
         createdAt: {type: string, format: date-time}
     BookingPage:
       type: object
@@ -3325,34 +3322,34 @@ components:
       required: [booking, recurrence]
       properties:
         booking: {$ref: '#/components/schemas/NewBooking'}
-        recurrence: {type: string, minLength: 1, maxLength: 200, description: 'An RRULE, without that word.', example: FREQ=WEEKLY;COUNT=10}
+        recurrence: {type: string, minLength: 1, maxLength: 200, description: 'An RFC 5545 recurrence rule, without the `RRULE:` prefix.', example: FREQ=WEEKLY;COUNT=10}
     Occurrence:
       type: object
-      description: One time of a series; it has a booking or the code of its refusal.
+      description: One occurrence of a series, with either a booking or the problem code of its refusal.
       required: [start, end]
       properties:
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
         bookingId: {type: string, format: uuid}
         state: {$ref: '#/components/schemas/BookingState'}
-        refused: {type: string, description: When it was asked for.}
+        refused: {type: string, description: Problem code with which the occurrence was refused when the series was created.}
     Series:
       type: object
       required: [seriesId, occurrences]
       properties:
         seriesId: {type: string, format: uuid}
         occurrences: {type: array, items: {$ref: '#/components/schemas/Occurrence'}}
-    WaitingState: {type: string, enum: [waiting, offered, taken, lapsed, left, passed], description: '`offered`: held for the resident; `lapsed`: they did not confirm it; `passed`: the time has begun, and it never became free.'}
+    WaitingState: {type: string, enum: [waiting, offered, taken, lapsed, left, passed], description: '`offered`: held for the resident. `lapsed`: the offer expired unconfirmed. `passed`: the time started without becoming free.'}
     NewWaiting:
       type: object
       additionalProperties: false
       required: [resourceId, start, end]
       properties:
-        residentId: {type: string, format: uuid, description: Who waits; needed of an agent.}
+        residentId: {type: string, format: uuid, description: The waiting resident. Required for an agent.}
         resourceId: {type: string, format: uuid}
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
-        quantity: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1}
+        quantity: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1, description: 'Number of units. Default: 1.'}
     Waiting:
       type: object
       required: [waitingId, resourceId, residentId, start, end, quantity, state, createdAt]
@@ -3364,7 +3361,7 @@ components:
         end: {type: string, format: date-time}
         quantity: {type: integer, format: int32}
         state: {$ref: '#/components/schemas/WaitingState'}
-        bookingId: {type: string, format: uuid, description: What has been offered.}
+        bookingId: {type: string, format: uuid, description: The offered booking.}
         createdAt: {type: string, format: date-time}
     WaitingPage:
       type: object
@@ -3377,8 +3374,8 @@ components:
       required: [code, validFrom, validUntil]
       properties:
         code: {type: string}
-        offlineCode: {type: string, description: 'While a lock does not know the code: what it knows by itself.'}
-        locks: {type: array, description: Of what is booked; absent if none is at a provider., items: {$ref: '#/components/schemas/LockState'}}
+        offlineCode: {type: string, description: The lock's offline code. Present while the access code has not reached a lock.}
+        locks: {type: array, description: Locks of the booked resources. Absent if none is at a lock provider., items: {$ref: '#/components/schemas/LockState'}}
         validFrom: {type: string, format: date-time}
         validUntil: {type: string, format: date-time}
     OpeningTry:
@@ -3393,7 +3390,7 @@ components:
       required: [code]
       properties:
         code: {type: string, minLength: 6, maxLength: 6, pattern: '^[0-9]{6}$'}
-        cell: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: What stands on the door that it is to open.}
+        cell: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: Label of the cell to open.}
     Opening:
       type: object
       required: [bookingId, end]
@@ -3408,17 +3405,17 @@ components:
       additionalProperties: false
       required: [label, size]
       properties:
-        label: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: What stands on its door.}
+        label: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: The label on the cell's door.}
         size: {$ref: '#/components/schemas/CellSize'}
-        lockId: {type: string, minLength: 1, maxLength: 100, pattern: '^[\x21-\x7E]+$', description: At the lock provider.}
-        offlineCode: {type: string, minLength: 4, maxLength: 12, pattern: '^[0-9]+$', description: What its lock knows by itself.}
+        lockId: {type: string, minLength: 1, maxLength: 100, pattern: '^[\x21-\x7E]+$', description: ID of the lock at the lock provider.}
+        offlineCode: {type: string, minLength: 4, maxLength: 12, pattern: '^[0-9]+$', description: The offline code stored in the cell's lock.}
     CellEdit:
       type: object
       additionalProperties: false
       required: [retired]
       properties:
-        lockId: {type: string, minLength: 1, maxLength: 100, pattern: '^[\x21-\x7E]+$', description: None if absent.}
-        offlineCode: {type: string, minLength: 4, maxLength: 12, pattern: '^[0-9]+$', description: As before if absent.}
+        lockId: {type: string, minLength: 1, maxLength: 100, pattern: '^[\x21-\x7E]+$', description: 'ID of the lock at the lock provider. If omitted, the cell has no lock.'}
+        offlineCode: {type: string, minLength: 4, maxLength: 12, pattern: '^[0-9]+$', description: 'The offline code stored in the lock. If omitted, it is unchanged.'}
         retired: {type: boolean}
     Cell:
       type: object
@@ -3440,24 +3437,24 @@ components:
       additionalProperties: false
       required: [facilityId, size, residentId]
       properties:
-        fleetId: {type: string, format: uuid, description: Needed only by callers that act for several.}
+        fleetId: {type: string, format: uuid, description: The carrier's fleet. Required only if the caller acts for several fleets.}
         facilityId: {type: string, format: uuid}
-        size: {$ref: '#/components/schemas/CellSize', description: At least so large.}
-        residentId: {type: string, format: uuid, description: Whose parcel it is.}
-        reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The carrier's own number.}
+        size: {$ref: '#/components/schemas/CellSize', description: Minimum cell size.}
+        residentId: {type: string, format: uuid, description: The recipient of the parcel.}
+        reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The carrier's own reference number.}
     OutgoingParcel:
       type: object
       additionalProperties: false
       required: [fleetId, facilityId, size]
       properties:
-        fleetId: {type: string, format: uuid, description: The carrier who fetches it.}
+        fleetId: {type: string, format: uuid, description: The carrier that collects the parcel.}
         facilityId: {type: string, format: uuid}
-        size: {$ref: '#/components/schemas/CellSize', description: At least so large.}
-        reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The carrier's own number.}
+        size: {$ref: '#/components/schemas/CellSize', description: Minimum cell size.}
+        reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The carrier's own reference number.}
     CellHoldState:
       type: string
-      description: >-
-        `held`: for something that is not in it yet. `stored`: to be collected. `uncollected`: to be taken back. `released`: over.
+      description: |-
+        `held`: awaiting deposit. `stored`: awaiting collection. `uncollected`: to be taken back. `released`: the hold has ended.
       enum: [held, stored, uncollected, released]
     CellHold:
       type: object
@@ -3465,22 +3462,22 @@ components:
       properties:
         holdId: {type: string, format: uuid}
         purpose: {type: string, enum: [order, parcel]}
-        sent: {type: boolean, description: 'The resident sends it: they put it in, and the carrier collects it.'}
+        sent: {type: boolean, description: 'Whether the parcel is outgoing: the resident deposits it and the carrier collects it.'}
         facilityId: {type: string, format: uuid}
         facilityName: {type: string}
         point: {$ref: '#/components/schemas/GeoPoint'}
-        cell: {type: string, description: What stands on its door.}
+        cell: {type: string, description: The label on the cell's door.}
         size: {$ref: '#/components/schemas/CellSize'}
         state: {$ref: '#/components/schemas/CellHoldState'}
-        outcome: {type: string, enum: [collected, taken_back, given_up, never_dropped], description: How it ended.}
+        outcome: {type: string, enum: [collected, taken_back, given_up, never_dropped], description: How the hold ended.}
         orderId: {type: string, format: uuid}
         platformId: {type: string, format: uuid}
         residentId: {type: string, format: uuid}
         fleetId: {type: string, format: uuid}
         reference: {type: string}
-        collectors: {type: array, description: Who else may collect it., items: {type: string, format: uuid}}
-        endsAt: {type: string, format: date-time, description: 'Until when it waits for what is to happen next: put in, collected, or taken back, of which its keeper is reminded.'}
-        opensAgainUntil: {type: string, format: date-time, description: 'The door was opened, and until then the same code opens it again. What is taken out is `released` after it.'}
+        collectors: {type: array, description: Other residents who may collect the contents., items: {type: string, format: uuid}}
+        endsAt: {type: string, format: date-time, description: 'Deadline for the next step: deposit, collection or take-back. The keeper is reminded of a take-back.'}
+        opensAgainUntil: {type: string, format: date-time, description: 'After an opening, the time until which the same code reopens the door. An emptied cell is `released` after it.'}
         createdAt: {type: string, format: date-time}
     CellHoldPage:
       type: object
@@ -3499,12 +3496,12 @@ components:
         use: {$ref: '#/components/schemas/CellUse'}
         cell: {type: string}
         validUntil: {type: string, format: date-time}
-        offlineCode: {type: string, description: What the lock knows by itself.}
+        offlineCode: {type: string, description: The offline code stored in the lock.}
     CellOpeningWish:
       type: object
       additionalProperties: false
       properties:
-        byOfflineCode: {type: boolean, default: false, description: It was opened with what the lock knows by itself.}
+        byOfflineCode: {type: boolean, default: false, description: 'Reports that the cell was opened with its offline code. Default: false.'}
     CellOpening:
       type: object
       required: [holdId, cell, use]
@@ -3518,7 +3515,7 @@ components:
       properties:
         what: {type: string, enum: [booking, cell_hold]}
         id: {type: string, format: uuid}
-        until: {type: string, format: date-time, description: When it should be over.}
+        until: {type: string, format: date-time, description: Expected end time.}
     UnderWayList:
       type: object
       required: [items]
@@ -3528,8 +3525,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        happenedAt: {type: string, format: date-time, description: 'When it was done, if it is reported later: not before what came before it, and within a day.'}
-        units: {type: array, maxItems: 100, description: 'Given instead of those planned, as they lie on the counter.', items: {type: string, format: uuid}}
+        happenedAt: {type: string, format: date-time, description: 'Time of the action, if it is reported later: at most 24 hours ago, and not before the previous step. Default: now.'}
+        units: {type: array, maxItems: 100, description: Units that are handed out instead of the planned ones., items: {type: string, format: uuid}}
     ReturnedUnit:
       type: object
       additionalProperties: false
@@ -3545,8 +3542,8 @@ components:
       additionalProperties: false
       required: [units]
       properties:
-        happenedAt: {type: string, format: date-time, description: 'When it was done, if it is reported later: not before what came before it, and within a day.'}
-        units: {type: array, maxItems: 100, description: Empty for rooms., items: {$ref: '#/components/schemas/ReturnedUnit'}}
+        happenedAt: {type: string, format: date-time, description: 'Time of the action, if it is reported later: at most 24 hours ago, and not before the previous step. Default: now.'}
+        units: {type: array, maxItems: 100, description: The returned units. Empty for rooms., items: {$ref: '#/components/schemas/ReturnedUnit'}}
     GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
     TimeWindow: {$ref: 'common.yaml#/components/schemas/TimeWindow'}
     Problem: {$ref: 'common.yaml#/components/schemas/Problem'}

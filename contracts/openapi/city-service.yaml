@@ -2,47 +2,48 @@ openapi: 3.1.0
 info:
   title: Yike city-service
   version: 1.0.0
-  summary: What a city has, what is missing where, and where to open next.
+  summary: A city's outlets, gaps in their coverage, and site planning.
   description: |
-    Every outlet of a city, from registers, residents and the platform itself; how far people walk to them along the streets; orders
-    and bookings that nobody could serve; and what comes of it: studies, projects, wishes, surveys, and circles with a grade.
+    Lists every outlet of a city, from registers, residents and the platform itself. Computes walking times to outlets
+    along the streets, and records unmet demand: orders and bookings that could not be served. Site studies, projects,
+    wishes, surveys and graded circles build on this data.
 
-    What people could not get is told without their names and without their doors. Fewer than 5 cases in a cell (0.0025°) are told only of the
-    square of 0.01° around it, in every answer.
+    Unmet demand is returned without names or addresses. In every response, a cell (0.0025°) with fewer than 5 cases is
+    reported only as part of the surrounding 0.01° square.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
 security:
   - oauth2: []
 tags:
-  - {name: Outlets, description: 'Shops, services and stalls, and whether they are still there.'}
-  - {name: Outlet imports, description: Registers as offices keep them.}
-  - {name: Rules, description: Which outlets a circle needs. A city edits them.}
-  - {name: People, description: Where people live.}
-  - {name: Reach, description: 'What can be reached on foot, and what is missing.'}
-  - {name: Sites, description: 'Idle spaces, and where an outlet would serve most people.'}
-  - {name: Projects, description: 'From a need to an outlet, and whether it helped.'}
-  - {name: Wishes, description: What residents wish for.}
-  - {name: Surveys, description: Whether people are satisfied.}
-  - {name: Circles, description: 'What each 15-minute circle has, open to everybody.'}
-  - {name: Residents, description: What another service asks about a resident.}
+  - {name: Outlets, description: 'Shops, services and stalls, and whether they still operate.'}
+  - {name: Outlet imports, description: Imports of official outlet registers.}
+  - {name: Rules, description: 'The rulebook, which defines the outlets that a circle needs. Each city can edit it.'}
+  - {name: People, description: Population data.}
+  - {name: Reach, description: 'Walking reach, coverage and gaps.'}
+  - {name: Sites, description: 'Vacant spaces, and site studies for new outlets.'}
+  - {name: Projects, description: 'Projects that turn a need into an outlet, and their results.'}
+  - {name: Wishes, description: Residents' wishes for new outlets.}
+  - {name: Surveys, description: Satisfaction surveys.}
+  - {name: Circles, description: Public outlet counts and grades of 15-minute circles.}
+  - {name: Residents, description: Internal access to a resident's data for other services.}
 paths:
   /v1/outlets:
     get:
       tags: [Outlets]
       operationId: listOutlets
-      summary: Find outlets
-      description: >-
-        With a place (`lat` and `lng`), the nearest first, on one page. Without, newest first, page by page.
+      summary: Search outlets
+      description: |-
+        With a location (`lat` and `lng`), returns a single page, nearest first. Otherwise returns paginated results, newest first.
       security: []
       parameters:
         - {$ref: '#/components/parameters/Lat'}
         - {$ref: '#/components/parameters/Lng'}
         - {$ref: '#/components/parameters/CategoryFilter'}
-        - {name: object, in: query, description: 'A thing to be mended, lent or bought, in everyday words: `鞋跟`, `umbrella`.', schema: {type: string, minLength: 1, maxLength: 60}, example: umbrella}
-        - {name: search, in: query, description: A part of its name or address., schema: {type: string, minLength: 1, maxLength: 60}, example: 青禾}
-        - {name: openAt, in: query, description: Only those that are open then., schema: {type: string, format: date-time}}
-        - {name: state, in: query, description: 'Only those in this state; without it, those that are `alive` or `to_check`.', schema: {$ref: '#/components/schemas/OutletState'}}
+        - {name: object, in: query, description: 'An object to repair, borrow or buy, in everyday words: `鞋跟`, `umbrella`.', schema: {type: string, minLength: 1, maxLength: 60}, example: umbrella}
+        - {name: search, in: query, description: Part of the outlet's name or address., schema: {type: string, minLength: 1, maxLength: 60}, example: 青禾}
+        - {name: openAt, in: query, description: Returns only outlets that are open at this time., schema: {type: string, format: date-time}}
+        - {name: state, in: query, description: 'Filters by state. Default: `alive` and `to_check`.', schema: {$ref: '#/components/schemas/OutletState'}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
@@ -60,8 +61,8 @@ paths:
       tags: [Outlets]
       operationId: addOutlet
       summary: Add an outlet
-      description: >-
-        What a resident adds is `doubtful` until a second one sees it, or an operator does. One that is known already is answered as it stands.
+      description: |-
+        An outlet added by a resident is `doubtful` until a second resident or an operator confirms it. If the outlet already exists, it is returned in its current state.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -74,7 +75,7 @@ paths:
         '201':
           description: Added.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -114,8 +115,8 @@ paths:
       tags: [Outlets]
       operationId: editOutlet
       summary: Edit an outlet
-      description: >-
-        What is said here counts as seen by an inspector, and prevails over registers and over what the outlet tells itself.
+      description: |-
+        An edit counts as an inspector's sighting. It takes precedence over registers and over the outlet's own listing.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -149,9 +150,9 @@ paths:
     post:
       tags: [Outlets]
       operationId: reportSighting
-      summary: Say whether an outlet is there
-      description: >-
-        One word of each resident counts, the last. Two residents, or an operator, close an outlet. Of one that moves, residents can say that it is gone only while it should be there.
+      summary: Report an outlet sighting
+      description: |-
+        Only each resident's latest report counts. Reports from two residents or one operator close an outlet. Residents can report a mobile outlet as gone only during its scheduled stops.
       requestBody:
         required: true
         content:
@@ -160,7 +161,7 @@ paths:
             example: {seen: closed_for_good}
       responses:
         '200':
-          description: Taken; the outlet as it stands now.
+          description: Recorded. Returns the updated outlet.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Outlet'}
@@ -180,9 +181,9 @@ paths:
     post:
       tags: [Outlets]
       operationId: splitOutlet
-      summary: Take two outlets apart that were taken for one
-      description: >-
-        What one source says becomes an outlet of its own again, and stays one when the same register comes again.
+      summary: Split a wrongly merged outlet
+      description: |-
+        The record from one source becomes a separate outlet, and stays separate when the same register is imported again.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -193,9 +194,9 @@ paths:
             example: {sourceId: 0193a000-0000-7000-8000-000000000009}
       responses:
         '201':
-          description: The outlet of its own.
+          description: The separated outlet.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -216,7 +217,7 @@ paths:
       tags: [Outlet imports]
       operationId: listOutletImports
       summary: List imports
-      description: Without trials.
+      description: Dry runs are not listed.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
@@ -236,14 +237,14 @@ paths:
       tags: [Outlet imports]
       operationId: importOutlets
       summary: Import a register of outlets
-      description: >-
-        Separated text or an `.xlsx`, as offices save it: its heading is the first line that names three known columns. A line that says that an outlet is closed for good closes it. The same file again changes nothing; after a month, it says that its outlets are still there.
+      description: |-
+        Accepts delimited text (such as CSV) or `.xlsx`. The header is the first line that names three known columns. A line that marks an outlet as permanently closed closes it. Importing the same file again changes nothing, but after a month it counts as a new sign of life for its outlets.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
-        - {name: datum, in: query, description: Of the coordinates in the file., schema: {type: string, enum: [wgs84, gcj02, bd09], default: gcj02}}
-        - {name: trial, in: query, description: Look only; nothing changes., schema: {type: boolean, default: false}}
-        - {name: allSheets, in: query, description: 'Of a workbook, all sheets that look like a register; else one with several is refused (`several_sheets`).', schema: {type: boolean, default: false}}
-        - {name: name, in: query, description: What the file is called., schema: {type: string, minLength: 1, maxLength: 120}, example: register.csv}
+        - {name: datum, in: query, description: 'Coordinate system of the file. Default: `gcj02`.', schema: {type: string, enum: [wgs84, gcj02, bd09], default: gcj02}}
+        - {name: trial, in: query, description: 'Dry run: validates the file and changes nothing. Default: false.', schema: {type: boolean, default: false}}
+        - {name: allSheets, in: query, description: 'Imports all sheets of a workbook that look like a register. Otherwise a workbook with several is rejected (`several_sheets`). Default: false.', schema: {type: boolean, default: false}}
+        - {name: name, in: query, description: The file name., schema: {type: string, minLength: 1, maxLength: 120}, example: register.csv}
         - {$ref: '#/components/parameters/FileColumns'}
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
@@ -259,9 +260,9 @@ paths:
             schema: {type: string, format: binary}
       responses:
         '201':
-          description: Every line is taken, for review, or refused with a reason.
+          description: Each line is imported, marked for review, or rejected with a reason.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OutletImport'}
@@ -303,12 +304,12 @@ paths:
       operationId: listOutletImportLines
       summary: List the lines of an import
       parameters:
-        - {name: verdict, in: query, description: Only these., schema: {$ref: '#/components/schemas/LineVerdict'}}
+        - {name: verdict, in: query, description: Filters by verdict., schema: {$ref: '#/components/schemas/LineVerdict'}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: In the order of the file.
+          description: The lines, in file order.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportLinePage'}
@@ -326,7 +327,7 @@ paths:
     post:
       tags: [Outlet imports]
       operationId: decideOutletImportLine
-      summary: Decide about a line that is for review
+      summary: Resolve an import line marked for review
       requestBody:
         required: true
         content:
@@ -354,11 +355,11 @@ paths:
     get:
       tags: [Rules]
       operationId: getRulebook
-      summary: Read the rules
+      summary: Read the rulebook
       security: []
       responses:
         '200':
-          description: Which outlets a circle needs, how far they may be, and what a grade takes.
+          description: The outlets that a circle needs, their maximum walking times, and the requirements for each grade.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -371,7 +372,7 @@ paths:
     put:
       tags: [Rules]
       operationId: editRulebook
-      summary: Replace the rules
+      summary: Replace the rulebook
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -382,7 +383,7 @@ paths:
             example: {name: Default, categories: [{code: pharmacy, name: {zh: 药店, en: Pharmacy}, tier: basic, minutes: 8, providedBy: [medicine], aliases: [药店, 药房], source: 商办流通函〔2021〕247号}], grades: [{code: basic, name: {zh: 基础型, en: Basic}, basicAtLeast: 1, qualityAtLeast: 0}], walking: {metresPerSecond: 1.17, elderMetresPerSecond: 0.8}, liveness: {halfLifeDays: 180, aliveFrom: 0.5, checkFrom: 0.25}, surveys: {askAfterDays: 30, openDays: 14, answersAtLeast: 30, satisfiedPercent: 90}, ordersShare: 0.3, sources: [{title: 商办流通函〔2021〕247号}]}
       responses:
         '200':
-          description: They hold from now on.
+          description: The new rules apply immediately.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -402,13 +403,13 @@ paths:
     post:
       tags: [People]
       operationId: importPopulation
-      summary: Say where people live
-      description: >-
-        A line for each cell or building, with `people`; or with `community`, `communityPeople` and `floorArea`, by which the people of a community are spread over its buildings. A `district` (街道) lets the coverage be told of each.
+      summary: Import population data
+      description: |-
+        The file has one line per cell or building, with `people`. Alternatively, with `community`, `communityPeople` and `floorArea`, a community's population is distributed over its buildings by floor area. An optional `district` (街道) enables coverage figures per district.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
-        - {name: datum, in: query, description: Of the coordinates in the file., schema: {type: string, enum: [wgs84, gcj02, bd09], default: wgs84}}
-        - {name: trial, in: query, description: A dry run; nothing changes., schema: {type: boolean, default: false}}
+        - {name: datum, in: query, description: 'Coordinate system of the file. Default: `wgs84`.', schema: {type: string, enum: [wgs84, gcj02, bd09], default: wgs84}}
+        - {name: trial, in: query, description: 'Dry run: validates the file and changes nothing. Default: false.', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/FileColumns'}
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
@@ -424,7 +425,7 @@ paths:
             schema: {type: string, format: binary}
       responses:
         '201':
-          description: They replace what was known.
+          description: The import replaces the previous population data.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Population'}
@@ -442,7 +443,7 @@ paths:
     get:
       tags: [Sites]
       operationId: listSpaces
-      summary: List idle spaces
+      summary: List vacant spaces
       responses:
         '200':
           description: Newest first.
@@ -458,7 +459,7 @@ paths:
     post:
       tags: [Sites]
       operationId: addSpace
-      summary: Name an idle space
+      summary: Add a vacant space
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -469,7 +470,7 @@ paths:
             example: {name: 柳巷 48 号空亭, point: {lat: 31.2304, lng: 121.4737}, squareMetres: 18, categories: [pharmacy]}
       responses:
         '201':
-          description: Named.
+          description: Added.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Space'}
@@ -489,10 +490,10 @@ paths:
     delete:
       tags: [Sites]
       operationId: removeSpace
-      summary: Take back an idle space
+      summary: Remove a vacant space
       responses:
         '204':
-          description: It is idle no more.
+          description: Removed.
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -503,13 +504,13 @@ paths:
     post:
       tags: [Sites]
       operationId: importSpaces
-      summary: Import a list of idle spaces
-      description: >-
-        Separated text or an `.xlsx`, as offices save it, with a name or an address, and a place. A space that is known by the same name next to it stays as it is.
+      summary: Import vacant spaces
+      description: |-
+        Accepts delimited text (such as CSV) or `.xlsx`, with a name or an address, and a location. An existing space with the same name nearby is left unchanged.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
-        - {name: datum, in: query, description: Of the coordinates in the file., schema: {type: string, enum: [wgs84, gcj02, bd09], default: gcj02}}
-        - {name: trial, in: query, description: A dry run; nothing changes., schema: {type: boolean, default: false}}
+        - {name: datum, in: query, description: 'Coordinate system of the file. Default: `gcj02`.', schema: {type: string, enum: [wgs84, gcj02, bd09], default: gcj02}}
+        - {name: trial, in: query, description: 'Dry run: validates the file and changes nothing. Default: false.', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/FileColumns'}
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
@@ -525,7 +526,7 @@ paths:
             schema: {type: string, format: binary}
       responses:
         '201':
-          description: Those with a place are known from now on.
+          description: The spaces that have a location are imported.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SpaceImport'}
@@ -543,7 +544,7 @@ paths:
     get:
       tags: [Reach]
       operationId: getReach
-      summary: See what can be reached on foot from a place
+      summary: Get the walking reach from a location
       security: []
       parameters:
         - {$ref: '#/components/parameters/LatRequired'}
@@ -551,7 +552,7 @@ paths:
         - {$ref: '#/components/parameters/Pace'}
       responses:
         '200':
-          description: For each category the way to the nearest living outlet.
+          description: The walking time to the nearest active outlet of each category.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PlaceReach'}
@@ -563,16 +564,16 @@ paths:
     get:
       tags: [Reach]
       operationId: getCoverage
-      summary: See how many people reach what
-      description: >-
-        `minutes` holds for all categories; without it, each has its own of the rulebook.
+      summary: Get the population coverage
+      description: |-
+        `minutes` applies to all categories. By default, each category uses its own limit from the rulebook.
       parameters:
         - {$ref: '#/components/parameters/Minutes'}
         - {$ref: '#/components/parameters/Pace'}
         - {$ref: '#/components/parameters/Days'}
       responses:
         '200':
-          description: For each category of the rulebook.
+          description: The coverage of each category in the rulebook.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Coverage'}
@@ -586,14 +587,14 @@ paths:
     get:
       tags: [Reach]
       operationId: getCoverageHistory
-      summary: See how many people reached what, day by day and district by district
-      description: At the usual pace, within the minutes that held then.
+      summary: Get the daily coverage history by district
+      description: Uses the usual walking pace and the time limit that applied on each day.
       parameters:
-        - {name: category, in: query, required: true, description: Of the rulebook., schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
+        - {name: category, in: query, required: true, description: A category of the rulebook., schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
         - {$ref: '#/components/parameters/Days'}
       responses:
         '200':
-          description: The whole city first, then the districts that the population file named, those where fewest reach one first.
+          description: The whole city first, then the districts from the population file, lowest coverage first.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CoverageHistory'}
@@ -608,15 +609,15 @@ paths:
     get:
       tags: [Reach]
       operationId: getGaps
-      summary: See where an outlet is missing
-      description: >-
-        Cells are 0.0025° wide. Fewer than 5 cases of a cell are told only of its square of 0.01°, in `squares`, together with those of its other cells.
+      summary: Get the coverage gaps of a category
+      description: |-
+        Cells are 0.0025° wide. A cell with fewer than 5 cases is reported only in `squares`, combined with the other cells of its 0.01° square.
       parameters:
-        - {name: category, in: query, required: true, description: Of the rulebook., schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
+        - {name: category, in: query, required: true, description: A category of the rulebook., schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
         - {$ref: '#/components/parameters/Minutes'}
         - {$ref: '#/components/parameters/Pace'}
         - {$ref: '#/components/parameters/Days'}
-        - {name: bbox, in: query, description: 'Only this part: west, south, east, north.', schema: {type: string, maxLength: 80, pattern: '^-?[0-9.]{1,18}(,-?[0-9.]{1,18}){3}$'}, example: '121.45,31.21,121.49,31.25'}
+        - {name: bbox, in: query, description: 'Bounding box: west, south, east, north.', schema: {type: string, maxLength: 80, pattern: '^-?[0-9.]{1,18}(,-?[0-9.]{1,18}){3}$'}, example: '121.45,31.21,121.49,31.25'}
       responses:
         '200':
           description: The map of one category.
@@ -634,7 +635,7 @@ paths:
     post:
       tags: [Sites]
       operationId: studySites
-      summary: Find where to open next
+      summary: Run a site study
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -645,9 +646,9 @@ paths:
             example: {category: pharmacy, count: 3, minutes: 15}
       responses:
         '201':
-          description: The sites in the order of what each adds. The same question of the same city has the same answer.
+          description: The sites, ordered by the gain that each adds. The same request on the same city data gives the same result.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SiteStudy'}
@@ -670,7 +671,7 @@ paths:
       summary: Read a study
       responses:
         '200':
-          description: As it was answered.
+          description: The study as it was computed.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SiteStudy'}
@@ -685,11 +686,11 @@ paths:
     get:
       tags: [Projects]
       operationId: listProjects
-      summary: List needs, projects and what became of them
+      summary: List needs and projects
       security: []
       parameters:
-        - {name: state, in: query, description: Only those in this state., schema: {$ref: '#/components/schemas/ProjectState'}}
-        - {name: late, in: query, description: Only projects past their due date., schema: {type: boolean, default: false}}
+        - {name: state, in: query, description: Filters by state., schema: {$ref: '#/components/schemas/ProjectState'}}
+        - {name: late, in: query, description: 'Returns only projects past their due date. Default: false.', schema: {type: boolean, default: false}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
@@ -705,7 +706,7 @@ paths:
     post:
       tags: [Projects]
       operationId: addNeed
-      summary: Write down a need
+      summary: Record a need
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -716,9 +717,9 @@ paths:
             example: {category: pharmacy, title: A pharmacy for the north, point: {lat: 31.2304, lng: 121.4737}}
       responses:
         '201':
-          description: Written down.
+          description: Recorded.
           headers:
-            Location: {description: Where it can be read., schema: {type: string}}
+            Location: {description: URL of the created resource., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Project'}
@@ -757,9 +758,9 @@ paths:
     post:
       tags: [Projects]
       operationId: stepProject
-      summary: Take up a need, or answer why not
-      description: >-
-        The rest goes by itself: the first sign of life of an outlet of that category there ends the building, and those who wished for it are asked afterwards.
+      summary: Accept or reject a need
+      description: |-
+        Later steps are automatic. The first sign of life of an outlet of that category at the site ends the building phase. The residents who wished for it are surveyed afterwards.
       requestBody:
         required: true
         content:
@@ -768,7 +769,7 @@ paths:
             example: {step: take_up, spaceId: 0193a000-0000-7000-8000-000000000003, owner: 商务局 市场科, dueOn: '2027-03-31', promise: Open until 22:00}
       responses:
         '200':
-          description: Done.
+          description: The updated project.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Project'}
@@ -796,7 +797,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: The most wished for first; with a place, within 1 km of it.
+          description: The wishes, most votes first. With a location, only those within 1 km.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WishList'}
@@ -807,7 +808,7 @@ paths:
     post:
       tags: [Wishes]
       operationId: makeWish
-      summary: Wish for something
+      summary: Create a wish
       parameters:
         - {$ref: '#/components/parameters/OnBehalfOf'}
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
@@ -819,7 +820,7 @@ paths:
             example: {category: pharmacy, text: A pharmacy near the north gate, point: {lat: 31.2304, lng: 121.4737}}
       responses:
         '201':
-          description: Written down, or added to the open wish of the same category within 300 m.
+          description: Created, or added to an open wish of the same category within 300 m.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Wish'}
@@ -839,12 +840,12 @@ paths:
     post:
       tags: [Wishes]
       operationId: voteForWish
-      summary: Wish for the same
+      summary: Vote for a wish
       parameters:
         - {$ref: '#/components/parameters/OnBehalfOf'}
       responses:
         '200':
-          description: Counted once, however often it is said.
+          description: Counted. Repeated votes count once.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Wish'}
@@ -863,7 +864,7 @@ paths:
     post:
       tags: [Wishes]
       operationId: mergeWish
-      summary: Put a wish together with another
+      summary: Merge a wish into another
       requestBody:
         required: true
         content:
@@ -872,7 +873,7 @@ paths:
             example: {into: 0193a000-0000-7000-8000-000000000006}
       responses:
         '200':
-          description: The other wish, with the votes of both; who voted for both counts once.
+          description: The target wish, with the votes of both. A resident who voted for both counts once.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Wish'}
@@ -892,15 +893,15 @@ paths:
       tags: [Surveys]
       operationId: listSurveys
       summary: List surveys
-      description: >-
-        Whoever says where they live is also asked, by lot, about what opened within their reach. The place is not kept.
+      description: |-
+        A resident who sends their home location may also be sampled for surveys about new outlets within their reach. The location is not stored.
       parameters:
         - {$ref: '#/components/parameters/OnBehalfOf'}
         - {$ref: '#/components/parameters/Lat'}
         - {$ref: '#/components/parameters/Lng'}
       responses:
         '200':
-          description: Those that ask the resident; an operator sees all.
+          description: The surveys addressed to the resident, or all surveys for an operator.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SurveyList'}
@@ -914,9 +915,9 @@ paths:
     post:
       tags: [Surveys]
       operationId: addSurvey
-      summary: Ask people
-      description: >-
-        About a project, those who wished for it find it in their list, and a sample of those who live in its reach; about a circle, everybody does.
+      summary: Create a survey
+      description: |-
+        A project survey is addressed to the residents who wished for the project and to a sample of those who live within its reach. A circle survey is addressed to all residents.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -927,7 +928,7 @@ paths:
             example: {question: 'Is the new pharmacy what you wished for?', projectId: 0193a000-0000-7000-8000-000000000005}
       responses:
         '201':
-          description: Asked.
+          description: Created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Survey'}
@@ -948,8 +949,8 @@ paths:
       tags: [Surveys]
       operationId: answerSurvey
       summary: Answer a survey
-      description: >-
-        Only those whom it asks may. Whoever was asked for where they live says that place again.
+      description: |-
+        Only residents to whom the survey is addressed may answer. A resident who was sampled by home location must send that location again.
       parameters:
         - {$ref: '#/components/parameters/OnBehalfOf'}
         - {$ref: '#/components/parameters/Lat'}
@@ -962,7 +963,7 @@ paths:
             example: {satisfied: true}
       responses:
         '200':
-          description: The last answer of each counts.
+          description: Recorded. Only each resident's latest answer counts.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Survey'}
@@ -985,7 +986,7 @@ paths:
       security: []
       responses:
         '200':
-          description: By name.
+          description: The circles, sorted by name.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CircleList'}
@@ -999,13 +1000,13 @@ paths:
     get:
       tags: [Circles]
       operationId: getCircle
-      summary: Read what a circle has
+      summary: Read a circle
       security: []
       parameters:
         - {$ref: '#/components/parameters/CircleVersion'}
       responses:
         '200':
-          description: As it stands, or stood.
+          description: The current or the requested version of the circle.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Circle'}
@@ -1017,7 +1018,7 @@ paths:
     put:
       tags: [Circles]
       operationId: putCircle
-      summary: Draw a circle
+      summary: Create or replace a circle
       requestBody:
         required: true
         content:
@@ -1026,7 +1027,7 @@ paths:
             example: {name: {zh: 北门, en: North Gate}, point: {lat: 31.2304, lng: 121.4737}, minutes: 15}
       responses:
         '200':
-          description: Drawn, and graded.
+          description: Saved and graded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Circle'}
@@ -1044,13 +1045,13 @@ paths:
     get:
       tags: [Circles]
       operationId: getCircleTable
-      summary: Read what a circle has as CSV
+      summary: Export a circle as CSV
       security: []
       parameters:
         - {$ref: '#/components/parameters/CircleVersion'}
       responses:
         '200':
-          description: A line for each category.
+          description: One row per category.
           content:
             text/csv:
               schema: {type: string}
@@ -1064,12 +1065,12 @@ paths:
     get:
       tags: [Residents]
       operationId: getResidentRecord
-      summary: Read all that is known of a resident
-      description: >-
-        Internal, role `service`; the gateway does not route it. A section for each kind of thing, for the file that residents get of themselves.
+      summary: Export a resident's data
+      description: |-
+        Internal, role `service`; the gateway does not route it. Returns one section per kind of data, for the resident's personal data export.
       responses:
         '200':
-          description: What is known; empty sections of somebody who has never been here.
+          description: The resident's data. The sections are empty for an unknown resident.
           content:
             application/json:
               schema: {type: object, additionalProperties: true}
@@ -1102,27 +1103,27 @@ components:
       description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content and the city's country."
       schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}
     ImportId: {name: importId, in: path, required: true, description: The import., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
-    SpaceId: {name: spaceId, in: path, required: true, description: The space., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
-    StudyId: {name: studyId, in: path, required: true, description: The study., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
+    SpaceId: {name: spaceId, in: path, required: true, description: ID of the space., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
+    StudyId: {name: studyId, in: path, required: true, description: ID of the study., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
     ProjectId: {name: projectId, in: path, required: true, description: The project., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
-    WishId: {name: wishId, in: path, required: true, description: The wish., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
-    SurveyId: {name: surveyId, in: path, required: true, description: The survey., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
-    ResidentId: {name: residentId, in: path, required: true, description: The resident., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
-    OnBehalfOf: {name: residentId, in: query, description: 'For whom an agent says it, with their consent; residents speak for themselves.', schema: {type: string, format: uuid}}
-    Line: {name: line, in: path, required: true, description: 'Its number in the file, as spreadsheets count it.', schema: {type: integer, format: int64, minimum: 1, maximum: 10000000}, example: 17}
-    CircleId: {name: circleId, in: path, required: true, description: 'The circle, by its short name.', schema: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9-]{1,39}$'}, example: north-gate}
-    CircleVersion: {name: version, in: query, description: 'As it stood then; without it, as it stands.', schema: {type: integer, format: int32, minimum: 1, maximum: 1000000}}
-    Lat: {name: lat, in: query, description: 'Of a place, in WGS 84; together with `lng`.', schema: {type: number, format: double, minimum: -90, maximum: 90}, example: 31.2304}
-    Lng: {name: lng, in: query, description: 'Of a place, in WGS 84; together with `lat`.', schema: {type: number, format: double, minimum: -180, maximum: 180}, example: 121.4737}
-    LatRequired: {name: lat, in: query, required: true, description: 'Of the place, in WGS 84.', schema: {type: number, format: double, minimum: -90, maximum: 90}, example: 31.2304}
-    LngRequired: {name: lng, in: query, required: true, description: 'Of the place, in WGS 84.', schema: {type: number, format: double, minimum: -180, maximum: 180}, example: 121.4737}
-    CategoryFilter: {name: category, in: query, description: Only of this category., schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
-    Minutes: {name: minutes, in: query, description: How far people walk at most., schema: {type: integer, format: int32, minimum: 1, maximum: 60}, example: 15}
-    Pace: {name: pace, in: query, description: 'How people walk: `usual`, or `elder`.', schema: {$ref: '#/components/schemas/Pace'}}
-    Days: {name: days, in: query, description: 'How far back cases count: 7, 30, 90 or 365.', schema: {type: integer, format: int32, minimum: 7, maximum: 365, default: 90}}
+    WishId: {name: wishId, in: path, required: true, description: ID of the wish., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
+    SurveyId: {name: surveyId, in: path, required: true, description: ID of the survey., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
+    ResidentId: {name: residentId, in: path, required: true, description: ID of the resident., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
+    OnBehalfOf: {name: residentId, in: query, description: 'The resident for whom an agent acts, with their consent. Residents omit it.', schema: {type: string, format: uuid}}
+    Line: {name: line, in: path, required: true, description: 'Line number in the file, as a spreadsheet shows it.', schema: {type: integer, format: int64, minimum: 1, maximum: 10000000}, example: 17}
+    CircleId: {name: circleId, in: path, required: true, description: Short name of the circle., schema: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9-]{1,39}$'}, example: north-gate}
+    CircleVersion: {name: version, in: query, description: 'Version of the circle to return. Default: the current version.', schema: {type: integer, format: int32, minimum: 1, maximum: 1000000}}
+    Lat: {name: lat, in: query, description: Latitude in WGS 84 degrees. Requires `lng`., schema: {type: number, format: double, minimum: -90, maximum: 90}, example: 31.2304}
+    Lng: {name: lng, in: query, description: Longitude in WGS 84 degrees. Requires `lat`., schema: {type: number, format: double, minimum: -180, maximum: 180}, example: 121.4737}
+    LatRequired: {name: lat, in: query, required: true, description: 'Coordinate of the location, in WGS 84 degrees.', schema: {type: number, format: double, minimum: -90, maximum: 90}, example: 31.2304}
+    LngRequired: {name: lng, in: query, required: true, description: 'Coordinate of the location, in WGS 84 degrees.', schema: {type: number, format: double, minimum: -180, maximum: 180}, example: 121.4737}
+    CategoryFilter: {name: category, in: query, description: Filters by category., schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
+    Minutes: {name: minutes, in: query, description: 'Maximum walking time, in minutes.', schema: {type: integer, format: int32, minimum: 1, maximum: 60}, example: 15}
+    Pace: {name: pace, in: query, description: 'Walking pace: `usual` or `elder`.', schema: {$ref: '#/components/schemas/Pace'}}
+    Days: {name: days, in: query, description: 'Period in which unmet demand is counted, in days: 7, 30, 90 or 365. Default: 90.', schema: {type: integer, format: int32, minimum: 7, maximum: 365, default: 90}}
   responses:
     Stale:
-      description: 'The representation was edited meanwhile (`stale`); read it again.'
+      description: The resource has changed since it was read (`stale`); read it again.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1135,14 +1136,14 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first request is in progress, status: 409, code: idempotency_key_in_progress}
     NoTable:
-      description: 'No table, or no heading that names what is needed (`malformed_request`); a parameter that is not valid (`validation_failed`).'
+      description: The body is not a table or its header lacks required columns (`malformed_request`), or a parameter is not valid (`validation_failed`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             malformed_request: {value: {type: 'urn:yike:problem:malformed_request', title: 'The request is malformed', status: 400, code: malformed_request}}
     NotNow:
-      description: 'It is too late, or too early: the line is decided (`line_decided`), the wish is closed (`wish_closed`), the project is in another state (`step_not_possible`), the survey is over (`survey_over`), nobody else knows of the outlet (`only_source`), or the first request with this key is in progress (`idempotency_key_in_progress`).'
+      description: 'The request conflicts with the current state: the line is already resolved (`line_decided`), the wish is closed (`wish_closed`), the project''s state does not allow the step (`step_not_possible`), the survey has ended (`survey_over`), the outlet has no other source (`only_source`), or the first request with this key is in progress (`idempotency_key_in_progress`).'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1154,7 +1155,7 @@ components:
             idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: 'The first request is in progress', status: 409, code: idempotency_key_in_progress}}
             survey_over: {value: {type: 'urn:yike:problem:survey_over', title: 'The survey is over', status: 409, code: survey_over}}
     Refused:
-      description: 'A rule forbids it: the key came with another request (`idempotency_key_reused`); a category that the rulebook does not have (`category_unknown`); an outlet (`outlet_unknown`), source of one (`source_unknown`), space (`space_unknown`), project (`project_unknown`), study (`study_unknown`), circle (`circle_unknown`) or wish (`wish_unknown`) that is not there; no idle space for the category (`no_space`); nobody knows where people live (`people_unknown`); rules that contradict each other (`rules_invalid`, with the mistake as the code of its field); opening hours that overlap (`hours_overlap`); for whom it is said (`resident_required`), or somebody who has not agreed (`resident_unknown`); no line of the file was taken (`nothing_imported`).'
+      description: 'The request violates a rule: the key was used with another request (`idempotency_key_reused`); the category is not in the rulebook (`category_unknown`); the outlet (`outlet_unknown`), outlet source (`source_unknown`), space (`space_unknown`), project (`project_unknown`), study (`study_unknown`), circle (`circle_unknown`) or wish (`wish_unknown`) does not exist; no vacant space suits the category (`no_space`); no population data is imported (`people_unknown`); the rules are inconsistent (`rules_invalid`, with the error as the code of its field); opening hours overlap (`hours_overlap`); the resident is not specified (`resident_required`) or has not consented (`resident_unknown`); no line of the file was imported (`nothing_imported`).'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1177,23 +1178,23 @@ components:
             nothing_imported: {value: {type: 'urn:yike:problem:nothing_imported', title: 'No line of the file took effect', status: 422, code: nothing_imported}}
   schemas:
     CategoryCode: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9_]{1,39}$', description: 'A category of the rulebook.', example: pharmacy}
-    Skill: {type: string, minLength: 2, maxLength: 60, pattern: '^[a-z][a-z0-9_.]{1,59}$', description: 'What an outlet does by the piece.', example: repair.shoes}
-    OutletState: {type: string, description: '`to_check`: no sign of life for long; `doubtful`: for so long that it counts in no grade.', enum: [alive, to_check, doubtful, closed]}
-    SignKind: {type: string, description: 'What was heard of it last: `registered` in a register, `listed` by the outlet itself.', enum: [order_done, booking_done, drop_off_done, inspected, seen, registered, listed]}
-    SourceKind: {type: string, description: 'Who knows of an outlet.', enum: [register, store, facility, recycling_point, operator, resident]}
-    LineVerdict: {type: string, description: 'What became of a line.', enum: [taken, review, refused]}
-    Tier: {type: string, description: '基本保障类 or 品质提升类.', enum: [basic, quality]}
-    Provider: {type: string, description: 'What on the platform is of this category by itself: any store, a store that can do this, a shared room or tool, or a recycling point.', enum: [store, breakfast, fresh, medicine, parcels, printing, repairs, room, tool, recycling_point]}
-    Pace: {type: string, description: 'How fast people walk; the rulebook says how fast that is.', enum: [usual, elder]}
-    ReachState: {type: string, description: '`unknown`: at the edge of the map, or too far from any street.', enum: [served, far, unknown]}
-    Remedy: {type: string, description: 'What would have helped: an outlet, longer hours, stock, people and couriers, or shared rooms and tools.', enum: [open_outlet, longer_hours, more_stock, more_hands, more_rooms]}
-    ProjectState: {type: string, description: '`answered`: refused with a reason.', enum: [need, answered, project, opened, satisfied]}
+    Skill: {type: string, minLength: 2, maxLength: 60, pattern: '^[a-z][a-z0-9_.]{1,59}$', description: A service that an outlet offers per item., example: repair.shoes}
+    OutletState: {type: string, description: '`to_check`: no recent sign of life. `doubtful`: no sign of life for so long that the outlet does not count towards grades.', enum: [alive, to_check, doubtful, closed]}
+    SignKind: {type: string, description: 'Kind of the latest sign of life. `registered`: found in a register. `listed`: reported by the outlet itself.', enum: [order_done, booking_done, drop_off_done, inspected, seen, registered, listed]}
+    SourceKind: {type: string, description: The kind of source that reported an outlet., enum: [register, store, facility, recycling_point, operator, resident]}
+    LineVerdict: {type: string, description: The result of importing a line., enum: [taken, review, refused]}
+    Tier: {type: string, description: Basic (基本保障类) or quality (品质提升类) tier., enum: [basic, quality]}
+    Provider: {type: string, description: 'What on the platform automatically counts as this category: any store, a store with this capability, a shared room or tool, or a recycling point.', enum: [store, breakfast, fresh, medicine, parcels, printing, repairs, room, tool, recycling_point]}
+    Pace: {type: string, description: Walking pace. The rulebook defines the speed of each., enum: [usual, elder]}
+    ReachState: {type: string, description: '`unknown`: the location is at the edge of the map, or too far from any street.', enum: [served, far, unknown]}
+    Remedy: {type: string, description: 'What would have met the demand: an outlet, longer hours, stock, staff and couriers, or shared rooms and tools.', enum: [open_outlet, longer_hours, more_stock, more_hands, more_rooms]}
+    ProjectState: {type: string, description: '`answered`: rejected with a reason.', enum: [need, answered, project, opened, satisfied]}
     Day: {type: string, description: 'A day of the week.', enum: [monday, tuesday, wednesday, thursday, friday, saturday, sunday]}
-    ClockTime: {type: string, pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$', description: On the clock of the city., example: '07:00'}
+    ClockTime: {type: string, pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$', description: Local time in the city's time zone., example: '07:00'}
     Opening:
       type: object
       additionalProperties: false
-      description: 'From `opens` to `closes`; where `closes` is not after `opens`, it is on the next day.'
+      description: An opening period. If `closes` is not after `opens`, it is on the next day.
       required: [opens, closes]
       properties:
         opens: {$ref: '#/components/schemas/ClockTime'}
@@ -1209,7 +1210,7 @@ components:
     OutletHoursException:
       type: object
       additionalProperties: false
-      description: 'Replaces the openings of that date; none means closed.'
+      description: Replaces the opening periods of that date. An empty list means closed all day.
       required: [date, openings]
       properties:
         date: {type: string, format: date}
@@ -1224,7 +1225,7 @@ components:
     Words:
       type: object
       additionalProperties: false
-      description: 'The same in both languages.'
+      description: A text in Chinese and English.
       required: [zh, en]
       properties:
         zh: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$'}
@@ -1232,7 +1233,7 @@ components:
     OutletStop:
       type: object
       additionalProperties: false
-      description: 'Where an outlet that moves stands, and when.'
+      description: Location and hours of a mobile outlet's stop.
       required: [point, hours]
       properties:
         point: {$ref: '#/components/schemas/GeoPoint'}
@@ -1247,12 +1248,12 @@ components:
         address: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
         categories: {type: array, minItems: 1, maxItems: 12, items: {$ref: '#/components/schemas/CategoryCode'}}
-        skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: 'What it mends or lends by the piece.'}
+        skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: What the outlet repairs or lends per item.}
         phone: {type: string, minLength: 1, maxLength: 40, pattern: '^.*\S.*$'}
-        squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000, description: 'Of its floor.'}
+        squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000, description: Floor area in square metres.}
         hours: {$ref: '#/components/schemas/Hours'}
-        stops: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/OutletStop'}, description: 'Of one that moves; it serves people there only while it is there.'}
-        closedUntil: {type: string, format: date, description: 'Closed for a while; nobody doubts it before.'}
+        stops: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/OutletStop'}, description: Stops of a mobile outlet. It serves each stop only during that stop's hours.}
+        closedUntil: {type: string, format: date, description: End of a temporary closure. The outlet does not become doubtful before then.}
     Sign:
       type: object
       additionalProperties: false
@@ -1270,26 +1271,26 @@ components:
         address: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
         categories: {type: array, minItems: 1, maxItems: 12, items: {$ref: '#/components/schemas/CategoryCode'}}
-        skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: 'What it mends or lends by the piece.'}
+        skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: What the outlet repairs or lends per item.}
         phone: {type: string, minLength: 1, maxLength: 40, pattern: '^.*\S.*$'}
-        squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000, description: 'Of its floor.'}
+        squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000, description: Floor area in square metres.}
         hours: {$ref: '#/components/schemas/Hours'}
-        stops: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/OutletStop'}, description: 'Of one that moves; it serves people there only while it is there.'}
-        closedUntil: {type: string, format: date, description: 'Closed for a while; nobody doubts it before.'}
+        stops: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/OutletStop'}, description: Stops of a mobile outlet. It serves each stop only during that stop's hours.}
+        closedUntil: {type: string, format: date, description: End of a temporary closure. The outlet does not become doubtful before then.}
         state: {$ref: '#/components/schemas/OutletState'}
-        confidence: {type: number, format: double, minimum: 0, maximum: 1, description: 'How sure it is that it is there.'}
+        confidence: {type: number, format: double, minimum: 0, maximum: 1, description: 'Confidence that the outlet still exists, from 0 to 1.'}
         lastSign: {$ref: '#/components/schemas/Sign'}
-        sources: {type: array, maxItems: 6, items: {type: string, enum: [register, store, facility, recycling_point, operator, resident]}, description: 'Who knows of it.'}
-        saidBy: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/OutletStatement'}, description: 'What each says; only where a single outlet is read.'}
-        storeId: {type: string, format: uuid, description: 'Of a store that takes orders on the platform.'}
-        chain: {type: boolean, description: 'Whether it belongs to a chain.'}
-        isOpen: {type: boolean, description: 'Now, or at the time asked for; absent where its hours are not known.'}
-        distanceMetres: {type: integer, format: int32, minimum: 0, maximum: 40000000, description: 'From the place asked for.'}
+        sources: {type: array, maxItems: 6, items: {type: string, enum: [register, store, facility, recycling_point, operator, resident]}, description: The kinds of sources that reported the outlet.}
+        saidBy: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/OutletStatement'}, description: The record from each source. Returned only when a single outlet is read.}
+        storeId: {type: string, format: uuid, description: 'ID of the store, if the outlet takes orders on the platform.'}
+        chain: {type: boolean, description: Whether the outlet belongs to a chain.}
+        isOpen: {type: boolean, description: 'Whether the outlet is open now, or at the requested time. Absent if its hours are unknown.'}
+        distanceMetres: {type: integer, format: int32, minimum: 0, maximum: 40000000, description: 'Distance from the requested location, in metres.'}
         version: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
     OutletStatement:
       type: object
       additionalProperties: false
-      description: 'What somebody says of an outlet.'
+      description: One source's record of an outlet.
       required: [sourceId, source, saidAt]
       properties:
         sourceId: {type: string, format: uuid}
@@ -1302,7 +1303,7 @@ components:
       additionalProperties: false
       required: [sourceId]
       properties:
-        sourceId: {type: string, format: uuid, description: 'One of its `saidBy`, but no operator.'}
+        sourceId: {type: string, format: uuid, description: 'A source from the outlet''s `saidBy`, other than an operator.'}
     OutletPage:
       type: object
       additionalProperties: false
@@ -1316,7 +1317,7 @@ components:
       required: [seen]
       properties:
         seen: {type: string, enum: [open, closed_for_now, closed_for_good], description: 'What the caller saw.'}
-        closedUntil: {type: string, format: date, description: 'As a notice at the door says.'}
+        closedUntil: {type: string, format: date, description: 'End of a temporary closure, as posted at the door.'}
     OutletImport:
       type: object
       additionalProperties: false
@@ -1324,14 +1325,14 @@ components:
       properties:
         importId: {type: string, format: uuid}
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$'}
-        trial: {type: boolean, description: 'Nothing was changed.'}
-        lines: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Of outlets; titles, blank lines and totals are none.'}
-        taken: {type: integer, format: int32, minimum: 0, maximum: 10000000}
-        review: {type: integer, format: int32, minimum: 0, maximum: 10000000}
-        refused: {type: integer, format: int32, minimum: 0, maximum: 10000000}
-        added: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Outlets that were not known.'}
-        merged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Lines about an outlet that is known.'}
-        unchanged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Lines that said nothing new.'}
+        trial: {type: boolean, description: Whether this was a dry run that changed nothing.}
+        lines: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Number of outlet lines, excluding titles, blank lines and totals.'}
+        taken: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of imported lines.}
+        review: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of lines marked for review.}
+        refused: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of rejected lines.}
+        added: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of new outlets.}
+        merged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of lines that matched an existing outlet.}
+        unchanged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of lines that contained no new information.}
         ignoredColumns: {type: array, maxItems: 200, items: {type: string}}
         reading: {$ref: '#/components/schemas/TableReading'}
         importedAt: {type: string, format: date-time}
@@ -1350,13 +1351,13 @@ components:
       properties:
         line: {type: integer, format: int64, minimum: 1, maximum: 10000000}
         verdict: {$ref: '#/components/schemas/LineVerdict'}
-        reason: {type: string, maxLength: 60, pattern: '^[a-z][a-z0-9_]*$', description: 'Why it is for review or refused.'}
-        cells: {type: object, description: 'What the known columns hold; `category` as it is written where the rulebook does not know it.', additionalProperties: {type: string}}
+        reason: {type: string, maxLength: 60, pattern: '^[a-z][a-z0-9_]*$', description: Why the line is marked for review or rejected.}
+        cells: {type: object, description: Values of the recognised columns. `category` is the original text if it is not in the rulebook., additionalProperties: {type: string}}
         name: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
         categories: {type: array, maxItems: 12, items: {$ref: '#/components/schemas/CategoryCode'}}
-        outletId: {type: string, format: uuid, description: 'What it became, or was added to.'}
-        candidates: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/SameOutlet'}, description: 'Which outlets it may be.'}
+        outletId: {type: string, format: uuid, description: The outlet that the line created or was merged into.}
+        candidates: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/SameOutlet'}, description: Existing outlets that may match the line.}
     TableReading:
       type: object
       description: How the file was read. Only in the response to the upload.
@@ -1367,10 +1368,10 @@ components:
         decimalMark: {type: string, description: '`point` or `comma`.'}
         headingLine: {type: integer, format: int64, description: 'From 1; 0 if the file has no heading.'}
         fields: {type: array, items: {type: string}, description: The fields that a column can be assigned to.}
-        columns: {type: array, items: {$ref: '#/components/schemas/TableColumn'}, description: In the order of the file.}
+        columns: {type: array, items: {$ref: '#/components/schemas/TableColumn'}, description: 'The lines, in file order.'}
         sampleRows: {type: array, items: {$ref: '#/components/schemas/TableSampleRow'}, description: 'The first five usable rows, and up to three later ones with letters outside ASCII.'}
         skippedCount: {type: integer, format: int64, description: 'Rows that were left out, without blank ones.'}
-        skippedRows: {type: array, items: {$ref: '#/components/schemas/TableSkippedRow'}, description: 'The first 1,000 of them.'}
+        skippedRows: {type: array, items: {$ref: '#/components/schemas/TableSkippedRow'}, description: 'The first 1,000 skipped rows.'}
     TableColumn:
       type: object
       required: [heading, example]
@@ -1408,14 +1409,14 @@ components:
     LineDecision:
       type: object
       additionalProperties: false
-      description: '`point` places an outlet whose line had no place, `category` says what it is where the line did not.'
+      description: '`point` supplies a missing location, and `category` supplies a missing category.'
       required: [decision]
       properties:
         decision: {type: string, enum: [same_as, new_outlet, refuse]}
-        outletId: {type: string, format: uuid, description: 'With `same_as`: which.'}
+        outletId: {type: string, format: uuid, description: 'With `same_as`: the matching outlet.'}
         point: {$ref: '#/components/schemas/GeoPoint'}
         category: {$ref: '#/components/schemas/CategoryCode'}
-        alike: {type: boolean, description: 'With `new_outlet` and `refuse`, of a line that is for review as `kind_unknown`: also about all others of the import that name the same trade.'}
+        alike: {type: boolean, description: 'With `new_outlet` or `refuse` on a line marked `kind_unknown`: also applies the decision to all other lines of the import that name the same trade.'}
     Category:
       type: object
       additionalProperties: false
@@ -1424,20 +1425,20 @@ components:
         code: {$ref: '#/components/schemas/CategoryCode'}
         name: {$ref: '#/components/schemas/Words'}
         tier: {$ref: '#/components/schemas/Tier'}
-        minutes: {type: integer, format: int32, minimum: 1, maximum: 60, description: 'How far it may be, on foot.'}
+        minutes: {type: integer, format: int32, minimum: 1, maximum: 60, description: 'Maximum walking time, in minutes.'}
         providedBy: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Provider'}}
-        aliases: {type: array, maxItems: 60, items: {type: string, minLength: 1, maxLength: 60, pattern: '^.*\S.*$'}, description: 'What registers call it.'}
+        aliases: {type: array, maxItems: 60, items: {type: string, minLength: 1, maxLength: 60, pattern: '^.*\S.*$'}, description: Names that registers use for the category.}
         source: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$'}
     Grade:
       type: object
       additionalProperties: false
-      description: 'From the lowest to the highest.'
+      description: A grade of a circle. Grades are listed from lowest to highest.
       required: [code, name, basicAtLeast, qualityAtLeast]
       properties:
         code: {$ref: '#/components/schemas/CategoryCode'}
         name: {$ref: '#/components/schemas/Words'}
-        basicAtLeast: {type: integer, format: int32, minimum: 0, maximum: 200, description: 'Categories of the tier `basic` that are there.'}
-        qualityAtLeast: {type: integer, format: int32, minimum: 0, maximum: 200}
+        basicAtLeast: {type: integer, format: int32, minimum: 0, maximum: 200, description: Minimum number of `basic` categories that must be present.}
+        qualityAtLeast: {type: integer, format: int32, minimum: 0, maximum: 200, description: Minimum number of `quality` categories that must be present.}
     Walking:
       type: object
       additionalProperties: false
@@ -1450,34 +1451,34 @@ components:
       additionalProperties: false
       required: [halfLifeDays, aliveFrom, checkFrom]
       properties:
-        halfLifeDays: {type: integer, format: int32, minimum: 1, maximum: 3650, description: 'After so many days a sign of life counts half.'}
-        aliveFrom: {type: number, format: double, minimum: 0, maximum: 1}
-        checkFrom: {type: number, format: double, minimum: 0, maximum: 1, description: 'Below, an outlet is doubtful.'}
-        registered: {type: number, format: double, minimum: 0, maximum: 1, description: 'How sure a register makes it, or the outlet itself; an order makes it 1. Without it, 0.7.'}
-        seen: {type: number, format: double, minimum: 0, maximum: 1, description: 'How sure one resident makes it. Without it, 0.6.'}
-        graceDays: {type: integer, format: int32, minimum: 0, maximum: 365, description: 'After the day on which a closed outlet wanted to be back, nobody doubts it for so long. Without it, 14.'}
-        stopDays: {type: integer, format: int32, minimum: 1, maximum: 7, description: 'Days a week on which an outlet that moves must stand somewhere to count there. Without it, 2.'}
+        halfLifeDays: {type: integer, format: int32, minimum: 1, maximum: 3650, description: Days after which a sign of life has half its weight.}
+        aliveFrom: {type: number, format: double, minimum: 0, maximum: 1, description: Confidence from which an outlet is `alive`.}
+        checkFrom: {type: number, format: double, minimum: 0, maximum: 1, description: Confidence below which an outlet is doubtful.}
+        registered: {type: number, format: double, minimum: 0, maximum: 1, description: 'Confidence given by a register or by the outlet''s own listing. An order gives 1. Default: 0.7.'}
+        seen: {type: number, format: double, minimum: 0, maximum: 1, description: 'Confidence given by one resident''s sighting. Default: 0.6.'}
+        graceDays: {type: integer, format: int32, minimum: 0, maximum: 365, description: 'Days after its announced reopening during which a closed outlet does not become doubtful. Default: 14.'}
+        stopDays: {type: integer, format: int32, minimum: 1, maximum: 7, description: 'Minimum days per week that a mobile outlet must serve a stop to count there. Default: 2.'}
     SurveyRules:
       type: object
       additionalProperties: false
       required: [askAfterDays, openDays, answersAtLeast, satisfiedPercent]
       properties:
-        askAfterDays: {type: integer, format: int32, minimum: 0, maximum: 365, description: 'After an outlet has opened.'}
-        openDays: {type: integer, format: int32, minimum: 1, maximum: 365}
-        answersAtLeast: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'Fewer decide nothing.'}
+        askAfterDays: {type: integer, format: int32, minimum: 0, maximum: 365, description: Days between an outlet's opening and its survey.}
+        openDays: {type: integer, format: int32, minimum: 1, maximum: 365, description: Days for which a survey accepts answers.}
+        answersAtLeast: {type: integer, format: int32, minimum: 1, maximum: 100000, description: Minimum number of answers for a verdict.}
         satisfiedPercent: {type: integer, format: int32, minimum: 1, maximum: 100}
-        samplePercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Of those who live in reach of what opened, so many are asked by lot. Without it, 20.'}
+        samplePercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Percentage of the residents within reach of a new outlet who are randomly sampled. Default: 20.'}
     Targets:
       type: object
       additionalProperties: false
-      description: 'What is asked of a city beside the outlets of its circles. Where one is absent, nothing is.'
+      description: The city's targets, in addition to the outlets of its circles. An absent target does not apply.
       properties:
-        reachedPercent: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'Of the people, who should reach an outlet of each category.'}
-        chainPercent: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'Of the outlets, which should belong to chains.'}
-        squareMetresPer100Households: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'Floor of outlets that 100 households should have.'}
-        peoplePerHousehold: {type: number, format: double, minimum: 1, maximum: 20, description: 'To reckon households from people. Without it, 2.62.'}
-        unknownPercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'While of more of its people nobody knows what they reach, a circle has no grade. Without it, 10.'}
-        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCode'}, description: 'That every circle must have, whatever its grade.'}
+        reachedPercent: {type: integer, format: int32, minimum: 1, maximum: 100, description: Percentage of the population that should reach an outlet of each category.}
+        chainPercent: {type: integer, format: int32, minimum: 1, maximum: 100, description: Percentage of outlets that should belong to chains.}
+        squareMetresPer100Households: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'Target floor area of outlets per 100 households, in square metres.'}
+        peoplePerHousehold: {type: number, format: double, minimum: 1, maximum: 20, description: 'Used to estimate households from the population. Default: 2.62.'}
+        unknownPercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'A circle has no grade while the reach of more than this percentage of its population is unknown. Default: 10.'}
+        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCode'}, description: 'Categories that every circle must have, regardless of its grade.'}
     Source:
       type: object
       additionalProperties: false
@@ -1488,7 +1489,7 @@ components:
     Area:
       type: object
       additionalProperties: false
-      description: 'Of the city, in WGS 84; without it, a register may name any place.'
+      description: Bounding box of the city, in WGS 84. If absent, a register may contain any location.
       required: [south, west, north, east]
       properties:
         south: {type: number, format: double, minimum: -90, maximum: 90}
@@ -1506,7 +1507,7 @@ components:
         walking: {$ref: '#/components/schemas/Walking'}
         liveness: {$ref: '#/components/schemas/Liveness'}
         surveys: {$ref: '#/components/schemas/SurveyRules'}
-        ordersShare: {type: number, format: double, minimum: 0, maximum: 1, description: 'Of the weight in site studies, what cases have; the rest is of the people.'}
+        ordersShare: {type: number, format: double, minimum: 0, maximum: 1, description: Weight of unmet demand in site studies. Population has the remaining weight.}
         area: {$ref: '#/components/schemas/Area'}
         targets: {$ref: '#/components/schemas/Targets'}
         sources: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Source'}}
@@ -1525,7 +1526,7 @@ components:
       properties:
         people: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
         places: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
-        skipped: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Lines without a place, or without people; `reading` names them.'}
+        skipped: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of lines without a location or a population. `reading` lists them.}
         reading: {$ref: '#/components/schemas/TableReading'}
         importedAt: {type: string, format: date-time}
     NewSpace:
@@ -1536,7 +1537,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
         squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000}
-        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCode'}, description: 'What may open there; none means anything.'}
+        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCode'}, description: Categories that may open in the space. An empty list allows all.}
     Space:
       type: object
       additionalProperties: false
@@ -1546,17 +1547,17 @@ components:
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
         squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000}
-        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCode'}, description: 'What may open there; none means anything.'}
-        projectId: {type: string, format: uuid, description: 'What opens there, or has opened; studies leave it out.'}
+        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCode'}, description: Categories that may open in the space. An empty list allows all.}
+        projectId: {type: string, format: uuid, description: The project that uses the space. Site studies exclude such a space.}
     SpaceImport:
       type: object
       additionalProperties: false
       required: [added, known, unplaced]
       properties:
         added: {type: integer, format: int32, minimum: 0, maximum: 10000000}
-        known: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'That were there already.'}
-        unplaced: {type: array, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 10000000}, description: 'Lines that say neither which space they mean, nor where in the city it is; the first 1,000.'}
-        unknownCategories: {type: array, maxItems: 100, items: {type: string}, description: 'Words in the column of categories that the rulebook does not know; the first 100.'}
+        known: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of spaces that already existed.}
+        unplaced: {type: array, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 10000000}, description: 'Lines that do not identify a space or its location in the city; the first 1,000.'}
+        unknownCategories: {type: array, maxItems: 100, items: {type: string}, description: Values of the category column that are not in the rulebook; the first 100.}
         reading: {$ref: '#/components/schemas/TableReading'}
     SpaceList:
       type: object
@@ -1581,7 +1582,7 @@ components:
       properties:
         point: {$ref: '#/components/schemas/GeoPoint'}
         pace: {$ref: '#/components/schemas/Pace'}
-        isEstimated: {type: boolean, description: 'By the straight line: the streets are not known.'}
+        isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
         categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryReach'}}
     Unmet:
       type: object
@@ -1589,7 +1590,7 @@ components:
       required: [remedy, cases]
       properties:
         remedy: {$ref: '#/components/schemas/Remedy'}
-        cases: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Orders, refused quotes and bookings.'}
+        cases: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of unmet orders, refused quotes and bookings.'}
     CategoryCoverage:
       type: object
       additionalProperties: false
@@ -1597,10 +1598,10 @@ components:
       properties:
         category: {$ref: '#/components/schemas/CategoryCode'}
         minutes: {type: integer, format: int32, minimum: 0, maximum: 60}
-        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'That are alive.'}
-        reached: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
-        unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
-        reachedPercent: {type: number, format: double, minimum: 0, maximum: 100, description: 'Of those of whom it is known.'}
+        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of active outlets.}
+        reached: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people who reach an outlet.}
+        unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people whose reach is unknown.}
+        reachedPercent: {type: number, format: double, minimum: 0, maximum: 100, description: 'Percentage of people who reach an outlet, among those whose reach is known.'}
         unmet: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Unmet'}}
     Coverage:
       type: object
@@ -1612,7 +1613,7 @@ components:
         people: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
         streetsAsOf: {type: string, format: date-time}
         peopleAsOf: {type: string, format: date-time}
-        isEstimated: {type: boolean, description: 'By the straight line: the streets are not known.'}
+        isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
         categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCoverage'}}
     CoverageDay:
       type: object
@@ -1620,38 +1621,38 @@ components:
       required: [day, reachedPercent]
       properties:
         day: {type: string, format: date}
-        reachedPercent: {type: number, format: double, minimum: 0, maximum: 100, description: 'Of those of whom it is known.'}
+        reachedPercent: {type: number, format: double, minimum: 0, maximum: 100, description: 'Percentage of people who reach an outlet, among those whose reach is known.'}
     DistrictCoverage:
       type: object
       additionalProperties: false
       required: [people, days]
       properties:
         name: {type: string, minLength: 1, maxLength: 120, description: 'Absent for the whole city.'}
-        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'On the last of the days.'}
-        days: {type: array, maxItems: 366, items: {$ref: '#/components/schemas/CoverageDay'}, description: 'Oldest first; on a day without a row nothing was reckoned.'}
+        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Population on the last day.}
+        days: {type: array, maxItems: 366, items: {$ref: '#/components/schemas/CoverageDay'}, description: 'Daily figures, oldest first. Days on which coverage was not computed are omitted.'}
     CoverageHistory:
       type: object
       additionalProperties: false
       required: [category, districts]
       properties:
         category: {$ref: '#/components/schemas/CategoryCode'}
-        targetPercent: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'As the rulebook says.'}
+        targetPercent: {type: integer, format: int32, minimum: 1, maximum: 100, description: The target percentage from the rulebook.}
         districts: {type: array, maxItems: 2000, items: {$ref: '#/components/schemas/DistrictCoverage'}}
     GapCell:
       type: object
       additionalProperties: false
-      description: '`point` is the middle of the cell.'
+      description: A cell of the gap map. `point` is its centre.
       required: [point, people, state, unmet]
       properties:
         point: {$ref: '#/components/schemas/GeoPoint'}
         people: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
-        minutes: {type: integer, format: int32, minimum: 0, maximum: 600, description: 'To the nearest living outlet.'}
+        minutes: {type: integer, format: int32, minimum: 0, maximum: 600, description: 'Walking time to the nearest active outlet, in minutes.'}
         state: {$ref: '#/components/schemas/ReachState'}
         unmet: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Unmet'}}
     GapSquare:
       type: object
       additionalProperties: false
-      description: '`point` is the middle of the square.'
+      description: A 0.01° square of the gap map. `point` is its centre.
       required: [point, unmet]
       properties:
         point: {$ref: '#/components/schemas/GeoPoint'}
@@ -1665,25 +1666,25 @@ components:
         minutes: {type: integer, format: int32, minimum: 0, maximum: 60}
         pace: {$ref: '#/components/schemas/Pace'}
         days: {type: integer, format: int32, minimum: 0, maximum: 365}
-        isEstimated: {type: boolean, description: 'By the straight line: the streets are not known.'}
+        isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
         people: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
-        reached: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
-        unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
+        reached: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people who reach an outlet.}
+        unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people whose reach is unknown.}
         cells: {type: array, maxItems: 200000, items: {$ref: '#/components/schemas/GapCell'}}
         squares: {type: array, maxItems: 200000, items: {$ref: '#/components/schemas/GapSquare'}}
-    SiteAim: {type: string, description: '`reach`: that most people have one within the minutes; `walk`: that all together walk least, also those who have one.', enum: [reach, walk], default: reach}
+    SiteAim: {type: string, description: '`reach`: maximises the number of people with an outlet within the time limit. `walk`: minimises total walking time, including that of people who already reach an outlet. Default: `reach`.', enum: [reach, walk], default: reach}
     SiteQuestion:
       type: object
       additionalProperties: false
       required: [category, count]
       properties:
         category: {$ref: '#/components/schemas/CategoryCode'}
-        count: {type: integer, format: int32, minimum: 1, maximum: 50, description: 'How many sites at most.'}
-        minutes: {type: integer, format: int32, minimum: 1, maximum: 60, description: 'Without it, those of the rulebook.'}
+        count: {type: integer, format: int32, minimum: 1, maximum: 50, description: Maximum number of sites.}
+        minutes: {type: integer, format: int32, minimum: 1, maximum: 60, description: 'Maximum walking time, in minutes. Default: the rulebook''s value.'}
         pace: {$ref: '#/components/schemas/Pace'}
-        spaces: {type: array, maxItems: 2000, items: {type: string, format: uuid}, description: 'Only these; without it, all that are meant for the category.'}
-        ordersShare: {type: number, format: double, minimum: 0, maximum: 1, description: 'Without it, that of the rulebook.'}
-        countsProjects: {type: boolean, description: 'Whether projects that are taken up count as if they were there.'}
+        spaces: {type: array, maxItems: 2000, items: {type: string, format: uuid}, description: 'Candidate spaces. Default: all spaces that suit the category.'}
+        ordersShare: {type: number, format: double, minimum: 0, maximum: 1, description: 'Weight of unmet demand. Default: the rulebook''s value.'}
+        countsProjects: {type: boolean, description: Whether accepted projects count as existing outlets.}
         aim: {$ref: '#/components/schemas/SiteAim'}
     ChosenSite:
       type: object
@@ -1694,19 +1695,19 @@ components:
         spaceId: {type: string, format: uuid}
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
-        people: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'So many more reach one; with the aim `walk`, so many have a shorter way to one.'}
-        cases: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'So many found none near there.'}
+        people: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Additional people who reach an outlet. With the aim `walk`, people whose walk becomes shorter.'}
+        cases: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of cases of unmet demand near the site.}
     CurvePoint:
       type: object
       additionalProperties: false
       required: [count, people]
       properties:
         count: {type: integer, format: int32, minimum: 0, maximum: 50}
-        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'Who reach one then.'}
+        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: People who reach an outlet with this number of sites.}
     PeopleWithout:
       type: object
       additionalProperties: false
-      description: '`point` is the middle of their cell.'
+      description: People who reach no outlet. `point` is the centre of their cell.
       required: [point, people]
       properties:
         point: {$ref: '#/components/schemas/GeoPoint'}
@@ -1721,17 +1722,17 @@ components:
         minutes: {type: integer, format: int32, minimum: 0, maximum: 60}
         pace: {$ref: '#/components/schemas/Pace'}
         people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'People counted by the study. As in the coverage, people whose reach is unknown (at the edge of the map or far from any street) are left out.'}
-        reachedBefore: {type: integer, format: int64, minimum: 0, maximum: 2000000000}
+        reachedBefore: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people who reach an outlet without the new sites.}
         sites: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/ChosenSite'}}
         curve: {type: array, maxItems: 51, items: {$ref: '#/components/schemas/CurvePoint'}}
-        sitesFor95Percent: {type: integer, format: int32, minimum: 0, maximum: 2000, description: 'So many sites let 95 % of the people reach one; absent where these do not.'}
-        withinPercentOfBest: {type: number, format: double, minimum: 0, maximum: 100, description: 'No other choice is better by more than this.'}
-        spaces: {type: integer, format: int32, minimum: 0, maximum: 2000, description: 'That were looked at.'}
+        sitesFor95Percent: {type: integer, format: int32, minimum: 0, maximum: 2000, description: Number of sites needed for 95 % of the people to reach an outlet. Absent if these sites do not achieve that.}
+        withinPercentOfBest: {type: number, format: double, minimum: 0, maximum: 100, description: No other choice of sites is better by more than this percentage.}
+        spaces: {type: integer, format: int32, minimum: 0, maximum: 2000, description: Number of spaces considered.}
         aim: {$ref: '#/components/schemas/SiteAim'}
-        walkBefore: {type: number, format: double, minimum: 0, maximum: 600, description: 'With the aim `walk`: minutes to the nearest, on average; whoever has none within half an hour counts as half an hour.'}
-        walkAfter: {type: number, format: double, minimum: 0, maximum: 600, description: 'The same with these sites.'}
-        without: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/PeopleWithout'}, description: 'Where most people would still have none.'}
-        isEstimated: {type: boolean, description: 'By the straight line: the streets are not known.'}
+        walkBefore: {type: number, format: double, minimum: 0, maximum: 600, description: 'With the aim `walk`: average walking time to the nearest outlet, in minutes. Times above 30 minutes count as 30.'}
+        walkAfter: {type: number, format: double, minimum: 0, maximum: 600, description: 'The same average with the chosen sites, in minutes.'}
+        without: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/PeopleWithout'}, description: The cells with the most people who would still reach no outlet.}
+        isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
         asOf: {type: string, format: date-time}
     NewNeed:
       type: object
@@ -1741,8 +1742,8 @@ components:
         category: {$ref: '#/components/schemas/CategoryCode'}
         title: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
-        wishId: {type: string, format: uuid, description: 'The wish that it comes from.'}
-        studyId: {type: string, format: uuid, description: 'The study that it comes from.'}
+        wishId: {type: string, format: uuid, description: The wish that the need originates from.}
+        studyId: {type: string, format: uuid, description: The study that the need originates from.}
     ProjectChange:
       type: object
       additionalProperties: false
@@ -1761,17 +1762,17 @@ components:
         title: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
         state: {$ref: '#/components/schemas/ProjectState'}
-        studyId: {type: string, format: uuid, description: 'The study that it comes from.'}
+        studyId: {type: string, format: uuid, description: The study that the need originates from.}
         spaceId: {type: string, format: uuid}
         owner: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$'}
         dueOn: {type: string, format: date}
         promise: {type: string, minLength: 1, maxLength: 500, pattern: '^.*\S.*$'}
         priceCeiling: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$'}
-        outletId: {type: string, format: uuid, description: 'What opened.'}
-        wishes: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Who wished for it.'}
+        outletId: {type: string, format: uuid, description: The outlet that opened.}
+        wishes: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of residents who wished for it.}
         satisfaction: {$ref: '#/components/schemas/Satisfaction'}
         history: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/ProjectChange'}}
-        isLate: {type: boolean, description: 'Past its due date, and nothing has opened.'}
+        isLate: {type: boolean, description: Whether the due date has passed and no outlet has opened.}
         version: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
     ProjectPage:
       type: object
@@ -1787,11 +1788,11 @@ components:
       properties:
         step: {type: string, enum: [take_up, refuse]}
         spaceId: {type: string, format: uuid}
-        owner: {type: string, minLength: 1, maxLength: 120, description: 'Who answers for it; needed to take it up.', pattern: '^.*\S.*$'}
-        dueOn: {type: string, format: date, description: 'Needed to take it up.'}
-        promise: {type: string, minLength: 1, maxLength: 500, description: 'What it will offer.', pattern: '^.*\S.*$'}
+        owner: {type: string, minLength: 1, maxLength: 120, description: The party responsible for the project. Required to accept a need., pattern: '^.*\S.*$'}
+        dueOn: {type: string, format: date, description: Due date. Required to accept a need.}
+        promise: {type: string, minLength: 1, maxLength: 500, description: What the outlet will offer., pattern: '^.*\S.*$'}
         priceCeiling: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$'}
-        reason: {type: string, minLength: 1, maxLength: 500, description: 'Needed to refuse it.', pattern: '^.*\S.*$'}
+        reason: {type: string, minLength: 1, maxLength: 500, description: Reason for the rejection. Required to reject a need., pattern: '^.*\S.*$'}
     NewWish:
       type: object
       additionalProperties: false
@@ -1800,11 +1801,11 @@ components:
         category: {$ref: '#/components/schemas/CategoryCode'}
         text: {type: string, minLength: 1, maxLength: 500, pattern: '^.*\S.*$'}
         point: {$ref: '#/components/schemas/GeoPoint'}
-        separate: {type: boolean, description: 'Even if there is the same wish near. In the same words at the same place, nobody has two.'}
+        separate: {type: boolean, description: Creates a separate wish even if a matching one is nearby. A resident cannot have two wishes with the same text and location.}
     Wish:
       type: object
       additionalProperties: false
-      description: '`point` is told to about 100 m.'
+      description: A residents' wish for an outlet. `point` is rounded to about 100 m.
       required: [wishId, category, text, point, votes, state, madeAt]
       properties:
         wishId: {type: string, format: uuid}
@@ -1814,7 +1815,7 @@ components:
         votes: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
         state: {type: string, enum: [open, closed]}
         madeAt: {type: string, format: date-time}
-        projectId: {type: string, format: uuid, description: 'What came of it.'}
+        projectId: {type: string, format: uuid, description: The project that resulted from the wish.}
         mergedInto: {type: string, format: uuid}
     WishList:
       type: object
@@ -1835,12 +1836,12 @@ components:
       properties:
         answers: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
         satisfiedPercent: {type: integer, format: int32, minimum: 0, maximum: 100}
-        from: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Lower end of the range in which it lies with 95 % certainty.'}
-        to: {type: integer, format: int32, minimum: 0, maximum: 100}
+        from: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Lower bound of the 95 % confidence interval, in percent.'}
+        to: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Upper bound of the 95 % confidence interval, in percent.'}
     NewSurvey:
       type: object
       additionalProperties: false
-      description: 'Of a project, or of a circle.'
+      description: A survey about either a project or a circle.
       required: [question]
       properties:
         question: {type: string, minLength: 1, maxLength: 300, pattern: '^.*\S.*$'}
@@ -1860,9 +1861,9 @@ components:
         answers: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
         satisfied: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
         satisfiedPercent: {type: integer, format: int32, minimum: 0, maximum: 100}
-        from: {type: integer, format: int32, minimum: 0, maximum: 100}
-        to: {type: integer, format: int32, minimum: 0, maximum: 100}
-        verdict: {type: string, enum: [too_few, satisfied, not_satisfied], description: 'As the answers stand.'}
+        from: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Lower bound of the 95 % confidence interval, in percent.'}
+        to: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Upper bound of the 95 % confidence interval, in percent.'}
+        verdict: {type: string, enum: [too_few, satisfied, not_satisfied], description: The verdict based on the current answers.}
         answered: {type: boolean, description: 'Whether the caller has answered.'}
     SurveyList:
       type: object
@@ -1892,7 +1893,7 @@ components:
       properties:
         category: {$ref: '#/components/schemas/CategoryCode'}
         tier: {$ref: '#/components/schemas/Tier'}
-        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'That are there; none: it is missing.'}
+        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of outlets. Zero means that the category is missing.}
     CircleVersion:
       type: object
       additionalProperties: false
@@ -1913,16 +1914,16 @@ components:
         version: {type: integer, format: int32, minimum: 0, maximum: 1000000}
         at: {type: string, format: date-time}
         rulebookVersion: {type: integer, format: int32, minimum: 0, maximum: 2000000000}
-        grade: {type: string, pattern: '^[a-z][a-z0-9_]{1,39}$', description: 'Of the rulebook; absent below the lowest, and while too many of the people are unknown.'}
-        basicPresent: {type: integer, format: int32, minimum: 0, maximum: 200}
-        basicOf: {type: integer, format: int32, minimum: 0, maximum: 200}
-        qualityPresent: {type: integer, format: int32, minimum: 0, maximum: 200}
-        qualityOf: {type: integer, format: int32, minimum: 0, maximum: 200}
-        people: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Who live there.'}
-        unknownPercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Of them, those of whom nobody knows what they reach.'}
-        chainPercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Of its outlets, which belong to chains; absent without outlets.'}
-        squareMetresPer100Households: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Floor of its outlets, as far as it is known; absent where none is.'}
-        households: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Reckoned from the people.'}
+        grade: {type: string, pattern: '^[a-z][a-z0-9_]{1,39}$', description: 'A grade from the rulebook. Absent below the lowest grade, and while the reach of too many people is unknown.'}
+        basicPresent: {type: integer, format: int32, minimum: 0, maximum: 200, description: Number of `basic` categories that are present.}
+        basicOf: {type: integer, format: int32, minimum: 0, maximum: 200, description: Number of `basic` categories in the rulebook.}
+        qualityPresent: {type: integer, format: int32, minimum: 0, maximum: 200, description: Number of `quality` categories that are present.}
+        qualityOf: {type: integer, format: int32, minimum: 0, maximum: 200, description: Number of `quality` categories in the rulebook.}
+        people: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Population of the circle.}
+        unknownPercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: Percentage of the population whose reach is unknown.}
+        chainPercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: Percentage of the circle's outlets that belong to chains. Absent if it has no outlets.}
+        squareMetresPer100Households: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Known floor area of outlets per 100 households, in square metres. Absent if no floor area is known.'}
+        households: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of households, estimated from the population.'}
         categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CircleCategory'}}
         satisfaction: {$ref: '#/components/schemas/Satisfaction'}
         versions: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/CircleVersion'}, description: 'Newest first.'}
