@@ -1,11 +1,11 @@
 operations:
   listDeadLetters:
-    any: {operator: finds what could not be applied}
+    any: {operator: finds events that could not be applied}
   replayDeadLetters:
-    any: {operator: mends what could not be applied}
+    any: {operator: replays events after fixing the cause of the failure}
   getDeadLetter:
-    any: {operator: finds out why it could not be applied}
+    any: {operator: diagnoses why an event could not be applied}
   replayDeadLetter:
-    any: {operator: mends what could not be applied}
+    any: {operator: replays events after fixing the cause of the failure}
   discardDeadLetter:
-    any: {operator: gives up what cannot be mended}
+    any: {operator: discards events that cannot be fixed}

@@ -141,13 +141,13 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:unauthenticated', title: A valid token is needed, status: 401, code: unauthenticated}
+          example: {type: 'urn:yike:problem:unauthenticated', title: A valid token is required, status: 401, code: unauthenticated}
     Forbidden:
       description: The caller does not have the required role (`forbidden`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:forbidden', title: The role is missing, status: 403, code: forbidden}
+          example: {type: 'urn:yike:problem:forbidden', title: The caller lacks the required role, status: 403, code: forbidden}
     NotFound:
       description: The resource does not exist or does not belong to the caller (`not_found`).
       content:
@@ -166,7 +166,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:unsupported_media_type', title: The media type of the body is not taken, status: 415, code: unsupported_media_type}
+          example: {type: 'urn:yike:problem:unsupported_media_type', title: The media type is not supported, status: 415, code: unsupported_media_type}
     TooManyRequests:
       description: The client has exceeded its rate limit (`rate_limited`). The gateway returns this response.
       headers:
@@ -182,7 +182,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:unavailable', title: Not available right now, status: 503, code: unavailable}
+          example: {type: 'urn:yike:problem:unavailable', title: The service is temporarily unavailable, status: 503, code: unavailable}
   securitySchemes:
     oauth2:
       type: oauth2

@@ -2,13 +2,15 @@ openapi: 3.1.0
 info:
   title: Yike operations
   version: 1.0.0
-  summary: What every service that takes in events answers to its operator.
+  summary: The operator API of every service that consumes events.
   description: |
-    Each service serves these paths under its own name, `order-service` for instance; the gateway sends them there.
+    Each service serves these paths under its own name, for example `order-service`. The gateway routes each request to
+    that service.
 
-    An event that could not be applied after bounded retries, or whose predecessor never came, is kept as a **dead letter** with its
-    error. Nothing else waits for it. An operator mends what was wrong and **replays** it, which takes the event in as if it had just
-    been delivered, once however often it is asked for; or **discards** it with a reason. If it fails again, it is a new dead letter.
+    An event is stored as a **dead letter**, with its error, if it still fails after a limited number of retries or if
+    the preceding event never arrives. A dead letter does not block other events. An operator can fix the cause and
+    **replay** it, or **discard** it with a reason. A replay processes the event as if it had just been delivered, and
+    takes effect once even if the request is repeated. If the event fails again, it becomes a new dead letter.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -24,12 +26,12 @@ paths:
     get:
       tags: [DeadLetters]
       operationId: listDeadLetters
-      summary: List dead letters, newest first
-      description: Role `operator`.
+      summary: List dead letters
+      description: Role `operator`. Newest first.
       parameters:
         - name: state
           in: query
-          description: Only those in this state.
+          description: Only dead letters in this state. By default, all states.
           schema: {$ref: '#/components/schemas/DeadLetterState'}
         - {$ref: '#/components/parameters/EventType'}
         - {$ref: '#/components/parameters/Subject'}
@@ -39,7 +41,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
         '200':
-          description: A page.
+          description: A page of dead letters.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeadLetterPage'}
@@ -60,10 +62,11 @@ paths:
     post:
       tags: [DeadLetters]
       operationId: replayDeadLetters
-      summary: Replay all that match, the oldest first
+      summary: Replay matching dead letters
       description: >-
-        Role `operator`. Takes the open dead letters that match, at most `limit` of them, in one transaction. Asked again, it takes
-        what is open by then. Messages that are no events cannot be replayed and are left.
+        Role `operator`. Replays up to `limit` matching open dead letters, oldest first, in one transaction. A repeated
+        request replays those that are open at that time. Messages that are not valid events cannot be replayed and
+        stay open.
       requestBody:
         required: true
         content:
@@ -72,7 +75,7 @@ paths:
             example: {type: delivery.delivered.v1, diedFrom: '2026-11-23T10:00:00Z', limit: 100}
       responses:
         '200':
-          description: What was taken in again, and how many that match are still open.
+          description: The replayed dead letters, and the number of matching ones that are still open.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Replays'}
@@ -92,7 +95,7 @@ paths:
     get:
       tags: [DeadLetters]
       operationId: getDeadLetter
-      summary: Read a dead letter with its message
+      summary: Get a dead letter with its message
       description: Role `operator`.
       responses:
         '200':
@@ -115,11 +118,11 @@ paths:
     post:
       tags: [DeadLetters]
       operationId: replayDeadLetter
-      summary: Take the event in again
-      description: Role `operator`. Replayed already, the answer is the same again and nothing happens.
+      summary: Replay a dead letter
+      description: Role `operator`. If the dead letter was already replayed, the request has no effect and returns the same response.
       responses:
         '200':
-          description: It was taken in again.
+          description: The dead letter is replayed. Its event is queued for processing.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeadLetter'}
@@ -140,17 +143,17 @@ paths:
     post:
       tags: [DeadLetters]
       operationId: discardDeadLetter
-      summary: Decide that the event shall have no effect
-      description: Role `operator`. Discarded already, the answer is the same again, with the first reason.
+      summary: Discard a dead letter
+      description: Role `operator`. The event is not applied. If the dead letter was already discarded, the request returns the same response, with the original reason.
       requestBody:
         required: true
         content:
           application/json:
             schema: {$ref: '#/components/schemas/Discard'}
-            example: {reason: The order was mended by hand}
+            example: {reason: The order was fixed manually}
       responses:
         '200':
-          description: It is discarded.
+          description: The dead letter is discarded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeadLetter'}
@@ -173,7 +176,7 @@ components:
       name: service
       in: path
       required: true
-      description: The consumer, by its name.
+      description: Name of the consuming service.
       schema: {type: string, maxLength: 64, pattern: '^[a-z][a-z-]*$'}
       example: order-service
     DeadLetterId:
@@ -190,37 +193,37 @@ components:
     Subject:
       name: subject
       in: query
-      description: Only events about this aggregate.
+      description: Only events about the aggregate with this id.
       schema: {type: string, maxLength: 200, pattern: '^[\x21-\x7E]+$'}
     DiedFrom:
       name: diedFrom
       in: query
-      description: Only those that were given up at this time or later.
+      description: Only dead letters created at or after this time.
       schema: {type: string, format: date-time}
     DiedUntil:
       name: diedUntil
       in: query
-      description: Only those that were given up before this time.
+      description: Only dead letters created before this time.
       schema: {type: string, format: date-time}
   responses:
     OtherService:
-      description: This service has another name (`not_found`).
+      description: The service in the path is not the one that received the request (`not_found`).
       content:
         application/problem+json:
           schema: {$ref: 'common.yaml#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:not_found', title: No such thing, status: 404, code: not_found}
     Decided:
-      description: It was decided otherwise before (`dead_letter_discarded`, `dead_letter_replayed`).
+      description: The dead letter was already discarded and cannot be replayed, or the reverse (`dead_letter_discarded`, `dead_letter_replayed`).
       content:
         application/problem+json:
           schema: {$ref: 'common.yaml#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:dead_letter_discarded', title: The dead letter is discarded, status: 409, code: dead_letter_discarded}
     Unreadable:
-      description: The message is no event and nobody could take it in (`dead_letter_unreadable`).
+      description: The message is not a valid event and cannot be replayed (`dead_letter_unreadable`).
       content:
         application/problem+json:
           schema: {$ref: 'common.yaml#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:dead_letter_unreadable', title: The message is no event, status: 422, code: dead_letter_unreadable}
+          example: {type: 'urn:yike:problem:dead_letter_unreadable', title: The message is not a valid event, status: 422, code: dead_letter_unreadable}
   schemas:
     DeadLetterState:
       type: string
@@ -230,13 +233,13 @@ components:
       required: [deadLetterId, service, state, error, diedAt]
       properties:
         deadLetterId: {type: string, format: uuid}
-        service: {type: string, description: The consumer.}
+        service: {type: string, description: Name of the consuming service.}
         state: {$ref: '#/components/schemas/DeadLetterState'}
-        eventId: {type: string, format: uuid, description: Absent where the message is no event.}
-        type: {type: string}
-        subject: {type: string}
-        error: {type: string, description: What went wrong at the last try.}
-        diedAt: {type: string, format: date-time}
+        eventId: {type: string, format: uuid, description: Absent if the message is not a valid event.}
+        type: {type: string, description: The event type.}
+        subject: {type: string, description: Id of the aggregate that the event is about.}
+        error: {type: string, description: The error of the last attempt.}
+        diedAt: {type: string, format: date-time, description: When the message became a dead letter.}
     DeadLetterPage:
       type: object
       required: [items]
@@ -244,23 +247,23 @@ components:
         items:
           type: array
           items: {$ref: '#/components/schemas/DeadLetterSummary'}
-        nextCursor: {type: string}
+        nextCursor: {type: string, description: Cursor of the next page. Absent on the last page.}
     DeadLetter:
       type: object
       required: [deadLetterId, service, state, error, diedAt, message]
       properties:
         deadLetterId: {type: string, format: uuid}
-        service: {type: string, description: The consumer.}
+        service: {type: string, description: Name of the consuming service.}
         state: {$ref: '#/components/schemas/DeadLetterState'}
-        eventId: {type: string, format: uuid, description: Absent where the message is no event.}
-        type: {type: string}
-        subject: {type: string}
-        error: {type: string, description: What went wrong at the last try.}
-        diedAt: {type: string, format: date-time}
-        message: {type: string, description: The message as it came.}
-        decidedAt: {type: string, format: date-time}
+        eventId: {type: string, format: uuid, description: Absent if the message is not a valid event.}
+        type: {type: string, description: The event type.}
+        subject: {type: string, description: Id of the aggregate that the event is about.}
+        error: {type: string, description: The error of the last attempt.}
+        diedAt: {type: string, format: date-time, description: When the message became a dead letter.}
+        message: {type: string, description: The message as received.}
+        decidedAt: {type: string, format: date-time, description: When the dead letter was replayed or discarded.}
         decidedBy: {type: string, description: Subject of the operator's token.}
-        reason: {type: string, description: Why it was discarded.}
+        reason: {type: string, description: Why the dead letter was discarded.}
     Discard:
       type: object
       additionalProperties: false
@@ -270,26 +273,26 @@ components:
     Selection:
       type: object
       additionalProperties: false
-      description: Which open dead letters; nothing said, all of them.
+      description: Selects open dead letters. Without filters, all of them match.
       properties:
-        type: {type: string, maxLength: 100, pattern: '^[a-z0-9_.]+$'}
-        subject: {type: string, maxLength: 200, pattern: '^[\x21-\x7E]+$'}
-        diedFrom: {type: string, format: date-time}
-        diedUntil: {type: string, format: date-time}
-        limit: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 100}
+        type: {type: string, maxLength: 100, pattern: '^[a-z0-9_.]+$', description: Only events of this type.}
+        subject: {type: string, maxLength: 200, pattern: '^[\x21-\x7E]+$', description: Only events about the aggregate with this id.}
+        diedFrom: {type: string, format: date-time, description: Only dead letters created at or after this time.}
+        diedUntil: {type: string, format: date-time, description: Only dead letters created before this time.}
+        limit: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 100, description: 'Maximum number of dead letters to replay. Default: 100.'}
     Replays:
       type: object
       required: [replayed, left]
       properties:
         replayed:
           type: array
-          description: The ids of the dead letters.
+          description: Ids of the replayed dead letters.
           items: {type: string, format: uuid}
-        left: {type: integer, format: int64}
+        left: {type: integer, format: int64, description: Number of matching dead letters that are still open.}
   examples:
     Open:
       value: {deadLetterId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e01, service: order-service, state: open, eventId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e02, type: delivery.delivered.v1, subject: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e03, error: 'java.lang.IllegalStateException: no such order', diedAt: '2026-11-23T10:00:00Z', message: '{"specversion":"1.0"}'}
     Replayed:
       value: {deadLetterId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e01, service: order-service, state: replayed, eventId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e02, type: delivery.delivered.v1, subject: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e03, error: 'java.lang.IllegalStateException: no such order', diedAt: '2026-11-23T10:00:00Z', message: '{"specversion":"1.0"}', decidedAt: '2026-11-23T11:00:00Z', decidedBy: operator}
     Discarded:
-      value: {deadLetterId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e01, service: order-service, state: discarded, eventId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e02, type: delivery.delivered.v1, subject: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e03, error: 'java.lang.IllegalStateException: no such order', diedAt: '2026-11-23T10:00:00Z', message: '{"specversion":"1.0"}', decidedAt: '2026-11-23T11:00:00Z', decidedBy: operator, reason: The order was mended by hand}
+      value: {deadLetterId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e01, service: order-service, state: discarded, eventId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e02, type: delivery.delivered.v1, subject: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e03, error: 'java.lang.IllegalStateException: no such order', diedAt: '2026-11-23T10:00:00Z', message: '{"specversion":"1.0"}', decidedAt: '2026-11-23T11:00:00Z', decidedBy: operator, reason: The order was fixed manually}
