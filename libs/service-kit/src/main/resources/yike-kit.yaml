@@ -1,4 +1,4 @@
-# What every service has in common, and how the environment reaches it. Imported by each application.yaml.
+# Settings shared by all services, and their environment variables. Imported by each application.yaml.
 spring:
   config:
     import: classpath:yike-left-out.yaml
@@ -18,25 +18,25 @@ spring:
       maximum-pool-size: ${YIKE_DB_POOL:10}
       minimum-idle: 2
       connection-timeout: 5000
-      # After a failover: connections to the former primary are given up.
+      # After a failover, evicts the connections to the former primary.
       exception-override-class-name: io.yike.kit.jdbc.RetryableSqlStates
       data-source-properties:
         ApplicationName: ${spring.application.name}
         tcpKeepAlive: true
         socketTimeout: 60
-        # Of an instance whose machine is gone, PostgreSQL lets the locks go after eleven seconds instead of two hours.
+        # If an instance's machine fails, PostgreSQL releases its locks after 11 seconds instead of two hours.
         options: -c tcp_keepalives_idle=5 -c tcp_keepalives_interval=2 -c tcp_keepalives_count=3
   validation:
     method:
-      # Generated interfaces are @Validated; their violations arrive with the parameter they concern.
+      # Generated interfaces are @Validated. This reports each violation with its parameter.
       adapt-constraint-violations: true
   flyway:
     locations: classpath:db/kit,classpath:db/migration
-    # Connections of its own: those of the pool give up after a minute, and a migration may take longer.
+    # Flyway uses its own connections: pooled ones time out after a minute, and a migration may take longer.
     url: ${spring.datasource.url}
     user: ${spring.datasource.username}
     password: ${spring.datasource.password}
-    # The kit's migrations have versions below the services'.
+    # The kit's migrations have lower versions than the services' migrations.
     out-of-order: true
   mvc:
     problemdetails:
@@ -59,14 +59,14 @@ spring:
     password: ${YIKE_AMQP_PASSWORD:guest}
     connection-timeout: 2s
     requested-heartbeat: 10s
-    # Without it, an answer that never comes is awaited for ten minutes.
+    # The default waits ten minutes for a missing response.
     channel-rpc-timeout: 5s
     publisher-confirm-type: correlated
     publisher-returns: true
   cloud:
     stream:
       function:
-        # Events are taken in by the kit's own consumer, which takes many in one transaction.
+        # The kit's own consumer processes events, in batches of one transaction each.
         autodetect: false
       bindings:
         events:
@@ -86,10 +86,10 @@ spring:
         enabled: false
 
 server:
-  # Twice what the gateway takes, since Tomcat counts all headers together and the gateway adds some.
+  # Twice the gateway's limit, because Tomcat counts all headers together and the gateway adds some.
   max-http-request-header-size: 32KB
   tomcat:
-    # A client that sends more than is taken reads why, instead of a broken connection. More than the longest import.
+    # Lets a client with an oversized body read the error instead of a broken connection. Exceeds the largest import.
     max-swallow-size: 96MB
 
 resilience4j:
@@ -132,7 +132,7 @@ management:
       enabled: false
   observations:
     enable:
-      # One observation per filter of Spring Security doubles what a request costs, and tells nobody anything.
+      # An observation per Spring Security filter doubles the cost of a request and adds no useful information.
       spring.security: false
   otlp:
     metrics:
@@ -147,14 +147,14 @@ logging:
   pattern:
     correlation: "[%X{requestId:-}] [%X{traceId:-}] [%X{subject:-}] "
   level:
-    # Of what an operator can do nothing about, at each start: an annotation of Spring Cloud that names a class which is
-    # optional, generated models whose @Valid stands beside the type, and migrations whose numbers interleave by design.
+    # Hides startup warnings that an operator cannot act on: a Spring Cloud annotation that names an optional class,
+    # generated models with @Valid on the container type, and migration versions that interleave by design.
     org.springframework.core.annotation.MergedAnnotation: error
     org.hibernate.validator.internal.metadata.aggregated.CascadingMetaDataBuilder: error
     org.flywaydb.core.internal.command.DbMigrate: error
 
 yike:
-  # `production` starts with secrets of its own only; `local` is for one machine.
+  # `production` refuses to start with missing or weak secrets. `local` is for a single machine.
   profile: ${YIKE_PROFILE:local}
   secrets:
     "[YIKE_DB_PASSWORD]": ${spring.datasource.password}

@@ -1,9 +1,9 @@
-# What would be set up because its library is there, and no service has. Each costs at every start: looking for what it
-# depends on, and making what nobody asks for. Together these are some twentieth to tenth of it.
+# Auto-configurations that are on the class path but that no service uses. Each one slows startup by evaluating its
+# conditions and creating unused beans. Together they account for about 5 to 10% of startup time.
 spring:
   autoconfigure:
     exclude:
-      # Web servers and clients without threads of their own: services are written for virtual threads.
+      # Reactive web servers and clients: the services use virtual threads.
       - org.springframework.boot.http.client.autoconfigure.reactive.ReactiveHttpClientAutoConfiguration
       - org.springframework.boot.http.codec.autoconfigure.CodecsAutoConfiguration
       - org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration
@@ -57,7 +57,7 @@ spring:
       - org.springframework.cloud.function.context.config.FunctionsEndpointAutoConfiguration
       - org.springframework.cloud.stream.config.BindingsEndpointAutoConfiguration
       - org.springframework.cloud.stream.config.ChannelsEndpointAutoConfiguration
-      # Limits of rate, and registries of Resilience4j whose configuration changes while it is used.
+      # Rate limiters, and Resilience4j registries that refresh their configuration at run time.
       - io.github.resilience4j.springboot.bulkhead.autoconfigure.BulkheadRefreshScopedRegistryAutoConfiguration
       - io.github.resilience4j.springboot.circuitbreaker.autoconfigure.CircuitBreakerRefreshScopedRegistryAutoConfiguration
       - io.github.resilience4j.springboot.micrometer.autoconfigure.TimerAutoConfiguration
@@ -67,7 +67,7 @@ spring:
       - io.github.resilience4j.springboot.ratelimiter.autoconfigure.RateLimitersHealthIndicatorAutoConfiguration
       - io.github.resilience4j.springboot.retry.autoconfigure.RetryRefreshScopedRegistryAutoConfiguration
       - io.github.resilience4j.springboot.timelimiter.autoconfigure.TimeLimiterRefreshScopedRegistryAutoConfiguration
-      # What no service uses.
+      # Other unused features.
       - org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration
       - org.springframework.boot.cache.autoconfigure.metrics.CacheMetricsAutoConfiguration
       - org.springframework.boot.health.autoconfigure.application.SslHealthContributorAutoConfiguration

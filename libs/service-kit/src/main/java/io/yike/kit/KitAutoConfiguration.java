@@ -13,11 +13,11 @@ import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomize
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/// Time, identifiers, JSON and the city's facts, the same in every service.
+/// Provides the clock, id generator, JSON settings and city settings that all services share.
 @AutoConfiguration(beforeName = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration")
 public class KitAutoConfiguration {
 
-    /// In microseconds, as PostgreSQL keeps them: what was written is read back equal.
+    /// Ticks in microseconds, the precision of PostgreSQL, so that a stored time is read back equal.
     @Bean
     @ConditionalOnMissingBean
     Clock clock() {
@@ -30,7 +30,7 @@ public class KitAutoConfiguration {
         return uuidsInOrderOf(clock);
     }
 
-    /// Identifiers for where no application context is.
+    /// Creates an id generator for use outside an application context.
     public static Ids uuidsInOrderOf(Clock clock) {
         TimeOrderedEpochFactory factory = TimeOrderedEpochFactory.builder()
                 .withClock(clock)

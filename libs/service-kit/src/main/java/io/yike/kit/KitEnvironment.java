@@ -11,10 +11,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
-/// Sets what follows from other settings and cannot be said in `yike-kit.yaml`.
+/// Sets properties that are derived from other settings and cannot be expressed in `yike-kit.yaml`.
 public final class KitEnvironment implements EnvironmentPostProcessor {
 
-    /// Whether the service takes in any type of event.
+    /// Whether the service consumes at least one event type.
     public static boolean consumesEvents(Environment environment) {
         return !Binder.get(environment)
                 .bind("yike.events.consumes", Bindable.setOf(String.class))
@@ -32,7 +32,7 @@ public final class KitEnvironment implements EnvironmentPostProcessor {
         if (!collector.isBlank()) {
             derived.put("management.opentelemetry.tracing.export.otlp.endpoint", traces(collector));
         }
-        // Spans that nobody collects are not recorded. Logs and events carry the ids of their trace all the same.
+        // Without a collector, spans are not recorded. Logs and events still carry their trace ids.
         derived.put("management.tracing.sampling.probability", collector.isBlank() ? "0.0" : "1.0");
         environment.getPropertySources().addLast(new MapPropertySource("yike-kit", derived));
     }

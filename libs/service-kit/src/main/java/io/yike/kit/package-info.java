@@ -1,4 +1,4 @@
-/// What every service of Yike shares.
+/// Infrastructure shared by all Yike services.
 @NullMarked
 package io.yike.kit;
 

@@ -105,7 +105,7 @@ class BrokerOutageTest {
         BROKER.swallow();
         String during = open();
         await().atMost(COMES_BACK_WITHIN)
-                .untilAsserted(() -> assertThat(relay.status().trouble()).contains("time limit"));
+                .untilAsserted(() -> assertThat(relay.status().trouble()).contains("Timed out"));
         assertThat(waiting(during)).isEqualTo(1);
         BROKER.cut();
         BROKER.open();

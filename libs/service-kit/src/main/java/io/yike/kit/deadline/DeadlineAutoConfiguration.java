@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.SingletonSupplier;
 
-/// Deadlines and recurring work, by the service's clock.
+/// Configures deadlines and recurring jobs, which use the service's clock.
 @AutoConfiguration(
         afterName = {
             "io.yike.kit.KitAutoConfiguration",
@@ -27,7 +27,7 @@ import org.springframework.util.function.SingletonSupplier;
         })
 class DeadlineAutoConfiguration {
 
-    /// Handlers are looked up late: they set deadlines themselves.
+    /// Handlers are resolved lazily, because they depend on this bean to set deadlines.
     @Bean
     Deadlines deadlines(
             JdbcClient jdbc,

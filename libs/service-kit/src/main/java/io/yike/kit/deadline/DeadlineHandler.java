@@ -2,17 +2,17 @@ package io.yike.kit.deadline;
 
 import java.time.Instant;
 
-/// Ends a step whose time is over. A bean for each kind of deadline.
+/// Ends a step that has timed out. Declare one bean for each kind of deadline.
 ///
-/// Runs in a transaction of its own, at least once and on any instance, so it must look at the present state and do
-/// nothing when the step has ended otherwise. An exception is retried with back-off.
+/// A handler runs in its own transaction, at least once, on any instance. It must therefore check the
+/// current state and do nothing if the step has already ended. An exception causes a retry with backoff.
 public interface DeadlineHandler {
 
-    /// Stable name, e.g. `store-offer`; it stands in the row.
+    /// The stable name stored in the deadline's row, e.g. `store-offer`.
     String kind();
 
-    /// Ends the step, if it has not ended otherwise.
+    /// Ends the step, unless it has already ended.
     ///
-    /// @param now the time of the clock when the deadline was found due
+    /// @param now the clock's time when the deadline was found to be due
     void on(String id, Instant now);
 }

@@ -21,20 +21,21 @@ import org.slf4j.MDC;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Runs the handler of a deadline whose token is still the one in its row, in one transaction with deleting that row.
+/// Runs a deadline's handler and deletes its row in one transaction, provided the row still has the same
+/// token.
 ///
-/// Whoever runs it holds an advisory lock of the token until that transaction ends, so that instances share the work.
-/// The lock is the session's: of an instance that is killed the database lets it go at once, and another instance runs
-/// the deadline at its next look.
+/// The running instance holds an advisory lock on the token until the transaction ends, so instances share
+/// the work. If an instance is killed, the database releases the lock with its session, and another
+/// instance runs the deadline at its next poll.
 final class DeadlineRunner {
 
     private static final Logger log = LoggerFactory.getLogger(DeadlineRunner.class);
 
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
 
-    /// A deadline that is set.
+    /// A scheduled deadline.
     ///
-    /// @param at when it is run, or tried again
+    /// @param at when it runs or is retried
     record Next(UUID token, String kind, Instant at) {}
 
     private record Due(
@@ -62,15 +63,16 @@ final class DeadlineRunner {
         this.traces = traces;
     }
 
-    /// The lateness of each kind is offered before the first deadline is due: an alert on a meter that is not there yet
-    /// sees nothing.
+    /// Registers the lateness timer of each kind before any deadline is due, because an alert cannot fire
+    /// on a missing metric.
     void offerMeters() {
         handlers.get().keySet().forEach(this::lateness);
     }
 
-    /// What is due first, whether it is so already or not.
+    /// Returns the earliest deadlines, whether or not they are due yet.
     ///
-    /// Of kinds that are known here: while a new release is rolled out, only its own instances run its new kinds.
+    /// Only kinds known to this instance are included, so during a rolling upgrade only upgraded instances
+    /// run new kinds.
     List<Next> next(Collection<Recurring> recurring, int limit) {
         return jdbc.sql("""
                         SELECT token, kind, coalesce(retry_at, due) AS at FROM deadline
@@ -83,13 +85,13 @@ final class DeadlineRunner {
                 .list();
     }
 
-    /// Sets the first run of recurring work that has none, or whose next one is farther away than it should be.
+    /// Schedules each recurring job that has no next run, or whose next run is more than one interval away.
     void begin(Collection<Recurring> all) {
         jdbc.sql("SELECT DISTINCT kind FROM deadline WHERE kind <> ALL (:kinds)")
                 .param("kinds", kinds(all))
                 .query(Row.to(row -> row.text("kind")))
                 .list()
-                .forEach(kind -> log.warn("Deadlines of the kind {} are set, and nobody handles them here", kind));
+                .forEach(kind -> log.warn("Deadlines of kind {} exist, but this instance has no handler", kind));
         for (Recurring recurring : all) {
             jdbc.sql("""
                             INSERT INTO deadline (kind, id, token, due) VALUES (:kind, '', :token, :now)
@@ -109,8 +111,8 @@ final class DeadlineRunner {
                 .toArray(String[]::new);
     }
 
-    /// Runs recurring work unless another instance took this run. It moves to its next time before it begins: of one
-    /// that dies, nobody has to find out.
+    /// Runs a recurring job, unless another instance has claimed this run. The job is rescheduled before it
+    /// starts, so a crash during the run does not need to be detected.
     void run(UUID token, Recurring recurring) {
         UUID mine = UUID.randomUUID();
         if (!move(token, mine, recurring.every())) {
@@ -121,11 +123,11 @@ final class DeadlineRunner {
             Instant now = clock.instant();
             traces.continueFrom(null, "yike.deadline", recurring.kind(), "", () -> recurring.run(now));
         } catch (RuntimeException failure) {
-            log.warn("{} is tried again", recurring.kind(), failure);
+            log.warn("Recurring job {} failed and will be retried", recurring.kind(), failure);
             pause = pause.compareTo(AFTER_FAILURE) < 0 ? pause : AFTER_FAILURE;
         }
         if (!move(mine, mine, pause)) {
-            log.debug("{} took longer than the pause between two runs", recurring.kind());
+            log.debug("Recurring job {} took longer than its interval", recurring.kind());
         }
     }
 
@@ -138,7 +140,8 @@ final class DeadlineRunner {
                 == 1;
     }
 
-    /// Runs it unless somebody else does. A try that fails leaves nothing but the time of the next one.
+    /// Runs the deadline, unless another instance is running it. A failed attempt is rolled back, and a
+    /// retry is scheduled.
     void run(UUID token) {
         try {
             transactions.executeWithoutResult(transaction -> {
@@ -149,7 +152,7 @@ final class DeadlineRunner {
                 }
             });
         } catch (RuntimeException failure) {
-            log.warn("Deadline {} is tried again later", token, failure);
+            log.warn("Deadline {} failed and will be retried", token, failure);
             postpone(token);
         }
     }
@@ -162,8 +165,8 @@ final class DeadlineRunner {
     }
 
     private Optional<Due> find(UUID token) {
-        // Without a lock of the row: everybody locks the aggregate first and its deadline after, and so does the
-        // handler.
+        // Does not lock the row: all code, including the handler, locks the aggregate first and its
+        // deadline second.
         return jdbc.sql("SELECT kind, id, due, traceparent FROM deadline WHERE token = :token")
                 .param("token", token)
                 .query(Row.to(row -> new Due(
@@ -185,7 +188,7 @@ final class DeadlineRunner {
                 var _ = MDC.putCloseable("subject", due.id())) {
             handler.on(due.id(), now);
         }
-        // The handler may have set the deadline anew; that row has another token and stays.
+        // The handler may have set the deadline again. That row has a new token and is kept.
         jdbc.sql("DELETE FROM deadline WHERE token = :token")
                 .param("token", token)
                 .update();
@@ -195,7 +198,7 @@ final class DeadlineRunner {
         return Timer.builder("yike.deadline.lateness").tag("kind", kind).register(meters);
     }
 
-    /// Doubling pauses from half a second to a minute.
+    /// Schedules a retry with exponential backoff from half a second to a minute.
     private void postpone(UUID token) {
         jdbc.sql("""
                         UPDATE deadline

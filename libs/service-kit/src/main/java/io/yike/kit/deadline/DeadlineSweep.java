@@ -20,18 +20,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs deadlines when they are due, and sleeps until the next one is. Every instance looks at all of them;
-/// [DeadlineRunner] sees to it that one runs each.
+/// Runs deadlines when they are due, and sleeps until the next one. Every instance polls all deadlines;
+/// [DeadlineRunner] ensures that only one instance runs each.
 final class DeadlineSweep extends Loop {
 
     private static final Logger log = LoggerFactory.getLogger(DeadlineSweep.class);
 
-    /// While some are under way: what another instance had begun when it died is due at the next look.
+    /// The poll interval while deadlines are running, so that those of a crashed instance are picked up
+    /// quickly.
     private static final Duration SOON = Duration.ofMillis(250);
 
     private static final Duration LAST_ONES = Duration.ofSeconds(10);
 
-    /// At the same time, out of a pool of ten connections.
+    /// How many deadlines run concurrently. The pool has ten connections by default.
     private static final int PARALLEL = 4;
 
     private static final int ONE_LOOK = 64;
@@ -44,10 +45,11 @@ final class DeadlineSweep extends Loop {
     private final Semaphore free = new Semaphore(PARALLEL);
     private @Nullable Map<String, Recurring> recurring;
 
-    /// While it looks, whatever is set wakes it.
+    /// When the next poll is due. The maximum during a poll, so that any new deadline wakes the loop.
     private volatile Instant nextLook = Instant.MAX;
 
-    /// @param poll how long it sleeps at most, for what other instances set and died
+    /// @param poll the longest sleep, which bounds the delay of deadlines set by an instance that then
+    ///     crashed
     DeadlineSweep(DeadlineRunner runner, Supplier<List<Recurring>> recurring, Clock clock, Duration poll) {
         super("deadlines");
         this.runner = runner;
@@ -62,14 +64,14 @@ final class DeadlineSweep extends Loop {
         super.start();
     }
 
-    /// A deadline is set, and committed.
+    /// Called after a new deadline is committed.
     void isSet(Instant due) {
         if (due.isBefore(nextLook)) {
             wake();
         }
     }
 
-    /// What has begun is ended, within bounds; what is left is another instance's, or of the next start.
+    /// Waits a limited time for running deadlines. The rest are left to another instance or the next start.
     @Override
     public void stop() {
         super.stop();
@@ -77,7 +79,7 @@ final class DeadlineSweep extends Loop {
             if (free.tryAcquire(PARALLEL, LAST_ONES.toMillis(), TimeUnit.MILLISECONDS)) {
                 free.release(PARALLEL);
             } else {
-                log.warn("Stopped while a deadline was being dealt with; it is not lost");
+                log.warn("Stopped while a deadline was running; it will be retried");
             }
         } catch (InterruptedException impatient) {
             Thread.currentThread().interrupt();
@@ -94,7 +96,7 @@ final class DeadlineSweep extends Loop {
                 next.stream().filter(one -> !one.at().isAfter(now)).toList();
         List<DeadlineRunner.Next> mine = new ArrayList<>(due);
         mine.removeIf(one -> running.contains(one.token()));
-        // Instances that look at the same time begin at different ends.
+        // Shuffle, so that instances that poll at the same time start with different deadlines.
         Collections.shuffle(mine);
         for (DeadlineRunner.Next one : mine) {
             free.acquire();
@@ -136,8 +138,8 @@ final class DeadlineSweep extends Loop {
                 runner.run(token, recurringWork);
             }
         } catch (RuntimeException failure) {
-            // The database is away; the row is still there.
-            log.warn("A deadline waits: {}", failure.getMessage());
+            // The database is unavailable. The row remains, so the deadline is retried.
+            log.warn("Running a deadline failed; it will be retried: {}", failure.getMessage());
         } finally {
             running.remove(token);
             free.release();

@@ -12,11 +12,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Time limits that end a step, whatever process dies meanwhile. Rows, written in the caller's transaction.
+/// Durable timeouts that survive a crash. Each is a row written in the caller's transaction.
 ///
-/// A row says when what is due; its token changes whenever it is set anew.
+/// A row stores what is due and when. Its token changes each time the deadline is set.
 ///
-/// Moving or clearing never waits for a try that is under way: that one finds that its token names nothing any more.
+/// Moving or clearing a deadline never waits for a running attempt, whose token then no longer matches a
+/// row.
 public final class Deadlines {
 
     private final JdbcClient jdbc;
@@ -25,7 +26,7 @@ public final class Deadlines {
     private final TraceContexts traces;
     private final Consumer<Instant> committed;
 
-    /// @param committed hears when a deadline falls due whose transaction has committed
+    /// @param committed receives a deadline's due time after its transaction commits
     Deadlines(
             JdbcClient jdbc, Supplier<Set<String>> kinds, Ids ids, TraceContexts traces, Consumer<Instant> committed) {
         this.jdbc = jdbc;
@@ -35,7 +36,7 @@ public final class Deadlines {
         this.committed = committed;
     }
 
-    /// Sets the deadline `id` of this kind, or moves it when it is set already.
+    /// Sets the deadline `id` of this kind, or moves it if it is already set.
     ///
     /// @throws IllegalArgumentException if no [DeadlineHandler] has this kind
     public void set(String kind, String id, Instant due) {
@@ -64,7 +65,7 @@ public final class Deadlines {
         });
     }
 
-    /// Takes the deadline away; none set is no fault.
+    /// Removes the deadline. Does nothing if it is not set.
     public void clear(String kind, String id) {
         requireTransaction(kind);
         jdbc.sql("DELETE FROM deadline WHERE kind = :kind AND id = :id")
@@ -73,8 +74,8 @@ public final class Deadlines {
                 .update();
     }
 
-    /// Work that one instance does at the start and then again and again, outside of any transaction. As a bean it
-    /// runs by itself.
+    /// Defines a job that one instance runs at startup and then periodically, outside any transaction.
+    /// Declare the result as a bean to schedule it.
     ///
     /// ```java
     /// @Bean
@@ -83,9 +84,9 @@ public final class Deadlines {
     /// }
     /// ```
     ///
-    /// @param every the pause between two runs; after one that failed, a minute at most
-    /// @param kind stable name; it stands in the row
-    /// @param work gets the time at which it begins
+    /// @param every the interval between two runs; at most a minute after a failed run
+    /// @param kind the stable name stored in the job's row
+    /// @param work receives the start time of the run
     public static Recurring every(Duration every, String kind, Consumer<Instant> work) {
         return new Recurring(kind, every, work);
     }
@@ -93,7 +94,7 @@ public final class Deadlines {
     private static void requireTransaction(String kind) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException(
-                    "A deadline is set in the transaction of the step it ends, and none is running: " + kind);
+                    "Setting or clearing a deadline requires an active transaction: " + kind);
         }
     }
 }

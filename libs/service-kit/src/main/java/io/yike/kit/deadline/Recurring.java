@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/// Work that is done again and again; [Deadlines#every] makes it.
+/// A recurring job, created by [Deadlines#every].
 public final class Recurring {
 
     private final String kind;
@@ -13,7 +13,7 @@ public final class Recurring {
 
     Recurring(String kind, Duration every, Consumer<Instant> work) {
         if (!every.isPositive()) {
-            throw new IllegalArgumentException("No time lies between two runs of " + kind);
+            throw new IllegalArgumentException("The interval must be positive for recurring job " + kind);
         }
         this.kind = kind;
         this.every = every;

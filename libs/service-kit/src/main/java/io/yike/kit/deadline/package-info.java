@@ -1,4 +1,4 @@
-/// Time limits as rows: they outlive the process that set them.
+/// Timeouts stored as rows, so that they outlive the process that set them.
 @NullMarked
 package io.yike.kit.deadline;
 

@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes and reads events. Reading ignores what it does not know: producers may add fields, and words to enumerations,
-/// which are null then.
+/// Serializes and deserializes events. Producers may add fields and enum values, so unknown fields are
+/// ignored and unknown enum values are read as null.
 final class CloudEvents {
 
     private final JsonMapper json;
@@ -36,7 +36,7 @@ final class CloudEvents {
 
     /// Reads the envelope.
     ///
-    /// @throws UnreadableEvent when it is no CloudEvent of ours
+    /// @throws UnreadableEvent if the body is not a CloudEvent with the required attributes
     CloudEvent read(String body) {
         try {
             CloudEvent event = json.readValue(body, CloudEvent.class);
@@ -51,11 +51,11 @@ final class CloudEvents {
             }
             return event;
         } catch (JacksonException malformed) {
-            throw new UnreadableEvent("The message is no CloudEvent: " + malformed.getOriginalMessage(), malformed);
+            throw new UnreadableEvent("The message is not a CloudEvent: " + malformed.getOriginalMessage(), malformed);
         }
     }
 
-    /// The body as text that PostgreSQL can hold.
+    /// Decodes the body to text that PostgreSQL can store.
     static String text(byte[] body) {
         return new String(body, StandardCharsets.UTF_8).replace('\0', '\uFFFD');
     }

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A message that could not be applied.
 ///
-/// @param eventId absent when not even that could be read
-/// @param message as it came
-/// @param error what went wrong at the last try
+/// @param eventId absent if the envelope could not be read
+/// @param message the message as received
+/// @param error the error of the last attempt
 public record DeadLetter(
         UUID id,
         @Nullable UUID eventId,
@@ -19,18 +19,18 @@ public record DeadLetter(
         Instant diedAt,
         Fate fate) {
 
-    /// What became of it.
+    /// The state of a dead letter.
     public sealed interface Fate {
 
-        /// It waits for an operator.
+        /// Waiting for an operator's decision.
         record Open() implements Fate {}
 
-        /// The event was taken in again.
+        /// The event was replayed.
         ///
         /// @param by subject of the operator's token
         record Replayed(Instant at, String by) implements Fate {}
 
-        /// The event shall have no effect.
+        /// The event was discarded without being applied.
         ///
         /// @param by subject of the operator's token
         record Discarded(Instant at, String by, String reason) implements Fate {}

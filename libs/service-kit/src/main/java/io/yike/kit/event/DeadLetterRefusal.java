@@ -1,12 +1,12 @@
 package io.yike.kit.event;
 
-/// Why an operator's decision about a dead letter is not taken.
+/// Why a request to replay or discard a dead letter is rejected.
 public enum DeadLetterRefusal {
     UNKNOWN,
-    /// It was discarded before.
+    /// The dead letter was already discarded.
     DISCARDED,
-    /// It was replayed before.
+    /// The dead letter was already replayed.
     REPLAYED,
-    /// The message is no event: nobody could take it in.
+    /// The message is not a valid event, so it cannot be replayed.
     UNREADABLE
 }

@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// What could not be applied, kept in the consumer's own database until an operator deals with it. A decision locks its
-/// row, so two operators do not both get their way.
+/// Stores events that could not be applied in the consumer's database, until an operator replays or
+/// discards them. Each decision locks the row, so two conflicting decisions cannot both succeed.
 public final class DeadLetters {
 
-    /// Where a dead letter stands.
+    /// The state of a dead letter.
     public enum State {
         OPEN,
         REPLAYED,
         DISCARDED
     }
 
-    /// Which ones are meant; what is null does not matter.
+    /// Selects dead letters. A null component matches everything.
     ///
-    /// @param diedFrom this time or later
-    /// @param diedUntil before this time
+    /// @param diedFrom inclusive
+    /// @param diedUntil exclusive
     public record Filter(
             @Nullable State state,
             @Nullable String type,
@@ -43,10 +43,10 @@ public final class DeadLetters {
         }
     }
 
-    /// What came of an operator's decision.
+    /// The result of an operator's decision.
     public sealed interface Decision {
 
-        /// It is as was asked for, now or since before.
+        /// The dead letter is in the requested state, after this request or an earlier one.
         record Done(DeadLetter deadLetter) implements Decision {}
 
         record Refused(DeadLetterRefusal refusal) implements Decision {}
@@ -74,7 +74,7 @@ public final class DeadLetters {
     private final Clock clock;
     private final Runnable wakeParkedAfterCommit;
 
-    /// @param wakeParkedAfterCommit called in a transaction that parks something
+    /// @param wakeParkedAfterCommit called in each transaction that parks an event
     DeadLetters(
             JdbcClient jdbc,
             TransactionTemplate transactions,
@@ -88,9 +88,9 @@ public final class DeadLetters {
         this.wakeParkedAfterCommit = wakeParkedAfterCommit;
     }
 
-    /// The newest first.
+    /// Lists dead letters, newest first.
     ///
-    /// @param after the last of the page before
+    /// @param after the position of the last item on the previous page
     public List<DeadLetter> list(Filter filter, @Nullable Cursor after, int limit) {
         return jdbc.sql(COLUMNS + MATCHING + """
                           AND (:afterAt::timestamptz IS NULL OR (died_at, id) < (:afterAt, :afterId))
@@ -108,7 +108,8 @@ public final class DeadLetters {
         return find(id, "");
     }
 
-    /// Takes the event in again as if it had just been delivered. If it fails again, it is a dead letter again.
+    /// Processes the event again as if it had just been delivered. If it fails again, it becomes a new dead
+    /// letter.
     ///
     /// @param by subject of the operator's token
     public Decision replay(UUID id, String by) {
@@ -131,10 +132,10 @@ public final class DeadLetters {
         });
     }
 
-    /// Does the same with the open ones that match, the oldest first, all in one transaction.
+    /// Replays the matching open dead letters, oldest first, in one transaction.
     ///
-    /// @param limit how many at most
-    /// @return the ids of those that were replayed
+    /// @param limit the maximum number to replay
+    /// @return the ids of the replayed dead letters
     public List<UUID> replayAll(Filter filter, int limit, String by) {
         return inTransaction(() -> {
             List<DeadLetter> open = jdbc.sql(COLUMNS + MATCHING + """
@@ -150,7 +151,7 @@ public final class DeadLetters {
         });
     }
 
-    /// How many match.
+    /// Counts the matching dead letters.
     public long count(Filter filter) {
         return jdbc.sql("SELECT count(*) FROM dead_letter " + MATCHING)
                 .params(parameters(filter))
@@ -158,7 +159,7 @@ public final class DeadLetters {
                 .single();
     }
 
-    /// Decides that the event shall have no effect here.
+    /// Discards the dead letter, so that this service does not apply the event.
     ///
     /// @param by subject of the operator's token
     public Decision discard(UUID id, String reason, String by) {
@@ -234,7 +235,7 @@ public final class DeadLetters {
     }
 
     private static DeadLetter.Fate fate(Row row) throws SQLException {
-        // Those replayed before this was written down know nobody.
+        // Rows replayed before this column was added have no operator.
         String by = row.findText("decided_by").orElse("");
         Optional<Instant> replayedAt = row.findInstant("replayed_at");
         if (replayedAt.isPresent()) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The operator's door to the dead letters of this service.
+/// The operator's API for this service's dead letters.
 @RestController
 class DeadLettersController implements DeadLettersApi {
 
@@ -33,7 +33,7 @@ class DeadLettersController implements DeadLettersApi {
     private final CurrentCaller caller;
     private final String name;
 
-    /// @param name of this service
+    /// @param name the name of this service
     DeadLettersController(DeadLetters deadLetters, CurrentCaller caller, String name) {
         this.deadLetters = deadLetters;
         this.caller = caller;
@@ -79,7 +79,7 @@ class DeadLettersController implements DeadLettersApi {
                 selection.getSubject(),
                 instant(selection.getDiedFrom()),
                 instant(selection.getDiedUntil()));
-        // A null that is written out asks for the default as well.
+        // An explicit null also selects the default.
         int limit = Objects.requireNonNullElse(selection.getLimit(), DEFAULT_LIMIT);
         List<UUID> replayed = deadLetters.replayAll(filter, limit, operator);
         return ResponseEntity.ok(new ReplaysJson(replayed, deadLetters.count(filter)));
@@ -123,7 +123,7 @@ class DeadLettersController implements DeadLettersApi {
                             case DISCARDED -> Problem.conflict("dead_letter_discarded", "The dead letter is discarded");
                             case REPLAYED -> Problem.conflict("dead_letter_replayed", "The dead letter is replayed");
                             case UNREADABLE ->
-                                Problem.unprocessable("dead_letter_unreadable", "The message is no event");
+                                Problem.unprocessable("dead_letter_unreadable", "The message is not a valid event");
                         });
         };
     }

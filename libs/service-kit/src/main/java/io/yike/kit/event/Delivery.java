@@ -1,6 +1,6 @@
 package io.yike.kit.event;
 
-/// An event as it came.
+/// An event as received.
 ///
-/// @param body for the row that it may become
+/// @param body the raw message, stored if the event is parked or becomes a dead letter
 record Delivery(CloudEvent event, String body) {}

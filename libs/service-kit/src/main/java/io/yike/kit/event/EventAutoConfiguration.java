@@ -34,7 +34,7 @@ import org.springframework.messaging.Message;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The outbox and its relay for every service, the inbox for those that consume events.
+/// Configures the outbox and its relay for every service, and the inbox for services that consume events.
 @AutoConfiguration(
         beforeName = "org.springframework.cloud.function.cloudevent.CloudEventsFunctionExtensionConfiguration",
         afterName = {
@@ -94,7 +94,8 @@ class EventAutoConfiguration {
         return EventTopology.declarables(properties, subscriptions);
     }
 
-    /// Events pass as they are: Spring Cloud Function would take the envelope apart, and a dead letter keeps all of it.
+    /// Passes events through unchanged. Spring Cloud Function would otherwise unwrap the envelope, and a
+    /// dead letter must keep the whole message.
     @Bean
     FunctionInvocationHelper<Message<?>> eventsAsTheyAre() {
         return new FunctionInvocationHelper<>() {};
@@ -143,14 +144,15 @@ class EventAutoConfiguration {
         return new OutboxRelayLoop(relay, properties.poll());
     }
 
-    /// A service that handles types it does not consume would never see them: the start fails.
+    /// Fails startup if handlers and subscriptions differ: a handler of an unsubscribed type would never
+    /// run.
     @Bean
     SmartInitializingSingleton eventHandlersMatchSubscriptions(
             ObjectProvider<EventHandler<?>> handlers, EventProperties properties) {
         return () -> new EventHandlers(handlers.stream().toList(), properties.consumes());
     }
 
-    /// Only where something is consumed; otherwise no queue is made.
+    /// Applies only to services that consume events. Other services get no queue.
     @Configuration(proxyBeanMethods = false)
     @Conditional(OnConsumedEvents.class)
     static class Consuming {

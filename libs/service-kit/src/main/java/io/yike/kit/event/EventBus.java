@@ -2,13 +2,13 @@ package io.yike.kit.event;
 
 import java.util.List;
 
-/// Publishes a batch and waits for what the broker says of each event.
+/// Publishes a batch of events and waits for the broker to confirm each.
 interface EventBus {
 
-    /// The tellings, in the order of the events.
+    /// Publishes the events and returns their results in the same order.
     List<PublishResult> tell(List<PendingEvent> batch);
 
-    /// Declares again what consumers need; after that an unroutable event may find its queue. What the broker
-    /// refuses is logged, and the rest is declared all the same.
+    /// Declares the consumers' queues and bindings again, which may make an unroutable event routable. A
+    /// declaration that the broker rejects is logged and does not stop the others.
     void declareQueues();
 }

@@ -17,19 +17,21 @@ import org.slf4j.LoggerFactory;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 import org.springframework.amqp.rabbit.connection.RabbitUtils;
 
-/// Takes what is in the service's queue: whatever has come since the last round, up to a bound, is one batch with one
-/// acknowledgement. So an event that comes alone waits for no other, and the more there are, the less each costs.
+/// Consumes the service's queue. The messages received since the last round, up to a limit, form one batch
+/// with one acknowledgement. A single event is therefore not delayed, and the cost per event falls under
+/// load.
 ///
-/// Spring's containers gather a batch by waiting for more messages, which makes every single one late.
+/// Spring's listener containers build a batch by waiting for more messages, which delays every message.
 final class EventConsumer extends Loop {
 
     private static final Logger log = LoggerFactory.getLogger(EventConsumer.class);
 
     private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
 
-    /// A consumer of the queue for as long as its channel lives. What it has not acknowledged by then comes again.
+    /// A queue consumer that lasts as long as its channel. Messages still unacknowledged then are
+    /// redelivered.
     ///
-    /// @param inHand what is being taken in; kept while the database is away, since quorum queues count
+    /// @param inHand the batch being processed; kept during a database outage, because quorum queues count
     ///     redeliveries
     private record Reading(Channel channel, BlockingQueue<Delivered> delivered, List<Delivered> inHand) {}
 
@@ -42,7 +44,7 @@ final class EventConsumer extends Loop {
     private final int atOnce;
     private volatile @Nullable Reading current;
 
-    /// @param atOnce how many events are taken in together at most
+    /// @param atOnce the maximum batch size
     EventConsumer(ConnectionFactory broker, EventBus bus, EventInbox inbox, String queue, int atOnce) {
         super("events-of-" + queue);
         this.broker = broker;
@@ -65,8 +67,8 @@ final class EventConsumer extends Loop {
         try {
             reading.channel().basicAck(reading.inHand().getLast().tag(), true);
         } catch (IOException | RuntimeException gone) {
-            // They come again, and the inbox knows them.
-            log.debug("Events are taken in, and could not be acknowledged", gone);
+            // The broker redelivers them, and the inbox deduplicates them.
+            log.debug("Acknowledging processed events failed; the broker will redeliver them", gone);
             close(reading);
         }
         reading.inHand().clear();
@@ -92,10 +94,10 @@ final class EventConsumer extends Loop {
     }
 
     private Reading open() {
-        // A plain channel: Spring's are shared, and one that was closed opens again under numbers of its own.
+        // Use a plain channel: Spring's are shared, and a closed one reopens with new delivery tags.
         Connection connection = connection();
         try {
-            Channel channel = Objects.requireNonNull(connection.createChannel(), "The broker gives no more channels");
+            Channel channel = Objects.requireNonNull(connection.createChannel(), "No broker channel is available");
             Reading reading = new Reading(channel, new LinkedBlockingQueue<>(), new ArrayList<>());
             channel.addShutdownListener(_ -> wake());
             channel.basicQos(2 * atOnce);
@@ -111,13 +113,13 @@ final class EventConsumer extends Loop {
                     _ -> close(reading));
             return reading;
         } catch (IOException refused) {
-            // Somebody may have deleted the queue.
+            // The queue may have been deleted.
             bus.declareQueues();
             throw new ServiceUnavailable("the queue " + queue, refused);
         }
     }
 
-    /// Spring gives out a connection that is gone until somebody asks it for a channel.
+    /// Spring keeps returning a closed connection until a channel is requested from it.
     private Connection connection() {
         var kept = broker.createConnection();
         if (!kept.isOpen()) {
@@ -130,7 +132,7 @@ final class EventConsumer extends Loop {
         try {
             reading.channel().abort();
         } catch (IOException | RuntimeException gone) {
-            log.debug("The channel was closed already", gone);
+            log.debug("The channel was already closed", gone);
         }
     }
 }

@@ -2,18 +2,19 @@ package io.yike.kit.event;
 
 import java.util.function.Function;
 
-/// Takes in one type of event. A bean of each service that lists the type in `yike.events.consumes`.
+/// Handles one event type. A service declares one bean for each type in `yike.events.consumes`.
 ///
-/// [#on] runs in one transaction with the inbox row: the effect happens once however often the event is delivered.
-/// A refusal is an outcome, not an exception. An exception is retried a few times and then becomes a dead letter.
+/// [#on] runs in the same transaction as the inbox row, so the effect happens once even if the event is
+/// redelivered. Return a rejection as an outcome; do not throw it. After an exception the event is retried
+/// a few times and then becomes a dead letter.
 public interface EventHandler<T> {
 
     String type();
 
-    /// The consumer's own record with just the fields it needs.
+    /// The consumer's own record, with only the fields it needs.
     Class<T> dataType();
 
-    /// What an event that came too early waits for, e.g. the order's id.
+    /// The key under which an early event is parked, e.g. the order's id.
     String key(Event<T> event);
 
     EventOutcome on(Event<T> event);

@@ -14,10 +14,11 @@ final class EventHandlers {
 
     private final Map<String, EventHandler<?>> byType;
 
-    /// @throws IllegalStateException when two handlers have one type, or the types differ from those that are consumed
+    /// @throws IllegalStateException if two handlers have the same type, or the handled and consumed types
+    ///     differ
     EventHandlers(List<EventHandler<?>> handlers, Set<String> consumes) {
         this.byType = handlers.stream().collect(toMap(EventHandler::type, Function.identity(), (one, other) -> {
-            throw new IllegalStateException("Two handlers take in " + one.type());
+            throw new IllegalStateException("More than one handler for event type " + one.type());
         }));
         if (!byType.keySet().equals(consumes)) {
             throw new IllegalStateException("yike.events.consumes and the EventHandler beans differ: "

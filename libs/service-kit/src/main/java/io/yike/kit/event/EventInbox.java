@@ -16,12 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/// Takes in what was delivered, many events in one transaction.
+/// Processes delivered events in batches, one transaction per batch.
 ///
-/// Everything ends in a row: applied, ignored and parked are rows of the inbox. An event that keeps the others of its
-/// batch from being applied is taken by itself: one that came too early is parked, one that fails is parked as well and
-/// becomes a dead letter after a few tries. Only a database that is away makes this throw; the same events are then
-/// given again.
+/// Every outcome is stored: applied, ignored and parked events are inbox rows. An event that blocks its
+/// batch is processed alone. An early event is parked. A failing event is also parked, and becomes a dead
+/// letter after a few attempts. This class throws only if the database is unavailable; the caller then
+/// retries the same events.
 final class EventInbox {
 
     private static final Logger log = LoggerFactory.getLogger(EventInbox.class);
@@ -34,7 +34,7 @@ final class EventInbox {
     private final int attempts;
     private final Runnable wakeParked;
 
-    /// @param wakeParked tells that something is parked
+    /// @param wakeParked called after an event is parked
     EventInbox(
             Inbox inbox,
             ParkedEvents parked,
@@ -52,7 +52,7 @@ final class EventInbox {
         this.wakeParked = wakeParked;
     }
 
-    /// Takes in the events, in their order.
+    /// Processes the events in order.
     void take(List<String> messages) {
         List<Delivery> deliveries = new ArrayList<>(messages.size());
         Map<String, UnreadableEvent> unreadable = new LinkedHashMap<>();
@@ -64,15 +64,15 @@ final class EventInbox {
             }
         }
         takeAll(deliveries);
-        // Last: nobody knows them again, should the others have to come once more.
+        // Store these last: they have no id, so a retry of the batch would store them twice.
         unreadable.forEach((body, why) -> {
-            log.error("A message is no event and becomes a dead letter", why);
+            log.error("A message is not a valid event; storing it as a dead letter", why);
             inbox.buryUnreadable(body, Inbox.describe(why));
             count("unknown", "dead_lettered");
         });
     }
 
-    /// Tries everything parked whose next try is due.
+    /// Retries the parked events that are due.
     void takeParkedAndDue() {
         Set<String> applied = new LinkedHashSet<>();
         for (UUID waiting : parked.due(200)) {
@@ -112,9 +112,9 @@ final class EventInbox {
         }
     }
 
-    /// Takes the event by itself, after those before it.
+    /// Processes the events before the index, then the event at the index alone.
     ///
-    /// @return those after it
+    /// @return the remaining events
     private List<Delivery> without(int index, List<Delivery> deliveries) {
         takeAll(deliveries.subList(0, index));
         takeAll(deliveries.subList(index, index + 1));
@@ -124,11 +124,11 @@ final class EventInbox {
     private void failed(Delivery delivery, Throwable failure) {
         CloudEvent event = delivery.event();
         if (failure instanceof UnreadableEvent || (attempts == 1 && !Outage.is(failure))) {
-            log.error("Event {} of type {} becomes a dead letter", event.id(), event.type(), failure);
+            log.error("Event {} of type {} failed; storing it as a dead letter", event.id(), event.type(), failure);
             inbox.bury(delivery, Inbox.describe(failure));
             count(event.type(), "dead_lettered");
         } else {
-            log.warn("Event {} of type {} failed and is tried again", event.id(), event.type(), failure);
+            log.warn("Event {} of type {} failed and will be retried", event.id(), event.type(), failure);
             inbox.parkFailed(delivery, Inbox.describe(failure), Outage.is(failure) ? 0 : 1);
             wakeParked.run();
         }
@@ -151,17 +151,18 @@ final class EventInbox {
                     count(event.type(), "parked");
                     log.debug("Event {} of type {} is parked: {}", event.id(), event.type(), reason);
                     wakeParked.run();
-                    // Its predecessor may have been applied after the look at the state and before the row was there.
+                    // Its predecessor may have been applied between the state check and the insert of the
+                    // parked row.
                     mayGoOn.add(key);
                 }
                 case Inbox.Taken.Duplicate() -> count(event.type(), "duplicate");
-                case Inbox.Taken.Elsewhere() -> throw new IllegalStateException("A delivered event is nowhere else");
+                case Inbox.Taken.Elsewhere() -> throw new IllegalStateException("Unexpected outcome: Elsewhere");
             }
         }
         takeParkedUnder(mayGoOn);
     }
 
-    /// Tries what waits for the keys, in the order in which it came, until nothing more can be applied.
+    /// Retries the events parked under the keys, in arrival order, until no more can be applied.
     private void takeParkedUnder(Collection<String> keys) {
         boolean progress = !keys.isEmpty();
         while (progress) {
@@ -179,19 +180,19 @@ final class EventInbox {
             buryParked(eventId, poison);
         } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError failure) {
             if (Outage.is(failure)) {
-                log.warn("The parked event {} is tried again later: {}", eventId, failure.getMessage());
+                log.warn("Parked event {} is postponed because of an outage: {}", eventId, failure.getMessage());
                 parked.postpone(eventId);
             } else if (parked.failed(eventId) >= attempts) {
                 buryParked(eventId, failure);
             } else {
-                log.warn("The parked event {} failed and is tried again", eventId, failure);
+                log.warn("Parked event {} failed and will be retried", eventId, failure);
             }
         }
         return new Inbox.Taken.Elsewhere();
     }
 
     private void buryParked(UUID eventId, Throwable failure) {
-        log.error("The parked event {} becomes a dead letter", eventId, failure);
+        log.error("Parked event {} failed; storing it as a dead letter", eventId, failure);
         inbox.buryParked(eventId, Inbox.describe(failure)).ifPresent(type -> count(type, "dead_lettered"));
     }
 
@@ -199,7 +200,7 @@ final class EventInbox {
         meters.counter("yike.inbox.events", "type", type, "outcome", outcome).increment();
     }
 
-    /// In the trace that the event continues, and under its name in the log.
+    /// Runs the work in the event's trace, with the event's identifiers in the log context.
     private void asPartOfItsStory(CloudEvent event, Runnable work) {
         traces.continueFrom(event.traceparent(), "yike.inbox", event.type(), event.subject(), () -> inLog(event, work));
     }

@@ -1,15 +1,16 @@
 package io.yike.kit.event;
 
-/// What became of an event.
+/// The result of handling an event.
 public sealed interface EventOutcome {
 
-    /// It had its effect; events parked under the same key are tried again.
+    /// The event was applied. Events parked under the same key are retried.
     record Applied() implements EventOutcome {}
 
-    /// It is late, repeated or of no interest; counted and done with.
+    /// The event is outdated, repeated or irrelevant. It is counted and not retried.
     record Ignored(String reason) implements EventOutcome {}
 
-    /// Its predecessor is missing; parked and tried again until `yike.events.park-for` is over.
+    /// The event's predecessor is missing. It is parked and retried until `yike.events.park-for` has
+    /// elapsed.
     record Early(String reason) implements EventOutcome {}
 
     static EventOutcome applied() {

@@ -12,9 +12,10 @@ import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.core.TopicExchange;
 
-/// The exchange, and one durable queue per consuming service with a binding per type.
+/// The exchange, and one durable queue per consuming service with a binding per event type.
 ///
-/// Every service declares all of it, alike: whoever comes first makes the queues of those who are not there yet.
+/// Every service declares the same complete topology, so the first to start also creates the queues of the
+/// others.
 final class EventTopology {
 
     private EventTopology() {}

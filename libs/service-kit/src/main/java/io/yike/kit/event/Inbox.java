@@ -21,10 +21,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Takes events in: the effect, the id that was seen, and what happened to events that wait, each in one transaction.
+/// The transactional inbox. Commits an event's effect, its id and any change to its parked row together.
 final class Inbox {
 
-    /// What became of one event in this service.
+    /// The outcome of one event in this service.
     sealed interface Taken {
 
         record Applied(String key) implements Taken {}
@@ -33,32 +33,32 @@ final class Inbox {
 
         record Parked(String key, String reason) implements Taken {}
 
-        /// Its effect was had before.
+        /// The event was already received.
         record Duplicate() implements Taken {}
 
-        /// Somebody else deals with it just now.
+        /// Another thread or instance is processing the event.
         record Elsewhere() implements Taken {}
     }
 
-    /// What became of events that were taken in one transaction.
+    /// The outcome of a batch processed in one transaction.
     sealed interface Together {
 
-        /// The first so many are taken in, and nothing was done about the others.
+        /// The first events of the batch were committed. Any others were not processed.
         record Committed(List<Taken> ofTheFirst) implements Together {}
 
-        /// Nothing is done, because this one waits for its predecessor.
+        /// The batch was rolled back, because this event's predecessor is missing.
         ///
-        /// @param key what it waits for
+        /// @param key the key under which the event waits
         record Early(int index, String key, String reason) implements Together {}
 
-        /// Nothing is done, because this one failed.
+        /// The batch was rolled back, because this event failed.
         ///
-        /// @param index -1 where it was no single event's fault
+        /// @param index -1 if no single event caused the failure
         record Failed(int index, Throwable failure) implements Together {}
     }
 
-    /// How long events that are taken together keep each other's locks. A round trip to the database more or less does
-    /// not matter; a resident who waits for the lock of an order does.
+    /// Limits how long a batch holds the locks of all its events. An extra database round trip costs
+    /// little, but a resident's request must not wait long for an order's lock.
     private static final Duration TOGETHER_AT_MOST = Duration.ofMillis(100);
 
     private final JdbcClient jdbc;
@@ -91,9 +91,9 @@ final class Inbox {
         this.properties = properties;
     }
 
-    /// Applies events that were delivered in one transaction, in their order.
+    /// Applies delivered events in order, in one transaction.
     ///
-    /// @param story runs the effect of each as a part of what the event tells of
+    /// @param story runs each event's effect in the event's trace
     Together take(List<Delivery> deliveries, BiConsumer<CloudEvent, Runnable> story) {
         AtomicInteger current = new AtomicInteger(-1);
         try {
@@ -126,8 +126,8 @@ final class Inbox {
             if (unseen.remove(delivery.event().id())) {
                 story.accept(delivery.event(), () -> taken.add(apply(delivery.event())));
                 if (taken.getLast() instanceof Taken.Parked(String key, String reason)) {
-                    // What comes too early leaves nothing behind. That is rarer than the savepoints would be that each
-                    // event needs otherwise.
+                    // An early event must leave no changes. Early events are rare, so rolling back the
+                    // batch is cheaper than a savepoint for every event.
                     transaction.setRollbackOnly();
                     return new Together.Early(index, key, reason);
                 }
@@ -143,7 +143,7 @@ final class Inbox {
         return new Together.Committed(taken);
     }
 
-    /// The effect alone. After [Taken.Parked] the transaction must be undone.
+    /// Runs only the handler. After [Taken.Parked], the caller must roll back the transaction.
     private Taken apply(CloudEvent event) {
         return handlers.find(event.type())
                 .<Taken>map(handler -> apply(event, handler))
@@ -160,37 +160,37 @@ final class Inbox {
         };
     }
 
-    /// Applies an event that was parked, if it is still there.
+    /// Applies a parked event, if it is still parked.
     ///
-    /// @param story runs it as a part of what the event tells of
+    /// @param story runs the effect in the event's trace
     Taken takeParked(UUID eventId, ParkedEvents.IfTaken ifTaken, BiConsumer<CloudEvent, Runnable> story) {
         return Objects.requireNonNull(transactions.execute(transaction -> parked.lock(eventId, ifTaken)
                 .<Taken>map(waiting -> takeParked(waiting, story, transaction))
                 .orElseGet(Taken.Elsewhere::new)));
     }
 
-    /// Lets an event that failed wait for its next try.
+    /// Parks a failed event until its next attempt.
     ///
-    /// @param failures how often it failed by its own fault
+    /// @param failures the number of failures, not counting outages
     void parkFailed(Delivery failed, String error, int failures) {
         UUID id = failed.event().id();
         transactions.executeWithoutResult(_ -> {
             if (seen.remember(failed.event(), "parked")) {
-                // Under its own id: no other event brings the next try nearer.
+                // Parked under its own id, so that no other event triggers an earlier retry.
                 parked.add(failed, id.toString(), error, properties.retryAfter());
                 parked.setFailures(id, failures);
             }
         });
     }
 
-    /// Makes a dead letter of an event, in place of its being parked.
+    /// Stores an event as a dead letter instead of parking it.
     void bury(Delivery delivery, String error) {
         transactions.executeWithoutResult(_ -> buryNow(delivery.event(), delivery.body(), error));
     }
 
-    /// Makes a dead letter of a parked event.
+    /// Moves a parked event to the dead letters.
     ///
-    /// @return its type, unless somebody else deals with it
+    /// @return the event's type, or empty if another thread or instance has taken the event
     Optional<String> buryParked(UUID eventId, String error) {
         return Objects.requireNonNull(transactions.execute(_ -> parked.lock(eventId, ParkedEvents.IfTaken.LEAVE)
                 .map(waiting -> {
@@ -200,13 +200,13 @@ final class Inbox {
                 })));
     }
 
-    /// Makes a dead letter of a message that is no event.
+    /// Stores a message that is not a valid event as a dead letter.
     void buryUnreadable(String body, String error) {
         insertDeadLetter(null, body, error);
     }
 
-    /// Forgets the ids of events so old that no broker delivers them again, and dead letters that were decided on
-    /// as long ago: an event may say where somebody lives.
+    /// Deletes the ids of events too old to be redelivered. Also deletes dead letters replayed or discarded
+    /// equally long ago, because an event may contain a home address.
     void forget() {
         Instant before = clock.instant().minus(properties.keepInboxFor());
         jdbc.sql("DELETE FROM dead_letter WHERE coalesce(replayed_at, discarded_at) < :before")
@@ -215,7 +215,7 @@ final class Inbox {
         seen.forgetBefore(before);
     }
 
-    /// Lets an event that came too early wait.
+    /// Parks an event that arrived before its predecessor.
     Taken park(Delivery early, String key, String reason) {
         return Objects.requireNonNull(transactions.execute(_ -> {
             if (!seen.remember(early.event(), "parked")) {
@@ -230,7 +230,7 @@ final class Inbox {
             ParkedEvents.Waiting waiting, BiConsumer<CloudEvent, Runnable> story, TransactionStatus transaction) {
         CloudEvent event = events.read(waiting.body());
         EventHandler<?> handler = handlers.find(event.type())
-                .orElseThrow(() -> new IllegalStateException("Nobody handles the parked " + event.type()));
+                .orElseThrow(() -> new IllegalStateException("No handler for a parked event of type " + event.type()));
         AtomicReference<@Nullable Taken> taken = new AtomicReference<>();
         story.accept(event, () -> taken.set(takeParked(waiting, event, handler, transaction)));
         return Objects.requireNonNull(taken.get());
@@ -257,14 +257,14 @@ final class Inbox {
                 if (waiting.expiresAt().isAfter(clock.instant())) {
                     parked.waitsFor(event.id(), key, reason);
                 } else {
-                    buryNow(event, waiting.body(), "Its predecessor did not come in time: " + reason);
+                    buryNow(event, waiting.body(), "The preceding event did not arrive in time: " + reason);
                 }
                 yield new Taken.Parked(key, reason);
             }
         };
     }
 
-    /// Lets an event that was given up wait as if it had come too early: the next look at what is parked takes it in.
+    /// Parks a dead letter's event like an early one, so that the next poll of parked events processes it.
     void parkForReplay(String body) {
         CloudEvent event = events.read(body);
         if (!seen.remember(event, "parked")) {
@@ -298,7 +298,7 @@ final class Inbox {
                 .update();
     }
 
-    /// Kept short: it is for people, and the log has the rest.
+    /// Truncates the error for display. The log has the full details.
     static String describe(Throwable failure) {
         return Characters.first(1000, String.valueOf(failure));
     }

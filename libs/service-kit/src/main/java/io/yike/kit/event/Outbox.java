@@ -9,14 +9,15 @@ import java.time.Duration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Where events wait until the broker has confirmed them.
+/// The transactional outbox, which stores events until the broker confirms them.
 ///
-/// The row is written in the caller's transaction together with the trace context, so that "saved but never announced"
-/// cannot happen; a relay publishes it afterwards, at least once.
+/// Each row is written in the caller's transaction with the trace context, so a change cannot be committed
+/// without its event. A relay then publishes the event at least once.
 ///
-/// A story begins with the first event of a subject and lasts for a day at most: so one trace follows an order from
-/// the request that placed it, through the acceptance of a store and the tasks of a courier, to its delivery. The
-/// requests of those others have traces of their own, whose span names the story.
+/// A story is the trace that a subject's events share. It starts with the subject's first event and lasts
+/// at most a day. One trace therefore follows an order from placement, through the store's acceptance and
+/// the courier's tasks, to delivery. The store's and courier's requests have their own traces, whose spans
+/// are tagged with the story.
 public final class Outbox {
 
     private static final Duration STORY_LASTS = Duration.ofDays(1);
@@ -30,7 +31,7 @@ public final class Outbox {
     private final Clock clock;
     private final Runnable wakeRelayAfterCommit;
 
-    /// @param wakeRelayAfterCommit called in the transaction of an event
+    /// @param wakeRelayAfterCommit called in each transaction that appends an event
     Outbox(
             JdbcClient jdbc,
             CloudEvents events,
@@ -46,13 +47,14 @@ public final class Outbox {
         this.wakeRelayAfterCommit = wakeRelayAfterCommit;
     }
 
-    /// Adds the event to the transaction that is running.
+    /// Adds the event to the current transaction.
     ///
-    /// @throws IllegalStateException if no transaction is running: the event could be told without its change
+    /// @throws IllegalStateException if no transaction is active: the event could be published without its
+    ///     change
     public void append(OutgoingEvent event) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException(
-                    "An event is appended in the transaction of its change, and none is running: " + event.type());
+                    "Appending an event requires an active transaction: " + event.type());
         }
         var now = clock.instant();
         var told = jdbc.sql("""
@@ -92,9 +94,9 @@ public final class Outbox {
         wakeRelayAfterCommit.run();
     }
 
-    /// Forgets the stories that are over.
+    /// Deletes expired stories.
     ///
-    /// @return how many
+    /// @return the number deleted
     int forgetStories() {
         return jdbc.sql("DELETE FROM story WHERE begun_at < :continuedUntil")
                 .param("continuedUntil", Row.utc(clock.instant().minus(STORY_LASTS)))

@@ -5,7 +5,8 @@ import java.time.Duration;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/// Down while events wait longer than a minute. Not part of readiness: without the broker a service still serves.
+/// Reports DOWN while an event has been pending for over a minute. It is not part of readiness, because a
+/// service can serve requests without the broker.
 final class OutboxHealthIndicator extends AbstractHealthIndicator {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -14,7 +15,7 @@ final class OutboxHealthIndicator extends AbstractHealthIndicator {
     private final Clock clock;
 
     OutboxHealthIndicator(OutboxRelay relay, Clock clock) {
-        super("The outbox cannot be looked at");
+        super("The outbox health check failed");
         this.relay = relay;
         this.clock = clock;
     }

@@ -16,28 +16,29 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Moves events from the outbox to the bus: at least once, each aggregate's in its order as far as the broker keeps it.
+/// Publishes events from the outbox at least once, in order per aggregate as far as the broker preserves
+/// order.
 ///
-/// One batch is one transaction. It locks partitions (never waiting for another instance's), publishes what is due in
-/// them, awaits every confirm and deletes what was told. If the process dies in between, the events are published
-/// again, and the consumers' inboxes know them. An event that cannot be told now is tried again later without holding
-/// up the others.
+/// Each batch is one transaction. It locks partitions, skipping those that another instance holds,
+/// publishes their due events, waits for every confirm and deletes the published events. If the process
+/// crashes in between, the events are published again and the consumers' inboxes deduplicate them. An event
+/// that cannot be published is retried later and does not block the others.
 final class OutboxRelay {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxRelay.class);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-    /// What one look at the outbox came to.
+    /// The result of one poll of the outbox.
     sealed interface Round {
 
-        /// Nothing was due, or another instance is at it.
+        /// No event was due, or another instance holds the partitions.
         record Idle() implements Round {}
 
-        /// Some events were dealt with; there may be more.
+        /// Some events were processed. More may be pending.
         record Worked(int events) implements Round {}
 
-        /// The broker did not answer; a pause is due.
+        /// The broker did not respond. The caller should back off.
         record BrokerAway(String reason) implements Round {}
     }
 
@@ -50,9 +51,9 @@ final class OutboxRelay {
     private final MeterRegistry meters;
     private final AtomicReference<OutboxStatus> status = new AtomicReference<>(OutboxStatus.EMPTY);
 
-    /// What a batch came to.
+    /// The result of publishing a batch.
     ///
-    /// @param queueMissing whether an event found no queue though somebody takes its type
+    /// @param queueMissing whether an event reached no queue although its type has a subscriber
     private record Published(Round round, boolean queueMissing) {}
 
     OutboxRelay(
@@ -79,7 +80,8 @@ final class OutboxRelay {
             List<PendingEvent> batch = partitions.isEmpty() ? List.of() : due(partitions);
             return batch.isEmpty() ? new Published(new Round.Idle(), false) : publish(batch);
         }));
-        // After the commit: a broker that refuses a queue must not undo what is known to be told.
+        // Declare after the commit, so that a rejected queue cannot roll back the record of published
+        // events.
         if (published.queueMissing()) {
             bus.declareQueues();
         }
@@ -94,7 +96,7 @@ final class OutboxRelay {
         return status.get();
     }
 
-    /// Looks at how much is waiting.
+    /// Updates the status with the current backlog.
     void observe(@Nullable String trouble) {
         status.set(jdbc.sql("SELECT count(*) AS pending, min(occurred_at) AS oldest FROM outbox_event")
                 .query(Row.to(row -> new OutboxStatus(
@@ -114,7 +116,8 @@ final class OutboxRelay {
     }
 
     private List<PendingEvent> due(List<Integer> partitions) {
-        // A statement of its own: its snapshot is younger than the locks, so it does not see what the last holder told.
+        // A separate statement takes its snapshot after the locks, so it excludes events that the previous
+        // lock holder published.
         return jdbc.sql("""
                         SELECT id, type, subject, sequence, occurred_at, data, traceparent, request_id, attempts
                         FROM outbox_event
@@ -158,7 +161,7 @@ final class OutboxRelay {
                     }
                 }
                 case PublishResult.Refused(String reason) -> {
-                    // Qpid refuses what it cannot route, and returns it only after that.
+                    // Qpid nacks an unroutable message first and returns it only afterwards.
                     if (untold(event, reason, done)) {
                         queueMissing = true;
                     }
@@ -170,7 +173,8 @@ final class OutboxRelay {
         return new Published(away == null ? new Round.Worked(batch.size()) : new Round.BrokerAway(away), queueMissing);
     }
 
-    /// Whether somebody still has to be told.
+    /// Schedules a retry and returns true if the event's type has a subscriber. Otherwise marks the event
+    /// as done.
     private boolean untold(PendingEvent event, String reason, List<UUID> done) {
         if (!subscriptions.anyoneTakes(event.type())) {
             done.add(event.id());
@@ -181,7 +185,8 @@ final class OutboxRelay {
         return true;
     }
 
-    /// By type, so that one figure says what the service decides: offers by outcome, orders by end.
+    /// Counts by type, so that one metric shows the service's decisions, such as the outcomes of offers and
+    /// orders.
     private void count(PendingEvent event, String outcome) {
         meters.counter("yike.outbox.events", "type", event.type(), "outcome", outcome)
                 .increment();
@@ -210,7 +215,7 @@ final class OutboxRelay {
         count(event, "failed");
         int attempts = event.attempts() + 1;
         Duration pause = Backoff.after(attempts, Duration.ofMillis(500), LONGEST_PAUSE);
-        log.warn("Event {} of type {} is told again in {}: {}", event.id(), event.type(), pause, reason);
+        log.warn("Publishing event {} of type {} failed; retrying in {}: {}", event.id(), event.type(), pause, reason);
         jdbc.sql("""
                         UPDATE outbox_event SET attempts = :attempts, try_at = :tryAt, last_error = :reason
                         WHERE id = :id

@@ -4,13 +4,13 @@ import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.loop.Loop;
 import java.time.Duration;
 
-/// Keeps the relay going. A commit of this process that told something wakes it; a look now and then finds what another
-/// process committed and died before telling.
+/// Runs the relay. A local commit that appends an event wakes the loop. Periodic polling finds events that
+/// another process committed but did not publish before it crashed.
 final class OutboxRelayLoop extends Loop {
 
     private static final Duration OBSERVE_EVERY = Duration.ofSeconds(1);
 
-    /// While something waits, or may.
+    /// The poll interval while events are, or may be, pending.
     private static final Duration SOON = Duration.ofMillis(500);
 
     private final OutboxRelay relay;
@@ -23,7 +23,8 @@ final class OutboxRelayLoop extends Loop {
         this.poll = poll;
     }
 
-    /// Before the consumers' containers stop and after the web server did, so that the last requests' events leave.
+    /// Stops after the web server and before the consumers' containers, so that the last requests' events
+    /// are published.
     @Override
     public int getPhase() {
         return Integer.MIN_VALUE + 2000;

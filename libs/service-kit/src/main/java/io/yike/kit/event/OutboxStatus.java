@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// How far the relay is behind, as seen at its last look.
+/// The relay's backlog at its last poll.
 ///
-/// @param oldest when the oldest waiting event occurred
-/// @param trouble why the last batch did not get through
+/// @param oldest when the oldest pending event occurred
+/// @param trouble why the last batch failed
 record OutboxStatus(
         long pending, @Nullable Instant oldest, @Nullable String trouble) {
 

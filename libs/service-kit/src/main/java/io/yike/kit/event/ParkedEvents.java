@@ -11,22 +11,23 @@ import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Events that wait for their predecessor, or for another try.
+/// Stores events that wait for their predecessor or for a retry.
 final class ParkedEvents {
 
-    /// What could not be applied yet, or not at all.
+    /// The numbers of parked events and open dead letters.
     ///
-    /// @param nextTry of what is parked
+    /// @param nextTry the earliest retry of a parked event
     record Leftovers(long parked, long deadLetters, Optional<Instant> nextTry) {}
 
-    /// One of them.
+    /// A parked event.
     record Waiting(String body, Instant expiresAt) {}
 
-    /// What to do about a parked event that somebody else is at.
+    /// What to do if another transaction has locked a parked event.
     enum IfTaken {
-        /// Let them: another look at what is due follows.
+        /// Skip the event. A later poll retries it.
         LEAVE("SKIP LOCKED"),
-        /// Try again after them: they may not yet have seen what was applied a moment ago.
+        /// Wait for the lock and retry: the other transaction may not have seen an event that was just
+        /// applied.
         WAIT("");
 
         private final String clause;
@@ -48,7 +49,7 @@ final class ParkedEvents {
         this.properties = properties;
     }
 
-    /// Ids of events that wait for one of these keys, in the order in which they came.
+    /// Ids of the events parked under any of these keys, in arrival order.
     List<UUID> under(Collection<String> keys) {
         return jdbc.sql("SELECT event_id FROM parked_event WHERE waits_for = ANY (:keys) ORDER BY position")
                 .param("keys", keys.toArray(String[]::new))
@@ -56,7 +57,7 @@ final class ParkedEvents {
                 .list();
     }
 
-    /// Ids of parked events whose next try is due.
+    /// Ids of the parked events whose retry is due.
     List<UUID> due(int limit) {
         return jdbc.sql("SELECT event_id FROM parked_event WHERE try_at <= :now ORDER BY try_at LIMIT :limit")
                 .param("now", Row.utc(clock.instant()))
@@ -109,9 +110,9 @@ final class ParkedEvents {
                 .update();
     }
 
-    /// Counts a failure of a parked event, whose next try follows after a pause that doubles each time.
+    /// Records a failure of a parked event and schedules its retry with exponential backoff.
     ///
-    /// @return how many there were
+    /// @return the number of failures so far
     int failed(UUID eventId) {
         return jdbc.sql("SELECT failures FROM parked_event WHERE event_id = :id")
                 .param("id", eventId)
@@ -131,7 +132,7 @@ final class ParkedEvents {
         return failures;
     }
 
-    /// Tries a parked event again later, whose failure was not its own.
+    /// Reschedules a parked event after an outage, without counting a failure.
     void postpone(UUID eventId) {
         jdbc.sql("UPDATE parked_event SET try_at = :tryAt WHERE event_id = :id")
                 .param("tryAt", Row.utc(clock.instant().plus(properties.retryParkedEvery())))

@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Takes up parked events when their next try is due, and counts what waits and what died.
+/// Retries parked events when they are due, and updates the gauges of parked events and dead letters.
 final class ParkedEventsLoop extends Loop {
 
     private static final Duration LONG_ENOUGH_FOR_OTHERS = Duration.ofMillis(50);
@@ -18,7 +18,7 @@ final class ParkedEventsLoop extends Loop {
     private final AtomicLong parked = new AtomicLong();
     private final AtomicLong dead = new AtomicLong();
 
-    /// @param poll how long it sleeps at most, for what other instances parked
+    /// @param poll the longest sleep, which bounds the delay of events parked by other instances
     ParkedEventsLoop(EventInbox inbox, ParkedEvents rows, Clock clock, Duration poll, MeterRegistry meters) {
         super("parked-events");
         this.inbox = inbox;
@@ -39,7 +39,7 @@ final class ParkedEventsLoop extends Loop {
                 .nextTry()
                 .map(next -> Duration.between(clock.instant(), next))
                 .filter(untilNext -> untilNext.compareTo(poll) < 0)
-                // What another instance is at stays due until that has ended.
+                // An event that another instance is processing stays due until that attempt ends.
                 .map(untilNext -> untilNext.isPositive() ? untilNext : LONG_ENOUGH_FOR_OTHERS)
                 .orElse(poll);
     }

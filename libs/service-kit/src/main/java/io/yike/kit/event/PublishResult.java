@@ -1,17 +1,17 @@
 package io.yike.kit.event;
 
-/// What the broker made of one event.
+/// The result of publishing one event.
 sealed interface PublishResult {
 
-    /// Confirmed and in at least one queue.
+    /// Confirmed and routed to at least one queue.
     record Told() implements PublishResult {}
 
-    /// Confirmed, but in no queue: nothing is bound to its type.
+    /// Confirmed but not routed, because no queue is bound to the event's type.
     record Unroutable() implements PublishResult {}
 
-    /// The broker refused it; some brokers mean by that, too, that it is in no queue.
+    /// The broker rejected the event. Some brokers also report an unroutable event this way.
     record Refused(String reason) implements PublishResult {}
 
-    /// The broker is away or silent; nothing is known.
+    /// The broker is unavailable or timed out, so the outcome is unknown.
     record Unknown(String reason) implements PublishResult {}
 }

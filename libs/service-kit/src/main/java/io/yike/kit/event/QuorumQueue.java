@@ -7,20 +7,20 @@ import org.springframework.amqp.core.Declarable;
 import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.core.QueueBuilder;
 
-/// A queue that several brokers keep, with a queue of last resort behind it.
+/// Defines a replicated quorum queue with a dead-letter queue.
 public final class QuorumQueue {
 
-    /// How often a message may come back before it goes to the queue of last resort. Up to 4.2, RabbitMQ counts
-    /// every return; from 4.3 on those by `basic.reject` and of lost channels, but none by `basic.nack`. Ours come
-    /// that far by neither count: poison is put aside after a few tries, and while a database is away, a message
-    /// comes back about once a minute.
+    /// How often a message may be redelivered before it moves to the dead-letter queue. RabbitMQ up to 4.2
+    /// counts every requeue. From 4.3 it counts `basic.reject` and lost channels, but not `basic.nack`. Our
+    /// messages reach the limit under neither rule: poison messages are set aside after a few attempts, and
+    /// during a database outage a message is requeued about once a minute.
     private static final int DELIVERY_LIMIT = 1000;
 
     private QuorumQueue() {}
 
-    /// The queue of that name.
+    /// Creates the queue with the given name.
     ///
-    /// @param all takes what is to be declared before it
+    /// @param all receives the declarations that must precede the queue
     public static Queue of(String name, List<Declarable> all) {
         Queue lastResort = QueueBuilder.durable(name + ".dlq").quorum().build();
         all.add(lastResort);

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The ids of events that were taken in, and what became of them.
+/// Stores the ids and outcomes of received events, for deduplication.
 final class SeenEvents {
 
     private final JdbcClient jdbc;
@@ -20,13 +20,13 @@ final class SeenEvents {
         this.clock = clock;
     }
 
-    /// Writes down that they are applied.
+    /// Records the events as applied.
     ///
-    /// Several events hold the locks of many aggregates, so somebody who has one and wants another may wait for
-    /// them, and they for him. Then they give way, long before PostgreSQL looks for deadlocks. One by itself may
-    /// wait for longer.
+    /// A batch locks many aggregates, so it can deadlock with a transaction that holds one and needs
+    /// another. A short lock timeout makes the batch give up long before PostgreSQL checks for deadlocks. A
+    /// single event may wait longer.
     ///
-    /// @return the ids of those that were never seen before
+    /// @return the ids of the events not seen before
     Set<UUID> remember(List<CloudEvent> told) {
         return new HashSet<>(jdbc.sql("""
                         INSERT INTO inbox_event (event_id, type, source, subject, sequence, outcome, received_at)

@@ -28,15 +28,15 @@ import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.MessagingException;
 import org.springframework.messaging.support.MessageBuilder;
 
-/// Tells events through Spring Cloud Stream's Rabbit binder.
+/// Publishes events through Spring Cloud Stream's Rabbit binder.
 ///
-/// That `StreamBridge` says `true` proves nothing: an event counts as told only when its publisher confirm is
-/// an ack and the broker did not return it, for an unroutable message is acked too.
+/// A `true` from `StreamBridge` does not prove delivery. An event counts as published only if its publisher
+/// confirm is an ack and the broker did not return it, because unroutable messages are also acked.
 final class StreamEventBus implements EventBus {
 
     private static final Logger log = LoggerFactory.getLogger(StreamEventBus.class);
 
-    /// The binding in `yike-kit.yaml`; its routing key is the header of the same file.
+    /// The binding in `yike-kit.yaml`, which takes its routing key from the header below.
     private static final String BINDING = "events";
 
     private static final String TYPE_HEADER = "eventType";
@@ -78,8 +78,9 @@ final class StreamEventBus implements EventBus {
                 .toList();
     }
 
-    /// Each wave has one event of a subject at most. Publisher confirms come over many channels, between which a broker
-    /// keeps no order: the next of a subject is sent when the one before is confirmed.
+    /// Splits the batch into waves with at most one event per subject. Publisher confirms use many
+    /// channels, and the broker keeps no order across channels, so a subject's next event is sent only
+    /// after the previous one is confirmed.
     private static List<List<PendingEvent>> waves(List<PendingEvent> batch) {
         List<List<PendingEvent>> waves = new ArrayList<>();
         Map<String, Integer> seen = new HashMap<>();
@@ -94,7 +95,7 @@ final class StreamEventBus implements EventBus {
         return waves;
     }
 
-    /// Whether the broker answered for each.
+    /// Publishes one wave and returns whether the broker responded for every event.
     private boolean tell(List<PendingEvent> wave, long end, Map<UUID, PublishResult> tellings) {
         Map<UUID, CorrelationData> sent = new LinkedHashMap<>();
         boolean answered = true;
@@ -119,12 +120,13 @@ final class StreamEventBus implements EventBus {
 
     @Override
     public void declareQueues() {
-        // One by one: AmqpAdmin.initialize() ends at the first that is refused, such as a queue of another kind.
+        // Declare one by one: AmqpAdmin.initialize() stops at the first rejection, such as a queue of
+        // another type.
         for (Declarable declarable : topology.getDeclarables()) {
             try {
                 declare(declarable);
             } catch (AmqpException refused) {
-                log.warn("The broker refuses {}: {}", declarable, refused.getMessage());
+                log.warn("The broker rejected the declaration of {}: {}", declarable, refused.getMessage());
             }
         }
     }
@@ -169,7 +171,7 @@ final class StreamEventBus implements EventBus {
                     ? new PublishResult.Told()
                     : new PublishResult.Refused(orElse(confirm.reason(), "nack"));
         } catch (TimeoutException silent) {
-            return new PublishResult.Unknown("No confirm within the time limit");
+            return new PublishResult.Unknown("Timed out waiting for the publisher confirm");
         } catch (ExecutionException broken) {
             return new PublishResult.Unknown(String.valueOf(broken.getCause()));
         } catch (InterruptedException stopping) {

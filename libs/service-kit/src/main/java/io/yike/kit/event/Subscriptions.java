@@ -10,10 +10,10 @@ import org.springframework.core.io.Resource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Which service takes in which types of event: the file that belongs to the contracts.
+/// The event types that each service consumes, read from the subscriptions file in the contracts.
 ///
-/// A producer declares the queues of all of them, so that nothing is lost when it starts before its consumers, and it
-/// knows from here which types nobody takes in.
+/// A producer declares the queues of all consumers, so that no event is lost if it starts before them. It
+/// also uses this file to find the types that have no consumer.
 record Subscriptions(Map<String, Set<String>> typesByService) {
 
     Subscriptions {

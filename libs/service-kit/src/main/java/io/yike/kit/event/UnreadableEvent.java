@@ -2,7 +2,7 @@ package io.yike.kit.event;
 
 import org.jspecify.annotations.Nullable;
 
-/// A message that no retry makes readable.
+/// Thrown for a message that cannot be parsed. Retrying does not help.
 final class UnreadableEvent extends RuntimeException {
 
     UnreadableEvent(String message, @Nullable Throwable cause) {

@@ -1,5 +1,5 @@
-/// Facts between services: the outbox that tells them and the inbox that takes them in, each in the transaction of the
-/// change.
+/// Events between services: the outbox publishes them and the inbox consumes them, each in the transaction
+/// of the change.
 @NullMarked
 package io.yike.kit.event;
 

@@ -7,8 +7,8 @@ import org.springframework.http.MediaType;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/// Maps requests as Spring MVC does, but for operations that answer without a body when all is well. The generated
-/// interfaces say of these that they produce problems only, so that whoever accepts plain JSON would be told 406.
+/// Adjusts Spring MVC's mappings for operations whose success response has no body. Their generated
+/// interfaces declare only problem responses, so a client that accepts plain JSON would get 406.
 final class BodilessMappings extends RequestMappingHandlerMapping {
 
     private static final Set<MediaType> PROBLEMS_ONLY = Set.of(MediaType.APPLICATION_PROBLEM_JSON);

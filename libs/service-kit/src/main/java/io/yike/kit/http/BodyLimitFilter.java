@@ -23,8 +23,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/// Refuses bodies that are longer than their route takes: at once when the length is announced, else while reading. And
-/// those of which only a kind of types is said, `image/*`: a route that takes any image would break off at it.
+/// Rejects a body that exceeds its route's limit: immediately if the length is declared, otherwise while
+/// reading. Also rejects a wildcard content type such as `image/*`, on which a route that accepts any image
+/// would fail.
 final class BodyLimitFilter extends OncePerRequestFilter {
 
     private record RouteLimit(PathPattern route, DataSize limit) {}
@@ -64,7 +65,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
 
     private static Problem typeUnknown() {
         return new Problem(
-                415, "unsupported_media_type", "The media type of the body is not taken", null, List.of(), null);
+                415, "unsupported_media_type", "The media type is not supported", null, List.of(), null);
     }
 
     private static Problem tooLarge() {

@@ -2,7 +2,7 @@ package io.yike.kit.http;
 
 import java.io.IOException;
 
-/// The request's body is longer than its route takes.
+/// Thrown when the request body exceeds its route's limit.
 public final class BodyTooLarge extends IOException {
 
     private final long limitBytes;

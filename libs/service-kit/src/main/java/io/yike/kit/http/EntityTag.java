@@ -2,7 +2,7 @@ package io.yike.kit.http;
 
 import java.util.Arrays;
 
-/// The version of a representation that people edit, as `ETag` and `If-Match` carry it.
+/// The version of an editable resource, as carried by `ETag` and `If-Match`.
 public final class EntityTag {
 
     private EntityTag() {}
@@ -11,10 +11,10 @@ public final class EntityTag {
         return "\"" + version + "\"";
     }
 
-    /// Whether the caller edited this version.
+    /// Whether the caller's edit is based on this version.
     ///
-    /// @param ifMatch one tag, several, or `*` for whichever version there is. A proxy that compresses answers
-    ///     makes weak tags of strong ones; a version is the same in either.
+    /// @param ifMatch one tag, several, or `*` for any version. Weak tags also match, because a proxy that
+    ///     compresses responses turns strong tags into weak ones.
     public static boolean matches(String ifMatch, long version) {
         return Arrays.stream(ifMatch.split(",", -1))
                 .map(String::strip)

@@ -36,7 +36,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Filters for what comes in, clients for what goes out.
+/// Configures the filters for incoming requests and the clients for outgoing requests.
 @AutoConfiguration(
         afterName = {
             "io.yike.kit.KitAutoConfiguration",
@@ -79,7 +79,7 @@ class HttpAutoConfiguration {
         return new WireTimes();
     }
 
-    /// Spring MVC takes every converter bean.
+    /// Spring MVC registers every converter bean.
     @Bean
     WireEnums wireEnums() {
         return new WireEnums();
@@ -105,7 +105,7 @@ class HttpAutoConfiguration {
         };
     }
 
-    /// Spring MVC takes this one in place of its own.
+    /// Replaces Spring MVC's default initializer.
     @Bean
     ConfigurableWebBindingInitializer webBindingInitializer(
             @Qualifier("mvcConversionService") ConversionService conversions,
@@ -128,7 +128,7 @@ class HttpAutoConfiguration {
             @Value("${spring.application.name}") String self) {
         ClientHttpRequestFactory requests = requests(properties);
         List<ClientHttpRequestInterceptor> interceptors = interceptors(properties, loadBalancer, requests, self);
-        // Other services may add fields to their answers at any time.
+        // Other services may add fields to their responses at any time.
         JacksonJsonHttpMessageConverter lenient = new JacksonJsonHttpMessageConverter(json.rebuild()
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .build());

@@ -18,8 +18,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 
-/// Refuses a query parameter that the operation does not have: of a mistyped filter, everything would be the answer.
-/// Names that begin with `_` are for whoever sends them, to get past a cache for instance.
+/// Rejects unknown query parameters, because a mistyped filter would otherwise return everything. Names
+/// that start with `_` are ignored, so that clients can use them, for example to bypass a cache.
 final class KnownParameters implements HandlerInterceptor {
 
     private final Map<Method, Set<String>> known = new ConcurrentHashMap<>();
@@ -36,7 +36,7 @@ final class KnownParameters implements HandlerInterceptor {
                 String name = nameOf(parameter);
                 if (!name.isEmpty() && !name.startsWith("_") && !names.contains(name)) {
                     throw new ProblemException(
-                            Problem.malformed(name, "malformed", "is no parameter of this operation"));
+                            Problem.malformed(name, "malformed", "is not a parameter of this operation"));
                 }
             }
         }

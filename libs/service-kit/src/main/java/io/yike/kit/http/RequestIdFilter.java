@@ -9,7 +9,7 @@ import java.io.IOException;
 import org.slf4j.MDC;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/// Takes the caller's `X-Request-Id`, or makes one, and answers with it.
+/// Uses the caller's `X-Request-Id` or generates one, and returns it in the response.
 final class RequestIdFilter extends OncePerRequestFilter {
 
     private final Ids ids;

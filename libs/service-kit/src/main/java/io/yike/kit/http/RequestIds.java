@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/// The id under which a request stands in logs, answers and events.
+/// The id that identifies a request in logs, responses and events.
 public final class RequestIds {
 
     public static final String HEADER = "X-Request-Id";
@@ -16,12 +16,12 @@ public final class RequestIds {
 
     private RequestIds() {}
 
-    /// The id of what this thread is at, if it has one.
+    /// The current thread's request id, or null if it has none.
     public static @Nullable String current() {
         return MDC.get(MDC_KEY);
     }
 
-    /// Does the work under the id; without an acceptable one, as it is.
+    /// Runs the work with the request id in the log context. A missing or invalid id is ignored.
     public static <T extends @Nullable Object> T with(@Nullable String requestId, Callable<T> work) throws Exception {
         if (requestId == null || !acceptable(requestId)) {
             return work.call();
@@ -31,7 +31,7 @@ public final class RequestIds {
         }
     }
 
-    /// As [#with], for work without a result.
+    /// Like [#with], for work without a result.
     public static void run(@Nullable String requestId, Runnable work) {
         if (requestId == null || !acceptable(requestId)) {
             work.run();

@@ -22,11 +22,11 @@ import org.springframework.web.service.invoker.HttpExchangeAdapter;
 import org.springframework.web.service.invoker.HttpExchangeAdapterDecorator;
 import org.springframework.web.service.invoker.HttpRequestValues;
 
-/// Calls one service under its bulkhead, circuit breaker and time limit.
+/// Calls one service through its bulkhead, circuit breaker and timeout.
 ///
-/// What the service refused (4xx) is an answer and comes through; everything else is [ServiceUnavailable]. A request
-/// that reached no instance, or one that is stopping and has not looked at it, is sent again, to the next one, twice
-/// at most; nothing else is repeated.
+/// A 4xx response is passed to the caller. Every other failure becomes [ServiceUnavailable]. A request is
+/// retried on the next instance, at most twice, only if it reached no instance or one that is shutting down
+/// and did not process it.
 final class ResilientExchanges extends HttpExchangeAdapterDecorator {
 
     private static final int TRIED_AGAIN = 2;
@@ -138,7 +138,8 @@ final class ResilientExchanges extends HttpExchangeAdapterDecorator {
         return false;
     }
 
-    /// A server that stops answers 503 on the connections it still has. A service's own 503 says when to come again.
+    /// A server that is shutting down returns 503 on its open connections. A service's own 503 has
+    /// `Retry-After`.
     private static boolean isStopping(Throwable cause) {
         return cause instanceof HttpServerErrorException refusal
                 && refusal.getStatusCode().isSameCodeAs(HttpStatus.SERVICE_UNAVAILABLE)

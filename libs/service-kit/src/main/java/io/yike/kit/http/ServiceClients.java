@@ -16,11 +16,11 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
-/// Makes clients for the HTTP interfaces that are generated from the contracts.
+/// Creates clients for the HTTP interfaces generated from the contracts.
 ///
-/// Each call goes to one of the service's instances in turn, with this service's own token and the request's id, within
-/// the limits of the instances of Resilience4j that are named as the service. What the service refuses arrives as
-/// [HttpClientErrorException], everything else that goes wrong as [ServiceUnavailable].
+/// Calls go to the target's instances round-robin, with this service's token and the request id. The
+/// Resilience4j instances named after the target service set the limits. A 4xx response throws
+/// [HttpClientErrorException], and any other failure throws [ServiceUnavailable].
 public final class ServiceClients implements DisposableBean {
 
     private final Supplier<RestClient.Builder> clients;
@@ -43,7 +43,7 @@ public final class ServiceClients implements DisposableBean {
                 ContextSnapshotFactory.builder().build());
     }
 
-    /// A client of the service, e.g. `create(SupplyApi.class, "dispatch-service")`. To be made once and kept.
+    /// Creates a client, e.g. `create(SupplyApi.class, "dispatch-service")`. Create it once and reuse it.
     public <T> T create(Class<T> httpInterface, String serviceName) {
         RestClient client = clients.get().baseUrl("http://" + serviceName).build();
         CircuitBreakerConfig config = CircuitBreakerConfig.from(circuitBreakers.getDefaultConfig())

@@ -18,8 +18,8 @@ import org.springframework.security.oauth2.core.AuthorizationGrantType;
 import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
 import org.springframework.web.client.RestClient;
 
-/// Gets this service's own token by client credentials, keeps it, and gets another before it ends or when it is
-/// refused.
+/// Obtains and caches this service's token with the client credentials grant. Renews the token before it
+/// expires or when it is rejected.
 final class ServiceTokens {
 
     private static final String REGISTRATION = "yike";
@@ -53,7 +53,7 @@ final class ServiceTokens {
         interceptor.setAuthorizationFailureHandler(
                 OAuth2ClientHttpRequestInterceptor.authorizationFailureHandler(tokens));
         interceptor.setClientRegistrationIdResolver(request -> REGISTRATION);
-        // The token is the service's own, whoever's request it is serving.
+        // Always use the service's own token, regardless of the caller of the current request.
         AnonymousAuthenticationToken self =
                 new AnonymousAuthenticationToken(service, service, List.of(new SimpleGrantedAuthority("ROLE_SERVICE")));
         interceptor.setPrincipalResolver(request -> self);

@@ -2,9 +2,9 @@ package io.yike.kit.http;
 
 import org.jspecify.annotations.Nullable;
 
-/// Another service did not answer in time, answered with a fault, or is left alone by the circuit breaker.
+/// Thrown when another service times out, returns a server error, or has an open circuit breaker.
 ///
-/// Whoever calls states a fallback for it; without one the caller's own answer is 503.
+/// The calling code should define a fallback. Without one, the request fails with 503.
 public final class ServiceUnavailable extends RuntimeException {
 
     private final String service;

@@ -12,7 +12,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import reactor.core.publisher.Flux;
 
-/// What the load balancer chooses from: the list of the environment. In a cluster that is one name for many addresses.
+/// Supplies the load balancer with the instances listed in the environment. In a cluster, the list is one
+/// name that resolves to many addresses.
 final class StaticInstances {
 
     @Bean

@@ -5,8 +5,8 @@ import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
 
-/// Conversions whose refusal is the last word. A data binder takes [ConversionFailedException] for an invitation to try
-/// by itself, and it finds enum constants by their Java names and nothing in an empty text.
+/// Makes conversion failures final. After a [ConversionFailedException], Spring's data binder tries its own
+/// conversion, which matches enum constants by Java name and turns an empty string into null.
 final class StrictConversions implements ConversionService {
 
     private final ConversionService conversions;

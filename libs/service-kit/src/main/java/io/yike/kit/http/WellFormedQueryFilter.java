@@ -14,7 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/// Refuses queries with U+0000, which no database of ours takes as text. In paths the firewall of Spring Security does.
+/// Rejects queries that contain U+0000, which the database cannot store as text. Spring Security's firewall
+/// does the same for paths.
 final class WellFormedQueryFilter extends OncePerRequestFilter {
 
     private final Problems problems;

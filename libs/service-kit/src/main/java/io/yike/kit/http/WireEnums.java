@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.converter.GenericConverter;
 
-/// Writes and reads enums in paths, queries and headers by their wire value, which is what `toString` of the generated
-/// enums gives (`at_pickup`). Spring by itself goes by the Java name, which no contract mentions.
+/// Converts enums in paths, queries and headers by their wire value, which the generated enums return from
+/// `toString` (`at_pickup`). By default Spring uses the Java name, which is not part of any contract.
 final class WireEnums implements GenericConverter {
 
     @Override
@@ -15,7 +15,7 @@ final class WireEnums implements GenericConverter {
         return Set.of(new ConvertiblePair(String.class, Enum.class), new ConvertiblePair(Enum.class, String.class));
     }
 
-    /// Fails with [IllegalArgumentException] on a value that is none of the enum's.
+    /// Throws [IllegalArgumentException] for a value that is not in the enum.
     @Override
     public @Nullable Object convert(@Nullable Object source, TypeDescriptor from, TypeDescriptor to) {
         if (source == null) {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.converter.GenericConverter;
 
-/// Reads dates and times in paths, queries and headers as RFC 3339 writes them, like those in bodies. Spring by itself
-/// takes years of nine digits, which no database holds.
+/// Parses dates and times in paths, queries and headers as RFC 3339, like those in bodies. By default
+/// Spring accepts nine-digit years, which the database cannot store.
 final class WireTimes implements GenericConverter {
 
     @Override
@@ -20,7 +20,8 @@ final class WireTimes implements GenericConverter {
                 new ConvertiblePair(String.class, LocalDate.class));
     }
 
-    /// Fails with [java.time.DateTimeException] on what is neither; an empty text is absent, as everywhere in Spring.
+    /// Throws [java.time.DateTimeException] for an invalid value. An empty string means absent, as
+    /// elsewhere in Spring.
     @Override
     public @Nullable Object convert(@Nullable Object source, TypeDescriptor from, TypeDescriptor to) {
         String text = Objects.toString(source, "");

@@ -1,4 +1,4 @@
-/// HTTP in and out: request ids, body limits, and clients for calls between services.
+/// Incoming and outgoing HTTP: request ids, body limits, and clients for calls between services.
 @NullMarked
 package io.yike.kit.http;
 

@@ -1,4 +1,4 @@
-/// Identifiers without meaning, ordered by time.
+/// Opaque, time-ordered identifiers.
 @NullMarked
 package io.yike.kit.id;
 

@@ -26,7 +26,7 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Gives a request that is sent again its first answer instead of a second effect.
+/// Makes requests idempotent: a repeated request gets the first response and has no second effect.
 public final class Idempotency {
 
     static final Duration KEPT_FOR = Duration.ofHours(24);
@@ -64,19 +64,20 @@ public final class Idempotency {
         this.clock = clock;
     }
 
-    /// Runs the effect once per caller's client (and the person who uses it), operation and key, in a transaction that
+    /// Runs the effect once per client (and user of that client), operation and key, in a transaction that
     /// this method opens.
     ///
-    /// An answer of 2xx is kept for 24 hours, in the transaction of the effect. Every exception undoes all of it,
-    /// a refusal too: what kept the request from having its effect may pass, and the same key then has it.
+    /// A 2xx response is stored in the effect's transaction and kept for 24 hours. Any exception, including
+    /// a rejection, rolls back everything: the cause may be temporary, so a retry with the same key can
+    /// still succeed.
     ///
     /// @param operation the contract's operationId
     /// @param key the `Idempotency-Key` header
-    /// @param request the body, compared by its canonical JSON; put path parameters that matter into it
-    /// @param answer type of the body, `Void.class` for none
-    /// @throws ProblemException 409 `idempotency_key_in_progress` while the first is running; 422
-    ///     `idempotency_key_reused` when the key had its effect with another request; 400 when the key is
-    ///     not 8 to 128 visible ASCII characters
+    /// @param request the body, compared by its canonical JSON; include any relevant path parameters
+    /// @param answer type of the response body, `Void.class` for none
+    /// @throws ProblemException 409 `idempotency_key_in_progress` while the first request is running; 422
+    ///     `idempotency_key_reused` if a different request succeeded with the key; 400 if the key is not 8
+    ///     to 128 visible ASCII characters
     public <T> ResponseEntity<T> once(
             String operation, String key, Object request, Class<T> answer, Supplier<ResponseEntity<T>> effect) {
         if (!KEY.matcher(key).matches()) {
@@ -88,9 +89,9 @@ public final class Idempotency {
         return Objects.requireNonNull(transactions.execute(_ -> once(scope, hash, answer, effect)));
     }
 
-    /// Forgets answers whose time is over.
+    /// Deletes expired responses.
     ///
-    /// @return how many
+    /// @return the number deleted
     int forget() {
         return jdbc.sql("DELETE FROM idempotency_key WHERE created_at <= :before")
                 .param("before", Row.utc(clock.instant().minus(KEPT_FOR)))
@@ -173,7 +174,7 @@ public final class Idempotency {
     }
 
     private void insert(Scope scope, Answer answer) {
-        // An answer whose time is over may still be there.
+        // An expired response may not have been deleted yet.
         jdbc.sql("""
                         INSERT INTO idempotency_key
                             (client, operation, key, request_hash, status, headers, body, created_at)
@@ -198,7 +199,7 @@ public final class Idempotency {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(canonical.writeValueAsBytes(request));
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("Every JDK has SHA-256", missing);
+            throw new IllegalStateException("SHA-256 is not available", missing);
         }
     }
 }

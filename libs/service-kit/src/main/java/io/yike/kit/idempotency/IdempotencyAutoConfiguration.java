@@ -11,7 +11,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Idempotency of requests, and the forgetting of old answers.
+/// Configures request idempotency and the cleanup of expired responses.
 @AutoConfiguration(
         afterName = {
             "io.yike.kit.KitAutoConfiguration",

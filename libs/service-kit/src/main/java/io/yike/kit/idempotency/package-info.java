@@ -1,4 +1,4 @@
-/// The same request sent again has its effect once and gets its answer again.
+/// Idempotent requests: a repeated request takes effect once and gets the same response.
 @NullMarked
 package io.yike.kit.idempotency;
 

@@ -3,22 +3,23 @@ package io.yike.kit.jdbc;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// For transactions that ask for thousands of rows at once.
+/// Disables cached query plans for transactions that access thousands of rows at once.
 ///
-/// PostgreSQL keeps the plan of a prepared statement. One that it made while a table was small compares each row of the
-/// grown table with each that is asked for: minutes for a hundred thousand.
+/// PostgreSQL caches the plan of a prepared statement. A plan made while a table was small compares every
+/// row of the grown table with every requested row, which takes minutes for a hundred thousand rows.
 public final class ManyRows {
 
     private static final int MANY = 100;
 
     private ManyRows() {}
 
-    /// Has each further statement of the running transaction planned anew, and what checks each row it writes.
+    /// Forces a new plan for each later statement of the current transaction, including the checks on
+    /// written rows.
     public static void expect(JdbcClient jdbc) {
         jdbc.sql("SET LOCAL plan_cache_mode = force_custom_plan").update();
     }
 
-    /// Has a query of the running transaction planned anew if it asks for many rows.
+    /// Runs a query in the current transaction, with a new plan if it requests many rows.
     public static <T> T read(JdbcClient jdbc, int rows, Supplier<T> query) {
         if (rows < MANY) {
             return query.get();

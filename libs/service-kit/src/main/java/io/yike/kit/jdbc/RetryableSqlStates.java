@@ -5,13 +5,14 @@ import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The SQLSTATEs by which PostgreSQL says that the same statement may succeed elsewhere or later.
+/// The PostgreSQL SQLSTATEs which mean that the same statement may succeed on another server or later.
 ///
-/// After a failover the former primary may live on as a standby. Connections to it stay valid and refuse every write,
-/// so the pool must let go of them: it makes an instance of this class to ask.
+/// After a failover, the former primary may keep running as a standby. Its connections stay valid but
+/// reject every write, so the pool must evict them. The pool instantiates this class to decide which to
+/// evict.
 public final class RetryableSqlStates implements SQLExceptionOverride {
 
-    /// This server can no longer do it: it only reads, or is shutting down or starting.
+    /// The server is read-only, shutting down or starting.
     private static final Set<String> ELSEWHERE = Set.of("25006", "57P01", "57P02", "57P03");
 
     /// Serialization failure, deadlock, lock not available, too many connections.
@@ -22,7 +23,7 @@ public final class RetryableSqlStates implements SQLExceptionOverride {
         return state != null && (state.startsWith("08") || ELSEWHERE.contains(state) || LATER.contains(state));
     }
 
-    /// Whether one of the causes is such an exception.
+    /// Whether the cause chain contains a retryable SQL exception.
     public static boolean isBehind(Throwable failure) {
         for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql && is(sql)) {

@@ -10,14 +10,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 
-/// A row of a result: `text`, `uuid`, … for columns that are not null, `find…` for those that may be.
+/// A result row. Use `text`, `uuid`, … for non-null columns and `find…` for nullable ones.
 ///
 /// ```java
-/// jdbc.sql("SELECT id, name FROM store").query(Row.to(row -> new Store(row.uuid("id"), row.text("name")))).list();
+/// jdbc.sql("SELECT id, name FROM store")
+///         .query(Row.to(row -> new Store(row.uuid("id"), row.text("name"))))
+///         .list();
 /// ```
 public final class Row {
 
-    /// Makes something of a row.
+    /// Maps a row to a value.
     @FunctionalInterface
     public interface Mapping<T extends @Nullable Object> {
 
@@ -34,7 +36,7 @@ public final class Row {
         return (columns, number) -> mapping.map(new Row(columns));
     }
 
-    /// A time as a parameter of a statement.
+    /// Converts an instant to a statement parameter.
     public static OffsetDateTime utc(Instant instant) {
         return instant.atOffset(ZoneOffset.UTC);
     }

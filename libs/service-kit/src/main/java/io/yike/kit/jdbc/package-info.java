@@ -1,4 +1,4 @@
-/// What null checks and `java.time` need between JDBC and records.
+/// JDBC helpers for null checks, `java.time` and mapping rows to records.
 @NullMarked
 package io.yike.kit.jdbc;
 

@@ -5,8 +5,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
 
-/// Writes a time as [java.time.Instant#toString()] does, in UTC with a fraction of 0, 3, 6 or 9 digits; Jackson's own
-/// writes an instant without the zeros at its end, and so one and the same time in two ways.
+/// Writes a time like [java.time.Instant#toString()]: in UTC, with 0, 3, 6 or 9 fraction digits. Jackson's
+/// default omits trailing zeros, so the same time would have two formats.
 final class InstantText extends StdScalarSerializer<OffsetDateTime> {
 
     InstantText() {

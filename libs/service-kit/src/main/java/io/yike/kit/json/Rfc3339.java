@@ -8,21 +8,21 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Dates and times as RFC 3339 writes them.
+/// Parses RFC 3339 dates and times.
 public final class Rfc3339 {
 
     private static final Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
     private static final Pattern DATE_TIME = Pattern.compile(
             DATE + "T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})", Pattern.CASE_INSENSITIVE);
 
-    /// `2026-11-23T10:00:00Z`.
+    /// The length of `2026-11-23T10:00:00Z`.
     private static final int SHORTEST = 20;
 
     private Rfc3339() {}
 
-    /// Reads a `date-time`.
+    /// Parses a `date-time`.
     ///
-    /// @throws DateTimeException if it is none
+    /// @throws DateTimeException if the text is not valid
     public static OffsetDateTime dateTime(String text) {
         OffsetDateTime usual = usual(text);
         if (usual != null) {
@@ -34,8 +34,8 @@ public final class Rfc3339 {
         return OffsetDateTime.parse(text.toUpperCase(Locale.ROOT));
     }
 
-    /// `2026-11-23T10:00:00.123Z`: nearly all are spelled so, and a pattern and a formatter take several times as long.
-    /// Null for whatever is spelled otherwise.
+    /// Fast path for the common format `2026-11-23T10:00:00.123Z`; a regex and a formatter take several
+    /// times as long. Returns null for any other format.
     private static @Nullable OffsetDateTime usual(String text) {
         int length = text.length();
         if (length < SHORTEST
@@ -66,7 +66,7 @@ public final class Rfc3339 {
         return OffsetDateTime.of(year, month, day, hour, minute, second, nano, ZoneOffset.UTC);
     }
 
-    /// What the digits there say, 0 where there are none; negative if one is none.
+    /// Parses the digits in the range. Returns 0 for an empty range, and -1 if it contains a non-digit.
     private static int number(String text, int from, int until) {
         int number = 0;
         for (int at = from; at < until; at++) {
@@ -79,9 +79,9 @@ public final class Rfc3339 {
         return number;
     }
 
-    /// Reads a `full-date`.
+    /// Parses a `full-date`.
     ///
-    /// @throws DateTimeException if it is none
+    /// @throws DateTimeException if the text is not valid
     public static LocalDate date(String text) {
         if (!DATE.matcher(text).matches()) {
             throw new DateTimeException("not an RFC 3339 full-date");

@@ -7,8 +7,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.deser.std.StdScalarDeserializer;
 
-/// Takes RFC 3339 dates, as every contract says, and nothing else that Java takes for one: no arrays, no years of more
-/// than four digits, which our answers could not name.
+/// Accepts only RFC 3339 dates, as the contracts specify. Rejects arrays, and years of more than four
+/// digits, which responses could not represent.
 final class StrictDate extends StdScalarDeserializer<LocalDate> {
 
     StrictDate() {

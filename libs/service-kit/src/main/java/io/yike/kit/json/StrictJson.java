@@ -14,9 +14,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 
-/// Requests are taken at their word: nothing unknown, nothing twice, no number in quotes and no text without them, no
-/// half of an integer, no text and no time that could not be kept as it came. Answers spell times as events do, so that
-/// a client may compare them as text.
+/// Parses requests strictly. Rejects unknown and duplicate fields, quoted numbers, unquoted text, fractions
+/// for integers, and text or times that cannot be stored unchanged. Responses format times like events do,
+/// so that clients can compare them as strings.
 public final class StrictJson implements JsonMapperBuilderCustomizer {
 
     @Override
@@ -27,7 +27,7 @@ public final class StrictJson implements JsonMapperBuilderCustomizer {
                 .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                // Blanks are no absent number, id or time.
+                // An empty string does not count as an absent number, id or time.
                 .withCoercionConfigDefaults(any -> any.setCoercion(CoercionInputShape.EmptyString, CoercionAction.Fail))
                 .withCoercionConfig(
                         LogicalType.Textual,
@@ -40,7 +40,7 @@ public final class StrictJson implements JsonMapperBuilderCustomizer {
                         .addDeserializer(LocalDate.class, new StrictDate())
                         .addDeserializer(OffsetDateTime.class, new StrictTime())
                         .addSerializer(OffsetDateTime.class, new InstantText()))
-                // No list of ours may hold null, and generated types cannot say so.
+                // No list may contain null, and the generated types cannot express that.
                 .changeDefaultNullHandling(handling -> handling.withContentNulls(Nulls.FAIL));
     }
 }

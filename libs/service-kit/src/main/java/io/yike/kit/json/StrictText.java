@@ -4,8 +4,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.deser.jdk.StringDeserializer;
 
-/// Takes only text that can be kept as it is: no database of ours holds U+0000, and half of a surrogate pair would be
-/// stored as a question mark.
+/// Accepts only text that can be stored unchanged. The database cannot store U+0000, and would store an
+/// unpaired surrogate as a question mark.
 final class StrictText extends StringDeserializer {
 
     @Override

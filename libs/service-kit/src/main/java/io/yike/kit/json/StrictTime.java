@@ -7,8 +7,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.deser.std.StdScalarDeserializer;
 
-/// Takes RFC 3339 date-times, as every contract says, and nothing else that Java takes for one: no numbers, no years of
-/// more than four digits, which neither our answers nor the database could hold.
+/// Accepts only RFC 3339 date-times, as the contracts specify. Rejects numbers, and years of more than four
+/// digits, which responses and the database could not represent.
 final class StrictTime extends StdScalarDeserializer<OffsetDateTime> {
 
     StrictTime() {

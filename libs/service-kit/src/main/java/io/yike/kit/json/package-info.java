@@ -1,4 +1,4 @@
-/// How JSON from outside is read.
+/// Strict parsing of external JSON.
 @NullMarked
 package io.yike.kit.json;
 

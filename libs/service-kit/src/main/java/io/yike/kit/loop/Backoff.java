@@ -2,12 +2,12 @@ package io.yike.kit.loop;
 
 import java.time.Duration;
 
-/// Doubling pauses with an upper bound.
+/// Exponential backoff with an upper bound.
 public final class Backoff {
 
     private Backoff() {}
 
-    /// The pause after so many failures, the first being 1.
+    /// The delay after the given number of failures, counted from 1.
     public static Duration after(int failures, Duration first, Duration longest) {
         int doublings = Math.clamp(failures - 1L, 0, 30);
         Duration pause = first.multipliedBy(1L << doublings);

@@ -5,16 +5,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 
-/// Counts what happens too often to be told one by one, and tells it once a minute together. What could not be told is
-/// told with the next; only what a process counted in its last minute is lost when it dies.
+/// Aggregates occurrences that are too frequent to report individually, and reports them once a minute.
+/// Counts from a failed report are included in the next. A crash loses only the last minute's counts.
 ///
-/// @param <K> what makes cases alike
-/// @param <V> their sum
+/// @param <K> the key that groups occurrences
+/// @param <V> the aggregated value
 public abstract class BatchedCounter<K, V> extends Loop {
 
     private static final Duration TOGETHER = Duration.ofMinutes(1);
 
-    /// Of a flood the known kinds are counted on, and no new ones kept.
+    /// Bounds memory during a flood: existing keys are still counted, and new keys are dropped.
     private static final int MOST_KINDS = 10_000;
 
     private final BinaryOperator<V> sum;
@@ -31,7 +31,7 @@ public abstract class BatchedCounter<K, V> extends Loop {
         }
     }
 
-    /// All of it, or nothing and an exception.
+    /// Reports the counts atomically: either all of them, or none and throws.
     protected abstract void tell(Map<K, V> cases);
 
     @Override
@@ -54,7 +54,7 @@ public abstract class BatchedCounter<K, V> extends Loop {
         return taken;
     }
 
-    /// With what was counted since the last round.
+    /// Stops the loop and reports the counts since the last round.
     @Override
     public void stop() {
         super.stop();

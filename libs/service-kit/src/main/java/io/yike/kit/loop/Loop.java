@@ -11,10 +11,11 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Does its round again and again for as long as the application runs, and sleeps in between until it is woken or the
-/// time is over that the round named.
+/// A background loop that runs for the lifetime of the application. Between rounds it sleeps until it is
+/// woken or the delay returned by the round has elapsed.
 ///
-/// A round that fails ends nothing: the next one follows after a pause, which grows from a quarter of a second to five.
+/// A failed round does not stop the loop. The next round follows after a backoff that grows from 250 ms to
+/// 5 s.
 public abstract class Loop implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(Loop.class);
@@ -23,7 +24,7 @@ public abstract class Loop implements SmartLifecycle {
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
-    /// How long a stop waits for the round that is under way.
+    /// How long shutdown waits for the current round.
     private static final Duration LAST_ROUND = Duration.ofSeconds(10);
 
     private final String name;
@@ -38,30 +39,30 @@ public abstract class Loop implements SmartLifecycle {
     private @Nullable Thread thread;
     private boolean woken;
 
-    /// @param name of the thread, and in the log
+    /// @param name the name of the thread, also used in logs
     protected Loop(String name) {
         this.name = name;
     }
 
-    /// Does what is to be done now.
+    /// Does the work that is due now.
     ///
-    /// @return how long there is nothing to do unless somebody wakes the loop; zero goes on at once
+    /// @return how long to sleep unless the loop is woken; zero starts the next round immediately
     protected abstract Duration round() throws InterruptedException;
 
-    /// Whether somebody woke the loop for the round that is under way.
+    /// Whether a wake-up, rather than a timeout, started the current round.
     protected final boolean isWoken() {
         return woken;
     }
 
-    /// There is something to do. Woken during a round, the loop does one more.
+    /// Wakes the loop. If a round is running, another follows it.
     public final void wake() {
         wakeUps.release();
     }
 
-    /// There is something to do once the running transaction has committed; without a transaction, now.
+    /// Wakes the loop after the current transaction commits, or immediately if there is no transaction.
     public final void wakeAfterCommit() {
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
-            // The same one each time, which Spring keeps once.
+            // Always the same instance, so Spring registers it only once.
             TransactionSynchronizationManager.registerSynchronization(wakingAfterCommit);
         } else {
             wake();
@@ -87,7 +88,7 @@ public abstract class Loop implements SmartLifecycle {
         if (running != null) {
             try {
                 if (!running.join(LAST_ROUND)) {
-                    log.warn("{}: stopped during a round", name);
+                    log.warn("{}: stopped before the current round finished", name);
                 }
             } catch (InterruptedException impatient) {
                 Thread.currentThread().interrupt();
@@ -113,7 +114,7 @@ public abstract class Loop implements SmartLifecycle {
                     pause = Backoff.after(failures, FIRST_PAUSE, LONGEST_PAUSE);
                     report(failure, failures, pause);
                 }
-                // Nobody wakes it from this: what is broken is not mended by more work.
+                // Wake-ups do not shorten the backoff: more work does not fix a failure.
                 if (stop.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                     return;
                 }
@@ -128,12 +129,13 @@ public abstract class Loop implements SmartLifecycle {
         wakeUps.drainPermits();
     }
 
-    /// What heals by itself is told in a line, now and then; anything else is a bug that somebody looks for.
+    /// Logs an outage occasionally, in one line. Any other failure is a bug and is logged with its stack
+    /// trace.
     private void report(RuntimeException failure, int failures, Duration pause) {
         if (!Outage.is(failure)) {
-            log.error("{}: failed {} times, goes on in {}", name, failures, pause, failure);
+            log.error("{}: failed {} times; retrying in {}", name, failures, pause, failure);
         } else if (failures == 1 || failures % 20 == 0) {
-            log.warn("{}: failed {} times, goes on in {}: {}", name, failures, pause, failure.getMessage());
+            log.warn("{}: failed {} times; retrying in {}: {}", name, failures, pause, failure.getMessage());
         }
     }
 }

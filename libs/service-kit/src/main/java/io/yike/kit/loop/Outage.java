@@ -12,13 +12,13 @@ import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.web.client.ResourceAccessException;
 
-/// Tells broken infrastructure, which heals, from poison, which does not.
+/// Distinguishes transient infrastructure failures from permanent failures such as poison messages.
 public final class Outage {
 
     private Outage() {}
 
-    /// Whether the same work may succeed later although nothing in it changes: lost connections, deadlocks and
-    /// serialization failures, a peer that is down.
+    /// Whether an unchanged retry may succeed: after a lost connection, a deadlock, a serialization failure
+    /// or an unavailable service.
     public static boolean is(Throwable failure) {
         if (RetryableSqlStates.isBehind(failure)) {
             return true;

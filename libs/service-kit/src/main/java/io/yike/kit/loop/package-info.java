@@ -1,4 +1,4 @@
-/// What goes on by itself, and sleeps while there is nothing to do.
+/// Background loops that sleep while they have no work.
 @NullMarked
 package io.yike.kit.loop;
 

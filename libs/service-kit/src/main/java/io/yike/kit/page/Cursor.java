@@ -8,15 +8,15 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.UUID;
 
-/// Where a page ended: the next one starts after the row with this time and id. Opaque to clients.
+/// A pagination cursor, opaque to clients. The next page starts after the row with this time and id.
 ///
-/// @param line of what has several rows under one id; 0 where there is one
+/// @param line distinguishes several rows with the same id; 0 if there is only one
 public record Cursor(Instant at, UUID id, int line) {
 
     private static final int BYTES = Long.BYTES + Integer.BYTES + 2 * Long.BYTES;
     private static final int BYTES_WITH_LINE = BYTES + Integer.BYTES;
 
-    /// A forged cursor must not carry a time that the database cannot hold.
+    /// A forged cursor must not carry a time that the database cannot store.
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
     public Cursor(Instant at, UUID id) {
@@ -35,9 +35,9 @@ public record Cursor(Instant at, UUID id, int line) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
     }
 
-    /// Reads what [#encode] wrote.
+    /// Parses the output of [#encode].
     ///
-    /// @throws ProblemException 400 `invalid_cursor` when the text is none of ours
+    /// @throws ProblemException 400 `invalid_cursor` if the text is not a valid cursor
     public static Cursor parse(String text) {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));

@@ -5,11 +5,13 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// A page of a list, and where the next one starts.
+/// A page of a list, with the cursor of the next page.
 ///
 /// ```java
-/// Page<Order> page = Page.of(limit, most -> orders.list(residentId, Page.after(cursor), most), order -> new
-/// Cursor(order.placedAt(), order.id()));
+/// Page<Order> page = Page.of(
+///         limit,
+///         most -> orders.list(residentId, Page.after(cursor), most),
+///         order -> new Cursor(order.placedAt(), order.id()));
 /// ```
 ///
 /// @param nextCursor null on the last page
@@ -17,7 +19,7 @@ public record Page<T>(List<T> items, @Nullable String nextCursor) {
 
     private static final int DEFAULT_LIMIT = 50;
 
-    /// Asks for one more than the limit, to see whether there is a next page.
+    /// Fetches one item more than the limit, to detect whether there is a next page.
     ///
     /// @param limit null for the default, 50
     public static <T> Page<T> of(@Nullable Integer limit, IntFunction<List<T>> list, Function<T, Cursor> cursorOf) {
@@ -30,9 +32,9 @@ public record Page<T>(List<T> items, @Nullable String nextCursor) {
         return new Page<>(items, cursorOf.apply(items.getLast()).encode());
     }
 
-    /// The position that a request names.
+    /// Parses a request's cursor, if it has one.
     ///
-    /// @throws io.yike.kit.problem.ProblemException 400 `invalid_cursor` when the text is none of ours
+    /// @throws io.yike.kit.problem.ProblemException 400 `invalid_cursor` if the text is not a valid cursor
     public static @Nullable Cursor after(@Nullable String cursor) {
         return cursor == null ? null : Cursor.parse(cursor);
     }

@@ -1,4 +1,4 @@
-/// Cursor paging, newest first.
+/// Cursor pagination, newest first.
 @NullMarked
 package io.yike.kit.page;
 

@@ -34,8 +34,8 @@ final class FieldCodes {
     private FieldCodes() {}
 
     /// @param constraint simple name of the annotation
-    /// @param max the bound of a `Size`
-    /// @param rejected the value at fault; only its size is looked at
+    /// @param max the upper bound of a `Size`
+    /// @param rejected the invalid value; only its size is used
     static String of(String constraint, int max, Object rejected) {
         if (constraint.equals("Size")) {
             return sizeOf(rejected) > max ? TOO_LONG : OUT_OF_RANGE;

@@ -31,21 +31,21 @@ import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
-/// Names the fields at fault, as the caller wrote them.
+/// Lists the invalid fields, under the names the caller used.
 final class FieldProblems {
 
-    /// More would help nobody.
+    /// A longer list would not help the caller.
     private static final int MOST = 50;
 
     private static final String BODY = "body";
 
-    /// The validator finds faults in no order; whoever reads the answers sees the same one each time.
+    /// The validator reports violations in no fixed order. Sorting makes responses deterministic.
     private static final Comparator<FieldProblem> IN_ORDER =
             Comparator.comparing(FieldProblem::field).thenComparing(FieldProblem::code);
 
     private FieldProblems() {}
 
-    /// Of a body that broke constraints.
+    /// Lists the constraint violations of a body.
     static List<FieldProblem> of(List<? extends ObjectError> errors) {
         return errors.stream()
                 .map(FieldProblems::of)
@@ -55,7 +55,7 @@ final class FieldProblems {
                 .toList();
     }
 
-    /// Of parameters and bodies that broke constraints.
+    /// Lists the constraint violations of parameters and bodies.
     static List<FieldProblem> of(MethodValidationResult result) {
         List<FieldProblem> problems = new ArrayList<>();
         for (ParameterValidationResult parameter : result.getParameterValidationResults()) {
@@ -67,23 +67,23 @@ final class FieldProblems {
         return problems.stream().distinct().limit(MOST).toList();
     }
 
-    /// Of JSON that does not fit; empty when it is no JSON at all.
+    /// Lists the fields of JSON that does not match its type. Empty if the body is not JSON at all.
     static List<FieldProblem> of(JacksonException mismatch) {
         String path = path(mismatch);
         String field = path.isEmpty() ? BODY : path;
         return switch (mismatch) {
             case UnrecognizedPropertyException unknown ->
-                List.of(new FieldProblem(field, FieldCodes.UNKNOWN_FIELD, "is not known"));
+                List.of(new FieldProblem(field, FieldCodes.UNKNOWN_FIELD, "is not a known field"));
             case InvalidNullException absent ->
                 List.of(new FieldProblem(field, FieldCodes.REQUIRED, "must not be null"));
             case InvalidFormatException format
             when format.getTargetType() != null && format.getTargetType().isEnum() ->
-                List.of(new FieldProblem(field, FieldCodes.NOT_ALLOWED, "is none of the allowed values"));
+                List.of(new FieldProblem(field, FieldCodes.NOT_ALLOWED, "is not an allowed value"));
             case ValueInstantiationException value
             when value.getType() != null && value.getType().isEnumType() ->
-                List.of(new FieldProblem(field, FieldCodes.NOT_ALLOWED, "is none of the allowed values"));
+                List.of(new FieldProblem(field, FieldCodes.NOT_ALLOWED, "is not an allowed value"));
             case InputCoercionException number ->
-                List.of(new FieldProblem(field, FieldCodes.OUT_OF_RANGE, "is too large or too small a number"));
+                List.of(new FieldProblem(field, FieldCodes.OUT_OF_RANGE, "is outside the supported numeric range"));
             case MismatchedInputException type ->
                 List.of(new FieldProblem(field, FieldCodes.MALFORMED, "has the wrong type or format"));
             case ValueInstantiationException value ->
@@ -143,7 +143,7 @@ final class FieldProblems {
     }
 
     private static @Nullable String declaredName(MethodParameter parameter, Class<? extends Annotation> type) {
-        // Controllers implement generated interfaces, and the annotations stand there.
+        // Controllers implement generated interfaces, which carry the annotations.
         Method method = parameter.getMethod();
         if (method == null) {
             return null;

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A refusal or fault as the caller sees it: RFC 9457 with a stable code and no internals.
+/// An error response: RFC 9457 problem details with a stable code and no internal information.
 ///
 /// @param code stable, lower_snake_case; also the end of the problem's `type`
-/// @param title for people, the same for each occurrence of the code
-/// @param detail for people, about this occurrence
+/// @param title human-readable, the same for each occurrence of the code
+/// @param detail human-readable, specific to this occurrence
 /// @param retryAfter sent as `Retry-After`, in whole seconds
 public record Problem(
         int status,
@@ -20,7 +20,7 @@ public record Problem(
 
     public Problem {
         if (status < 400 || status > 599) {
-            throw new IllegalArgumentException("A problem has a status of 400 to 599, not " + status);
+            throw new IllegalArgumentException("The problem status must be 400 to 599, not " + status);
         }
         fields = List.copyOf(fields);
     }
@@ -36,7 +36,7 @@ public record Problem(
                 null);
     }
 
-    /// 400: the `cursor` is none that this service gave.
+    /// 400: the `cursor` was not issued by this service.
     public static Problem invalidCursor() {
         return new Problem(
                 400,
@@ -49,27 +49,27 @@ public record Problem(
 
     /// 403: the caller lacks the role.
     public static Problem forbidden() {
-        return new Problem(403, "forbidden", "The role is missing", null, List.of(), null);
+        return new Problem(403, "forbidden", "The caller lacks the required role", null, List.of(), null);
     }
 
-    /// 404: no such thing, or another's.
+    /// 404: the resource does not exist, or belongs to another party.
     public static Problem notFound() {
         return new Problem(404, "not_found", "No such thing", null, List.of(), null);
     }
 
-    /// 409: the state forbids it.
+    /// 409: the request conflicts with the current state.
     public static Problem conflict(String code, String title, FieldProblem... fields) {
         return new Problem(409, code, title, null, List.of(fields), null);
     }
 
-    /// 422: a rule forbids it.
+    /// 422: the request violates a business rule.
     public static Problem unprocessable(String code, String title, FieldProblem... fields) {
         return new Problem(422, code, title, null, List.of(fields), null);
     }
 
-    /// 503: it may work later.
+    /// 503: a later retry may succeed.
     public static Problem unavailable(Duration retryAfter) {
-        return new Problem(503, "unavailable", "Not available right now", null, List.of(), retryAfter);
+        return new Problem(503, "unavailable", "The service is temporarily unavailable", null, List.of(), retryAfter);
     }
 
     public Problem withDetail(String text) {

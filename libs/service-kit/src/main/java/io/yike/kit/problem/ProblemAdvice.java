@@ -71,12 +71,12 @@ final class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<Object> peerAway(ServiceUnavailable away, ServletWebRequest request) {
-        log.warn("Answered 503: {}", away.getMessage());
+        log.warn("Returning 503: {}", away.getMessage());
         return answer(StandardProblems.unavailable(), new HttpHeaders(), request);
     }
 
-    /// Without its database a service can answer nothing; the client may come again. That a commit or a rollback breaks
-    /// off is how a connection shows that was lost on the way.
+    /// Returns 503 while the database is unavailable, so that the client can retry. A connection lost
+    /// during a transaction shows up as a failed commit or rollback.
     @ExceptionHandler({
         CannotCreateTransactionException.class,
         TransactionSystemException.class,
@@ -85,31 +85,31 @@ final class ProblemAdvice extends ResponseEntityExceptionHandler {
         QueryTimeoutException.class
     })
     ResponseEntity<Object> databaseAway(RuntimeException away, ServletWebRequest request) {
-        log.error("Answered 503, the database is away", away);
+        log.error("Returning 503: the database is unavailable", away);
         return answer(StandardProblems.unavailable(), new HttpHeaders(), request);
     }
 
-    /// A former primary that only reads says so in a way that Spring has no exception for.
+    /// Spring has no specific exception for the error that a read-only former primary returns.
     @ExceptionHandler
     @Nullable ResponseEntity<Object> unknownToSpring(UncategorizedSQLException failure, ServletWebRequest request) {
         return RetryableSqlStates.isBehind(failure) ? databaseAway(failure, request) : unforeseen(failure, request);
     }
 
-    /// Deadlocks and serialization failures: nothing happened, and the same request may succeed.
+    /// Deadlocks and serialization failures: the transaction was rolled back, and a retry may succeed.
     @ExceptionHandler
     ResponseEntity<Object> collided(ConcurrencyFailureException collided, ServletWebRequest request) {
-        log.warn("Answered 503, two requests were in each other's way", collided);
+        log.warn("Returning 503: concurrent transactions conflicted", collided);
         return answer(StandardProblems.busy(), new HttpHeaders(), request);
     }
 
     @ExceptionHandler
     @Nullable ResponseEntity<Object> unforeseen(Exception unforeseen, ServletWebRequest request) {
         if (committed(request)) {
-            // The client is gone, or has half an answer; there is nothing left to say to it.
-            log.debug("The answer broke off", unforeseen);
+            // The client has disconnected or has a partial response, so no error can be sent.
+            log.debug("The response was interrupted", unforeseen);
             return null;
         }
-        log.error("Answered 500", unforeseen);
+        log.error("Returning 500: unexpected error", unforeseen);
         return answer(StandardProblems.internalError(), new HttpHeaders(), request);
     }
 
@@ -186,7 +186,7 @@ final class ProblemAdvice extends ResponseEntityExceptionHandler {
                 Problem.malformed(
                         name,
                         choice ? FieldCodes.NOT_ALLOWED : FieldCodes.MALFORMED,
-                        choice ? "is none of the allowed values" : "has the wrong type or format"),
+                        choice ? "is not an allowed value" : "has the wrong type or format"),
                 headers,
                 request);
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A problem on the wire, as `common.yaml` has it.
+/// The JSON form of a problem, as defined in `common.yaml`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 record ProblemBody(
         String type,

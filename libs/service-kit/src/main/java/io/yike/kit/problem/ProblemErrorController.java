@@ -9,7 +9,7 @@ import org.springframework.security.authentication.AuthenticationServiceExceptio
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Renders what ended before a controller, by its status.
+/// Renders errors that occur before a controller is reached, based on their status.
 @RestController
 final class ProblemErrorController implements ErrorController {
 

@@ -1,12 +1,12 @@
 package io.yike.kit.problem;
 
-/// Carries a [Problem] out of an adapter to the one place that renders it.
+/// Carries a [Problem] from an adapter to the central exception handler.
 public final class ProblemException extends RuntimeException {
 
     private final transient Problem problem;
 
     public ProblemException(Problem problem) {
-        // No stack trace: a refusal is no fault of the code.
+        // No stack trace: a rejected request is not a bug.
         super(problem.code(), null, false, false);
         this.problem = problem;
     }

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 
-/// Renders what Tomcat refuses by itself, such as a request line that is none, in place of its HTML page.
+/// Replaces the HTML error page for requests that Tomcat itself rejects, such as an invalid request line.
 final class ProblemReportValve extends ErrorReportValve {
 
     private static final Logger log = LoggerFactory.getLogger(ProblemReportValve.class);
@@ -22,7 +22,7 @@ final class ProblemReportValve extends ErrorReportValve {
             return;
         }
         Problem problem = StandardProblems.of(status);
-        // Every part is one of our own constants: nothing to escape.
+        // Every value is one of our own constants, so no escaping is needed.
         String body = "{\"type\":\"urn:yike:problem:%s\",\"title\":\"%s\",\"status\":%d,\"code\":\"%s\"}"
                 .formatted(problem.code(), problem.title(), status, problem.code());
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
@@ -32,7 +32,7 @@ final class ProblemReportValve extends ErrorReportValve {
             response.getOutputStream().write(bytes);
             response.finishResponse();
         } catch (IOException gone) {
-            log.debug("The client did not wait for its refusal", gone);
+            log.debug("The client disconnected before the error response was sent", gone);
         }
     }
 }

@@ -11,7 +11,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Renders problems, inside of Spring MVC and before it.
+/// Renders problems, both in Spring MVC and in the filters before it.
 public final class Problems {
 
     private final JsonMapper json;
@@ -20,7 +20,7 @@ public final class Problems {
         this.json = json;
     }
 
-    /// Answers with the problem; for filters and entry points.
+    /// Writes the problem as the response. For filters and entry points.
     public void write(Problem problem, HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (response.isCommitted()) {
             return;

@@ -3,27 +3,27 @@ package io.yike.kit.problem;
 import java.time.Duration;
 import java.util.List;
 
-/// The problems that every service has, beside the factories of [Problem].
+/// The problems common to all services, in addition to the factories of [Problem].
 final class StandardProblems {
 
     private StandardProblems() {}
 
     static Problem unauthenticated() {
-        return of(401, "unauthenticated", "A valid token is needed");
+        return of(401, "unauthenticated", "A valid token is required");
     }
 
     static Problem malformed() {
         return of(400, "malformed_request", "The request is malformed");
     }
 
-    /// The body is no JSON at all.
+    /// The body is not valid JSON.
     static Problem noJson() {
         return new Problem(
                 400,
                 "malformed_request",
                 "The request is malformed",
                 null,
-                List.of(new FieldProblem("body", FieldCodes.MALFORMED, "is no valid JSON")),
+                List.of(new FieldProblem("body", FieldCodes.MALFORMED, "is not valid JSON")),
                 null);
     }
 
@@ -47,7 +47,7 @@ final class StandardProblems {
         return Problem.unavailable(Duration.ofSeconds(5));
     }
 
-    /// For a status that something outside of our own code chose.
+    /// The problem for a status set by the framework or the server.
     static Problem of(int status) {
         return switch (status) {
             case 400 -> malformed();
@@ -55,9 +55,9 @@ final class StandardProblems {
             case 403 -> Problem.forbidden();
             case 404 -> Problem.notFound();
             case 405 -> of(405, "method_not_allowed", "The method is not allowed here");
-            case 406 -> of(406, "not_acceptable", "None of the accepted media types is offered");
+            case 406 -> of(406, "not_acceptable", "None of the accepted media types is available");
             case 413 -> bodyTooLarge();
-            case 415 -> of(415, "unsupported_media_type", "The media type of the body is not taken");
+            case 415 -> of(415, "unsupported_media_type", "The media type is not supported");
             case 503 -> unavailable();
             default ->
                 status >= 400 && status < 500

@@ -1,14 +1,15 @@
 package io.yike.kit.problem;
 
-/// Texts without the blanks around them.
+/// Strips leading and trailing whitespace from request text.
 public final class Stripped {
 
     private Stripped() {}
 
-    /// Without the blanks around it.
+    /// Returns the text without leading and trailing whitespace.
     ///
-    /// @param field in which it was given
-    /// @throws ProblemException 400 if nothing is left: Unicode has blanks that a contract's pattern lets through
+    /// @param field the name of the request field
+    /// @throws ProblemException 400 if the result is empty: contract patterns accept some Unicode
+    ///     whitespace
     public static String text(String given, String field) {
         String text = given.strip();
         if (text.isEmpty()) {

@@ -1,4 +1,4 @@
-/// Refusals and faults as RFC 9457 problem details with stable codes.
+/// Error responses as RFC 9457 problem details with stable codes.
 @NullMarked
 package io.yike.kit.problem;
 

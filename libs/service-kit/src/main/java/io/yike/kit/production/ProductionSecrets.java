@@ -14,10 +14,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 
-/// Looks at `yike.secrets`, which names by its variable each secret that a service cannot do without, before
-/// anything else starts, and at `yike.secrets-if`, which names those that it needs only where a property has a
-/// certain value. In the profile `production` (`YIKE_PROFILE`) each must be set, long enough, and no default or
-/// example of anybody's. In the profile `local` nothing is asked; any other profile is a mistake.
+/// Validates secrets before anything else starts. `yike.secrets` lists each required secret by its
+/// environment variable. `yike.secrets-if` lists those required only when a property has a certain value.
+///
+/// In the `production` profile (`YIKE_PROFILE`), each secret must be set, be long enough, and not be a
+/// well-known default or example. The `local` profile skips the check. Any other profile is an error.
 public final class ProductionSecrets implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     private static final int LEAST_LENGTH = 20;
@@ -49,10 +50,10 @@ public final class ProductionSecrets implements ApplicationContextInitializer<Co
         String profile = environment.getProperty("yike.profile", "local");
         switch (profile) {
             case "local" -> {
-                // The secrets of the local stack are its own.
+                // The local stack manages its own secrets.
             }
             case "production" -> refuseWeak(environment);
-            default -> throw new IllegalStateException("YIKE_PROFILE is local or production, not " + profile);
+            default -> throw new IllegalStateException("YIKE_PROFILE must be local or production, not " + profile);
         }
     }
 
@@ -75,7 +76,7 @@ public final class ProductionSecrets implements ApplicationContextInitializer<Co
         }
     }
 
-    /// `property=value`.
+    /// Evaluates a condition of the form `property=value`.
     private static boolean holds(String condition, Environment environment) {
         String[] sides = condition.split("=", 2);
         return sides.length == 2 && sides[1].equals(environment.getProperty(sides[0]));

@@ -2,7 +2,7 @@ package io.yike.kit.production;
 
 import java.util.List;
 
-/// The start was refused. Names the variables, never their values.
+/// Aborts startup because of weak secrets. The message names the variables, never their values.
 public final class WeakSecrets extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-/// What is refused where it matters: a service that runs in production starts with secrets of its own, or not at all.
+/// Production checks: a service does not start with missing, default or weak secrets.
 @NullMarked
 package io.yike.kit.production;
 

@@ -9,10 +9,11 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Who sent the request, as the token says. What they may do to a thing is the service's own question.
+/// The sender of a request, according to its token. Each service decides what the caller may do to a
+/// resource.
 ///
-/// @param subject user or client
-/// @param clientId the program that calls
+/// @param subject the user or client
+/// @param clientId the calling client
 public record Caller(String subject, String clientId, Set<Role> roles, Set<Party> parties) {
 
     public Caller {
@@ -24,14 +25,15 @@ public record Caller(String subject, String clientId, Set<Role> roles, Set<Party
         return roles.contains(role);
     }
 
-    /// Whose idempotency keys count as the same: the program's own; and of a program that many people use, each
-    /// person's, so that nobody is given an answer that was somebody else's.
+    /// The scope of the caller's idempotency keys: the client, plus the user if the client acts for one.
+    /// One user therefore never receives another user's response.
     public String keyScope() {
         return subject.equals(clientId) ? clientId : clientId + " " + subject;
     }
 
-    /// Whether the caller acts for this party in its own role, e.g. `is(Role.STORE, storeId)`. The party alone is not
-    /// enough: whoever is an agent of a platform and a resident besides is not the platform.
+    /// Whether the caller acts for this party in the party's role, e.g. `is(Role.STORE, storeId)`. The
+    /// party alone is not enough: a caller who is both a platform's agent and a resident is not the
+    /// platform.
     public boolean is(Role role, Object id) {
         return has(role) && is(role.claim(), id);
     }
@@ -42,7 +44,7 @@ public record Caller(String subject, String clientId, Set<Role> roles, Set<Party
                 && Role.find(party.kind()).filter(this::has).isPresent();
     }
 
-    /// Whether the caller acts for this party, e.g. `is("facility", facilityId)`, in whatever role.
+    /// Whether the caller acts for this party in any role, e.g. `is("facility", facilityId)`.
     public boolean is(String kind, Object id) {
         return parties.contains(new Party(kind, id.toString()));
     }
@@ -55,14 +57,13 @@ public record Caller(String subject, String clientId, Set<Role> roles, Set<Party
                 .collect(toUnmodifiableSet());
     }
 
-    /// Ids of all parties of this role's own kind that the caller acts for; none without the role.
+    /// Ids of all parties of this role's kind that the caller acts for. Empty if the caller lacks the role.
     public Set<String> idsOf(Role role) {
         return has(role) ? idsOf(role.claim()) : Set.of();
     }
 
-    /// The same caller, who has this role for these parties, too: an agent for the residents who let them act. What
-    /// came
-    /// with the token without the role goes on standing for nobody.
+    /// Returns a copy that also has this role for these parties, e.g. an agent acting for the residents who
+    /// authorised it. Parties of this kind that the token listed without the role still grant nothing.
     public Caller actingFor(Role role, Collection<?> ids) {
         return new Caller(
                 subject,
@@ -76,9 +77,9 @@ public record Caller(String subject, String clientId, Set<Role> roles, Set<Party
                         .collect(toUnmodifiableSet()));
     }
 
-    /// Passes with any of the roles.
+    /// Requires at least one of the roles.
     ///
-    /// @throws ProblemException 403 `forbidden` otherwise
+    /// @throws ProblemException 403 `forbidden` if the caller has none of them
     public void require(Role... anyOf) {
         if (Arrays.stream(anyOf).noneMatch(this::has)) {
             throw new ProblemException(Problem.forbidden());

@@ -40,7 +40,7 @@ import org.springframework.security.web.authentication.AuthenticationEntryPointF
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/// Every path needs a token, except probes, metrics, and what `yike.security.public-paths` names.
+/// Requires a token on every path except probes, metrics and those in `yike.security.public-paths`.
 @AutoConfiguration(
         beforeName = {
             "org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration",
@@ -62,7 +62,8 @@ class CallerAutoConfiguration {
         return new Callers();
     }
 
-    /// Fetches the issuer's keys when the first token comes: no service needs another to start.
+    /// Fetches the issuer's keys when the first token arrives, so that no service depends on another to
+    /// start.
     @Bean
     @ConditionalOnMissingBean
     JwtDecoder jwtDecoder(SecurityProperties properties) throws MalformedURLException {
@@ -86,7 +87,7 @@ class CallerAutoConfiguration {
         return new RememberedTokens(decoder, validInTime, Ticker.systemTicker());
     }
 
-    /// The last of the chains: a service may put its own before it.
+    /// The last filter chain. A service may add its own before it.
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE - 10)
     SecurityFilterChain callers(HttpSecurity http, Problems problems, SecurityProperties properties) {
@@ -118,8 +119,8 @@ class CallerAutoConfiguration {
                 .build();
     }
 
-    /// A public path may hold what opens it, as a link to a calendar does: of such a request, traces are told the
-    /// operation only.
+    /// A public path may contain a secret, as a calendar link does. Traces of such requests therefore
+    /// record only the route template.
     @Bean
     ObservationFilter publicPathsAreNotTold(SecurityProperties properties) {
         List<PathPattern> open = properties.publicPaths().stream()
@@ -143,7 +144,7 @@ class CallerAutoConfiguration {
         return patterns.stream().anyMatch(pattern -> pattern.matches(parsed));
     }
 
-    /// By default the filter throws when the keys cannot be had, which would become a 500.
+    /// By default the filter throws if the keys cannot be fetched, which would cause a 500.
     private static ObjectPostProcessor<BearerTokenAuthenticationFilter> failuresAreRendered(
             ProblemEntryPoint refusals) {
         return new ObjectPostProcessor<>() {

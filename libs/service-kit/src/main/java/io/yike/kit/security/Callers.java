@@ -16,7 +16,7 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
 
-/// Reads the caller out of the token.
+/// Reads the caller from the token.
 final class Callers implements CurrentCaller {
 
     @Override
@@ -51,7 +51,7 @@ final class Callers implements CurrentCaller {
         return new Caller(subject, client, roles, parties);
     }
 
-    /// Authorities for rules on paths, e.g. of the actuator.
+    /// Authorities for path-based rules, e.g. those of the actuator.
     static Collection<GrantedAuthority> authorities(Jwt token) {
         return of(token).roles().stream()
                 .<GrantedAuthority>map(role -> new SimpleGrantedAuthority("ROLE_" + role.name()))

@@ -5,12 +5,12 @@ import java.time.Instant;
 /// The caller of the request being served.
 public interface CurrentCaller {
 
-    /// The caller, as the token of the request says.
+    /// The caller, according to the request's token.
     ///
     /// @throws IllegalStateException outside an authenticated request
     Caller get();
 
-    /// Until when the token of the request says so. Whoever answers for longer than that, as a stream does, ends then.
+    /// When the request's token expires. A long-running response, such as a stream, must end at that time.
     ///
     /// @throws IllegalStateException outside an authenticated request
     Instant expiresAt();

@@ -2,7 +2,7 @@ package io.yike.kit.security;
 
 import java.util.Optional;
 
-/// Someone a caller acts for. In a token: `parties: ["store:0190…"]`.
+/// An entity that a caller acts for. In a token: `parties: ["store:0190…"]`.
 public record Party(String kind, String id) {
 
     public Party {
@@ -11,7 +11,7 @@ public record Party(String kind, String id) {
         }
     }
 
-    /// Empty when the text is no party: it grants nothing.
+    /// Parses a claim. Returns empty for an invalid claim, which grants nothing.
     public static Optional<Party> find(String claim) {
         int colon = claim.indexOf(':');
         if (colon <= 0 || colon == claim.length() - 1) {

@@ -16,7 +16,8 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.access.AccessDeniedHandler;
 
-/// Renders what the security filters refuse. That the issuer's keys cannot be had is our fault, not the caller's: 503.
+/// Renders the rejections of the security filters. A failure to fetch the issuer's keys is a server error:
+/// 503.
 final class ProblemEntryPoint implements AuthenticationEntryPoint, AccessDeniedHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ProblemEntryPoint.class);
@@ -31,13 +32,13 @@ final class ProblemEntryPoint implements AuthenticationEntryPoint, AccessDeniedH
     public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException refused)
             throws IOException {
         if (refused instanceof AuthenticationServiceException) {
-            log.warn("Answered 503, no token can be checked: {}", refused.getMessage());
+            log.warn("Returning 503: tokens cannot be validated: {}", refused.getMessage());
             problems.write(Problem.unavailable(Duration.ofSeconds(5)), request, response);
             return;
         }
         response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
         problems.write(
-                new Problem(401, "unauthenticated", "A valid token is needed", null, List.of(), null),
+                new Problem(401, "unauthenticated", "A valid token is required", null, List.of(), null),
                 request,
                 response);
     }

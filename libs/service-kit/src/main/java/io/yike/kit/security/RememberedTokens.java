@@ -10,11 +10,11 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
 
-/// Checks the signature of a token once a minute instead of at each request: a till asks with the same token for an
-/// hour, and the check is a tenth of what its requests cost.
+/// Verifies a token's signature once a minute instead of on every request. A point of sale uses the same
+/// token for an hour, and verification is a tenth of the cost of its requests.
 ///
-/// Only tokens that were found good are remembered. Whether one is still valid in time is asked at each request; a key
-/// that the issuer withdraws counts for a minute longer at most.
+/// Only valid tokens are cached. Expiry is still checked on every request. A key that the issuer withdraws
+/// is accepted for at most one more minute.
 final class RememberedTokens implements JwtDecoder {
 
     private static final Duration FOR = Duration.ofMinutes(1);
@@ -24,8 +24,8 @@ final class RememberedTokens implements JwtDecoder {
     private final OAuth2TokenValidator<Jwt> validInTime;
     private final Cache<String, Jwt> good;
 
-    /// @param checked checks everything
-    /// @param validInTime what may change while a token is remembered
+    /// @param checked performs the full validation
+    /// @param validInTime the checks whose result can change while a token is cached
     RememberedTokens(JwtDecoder checked, OAuth2TokenValidator<Jwt> validInTime, Ticker ticker) {
         this.checked = checked;
         this.validInTime = validInTime;

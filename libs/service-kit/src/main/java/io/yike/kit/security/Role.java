@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What a caller may act as. In a token: `roles: ["platform"]`.
+/// A caller's role. In a token: `roles: ["platform"]`.
 public enum Role {
     PLATFORM,
     CHAIN,
@@ -26,7 +26,7 @@ public enum Role {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Empty for a role this version does not know: it grants nothing.
+    /// Parses a claim. Returns empty for a role unknown to this version, which grants nothing.
     public static Optional<Role> find(String claim) {
         return Arrays.stream(values())
                 .filter(role -> role.claim().equals(claim))

@@ -1,4 +1,4 @@
-/// Who calls: token validation, and the roles and parties of the caller.
+/// Authentication: token validation, and the caller's roles and parties.
 @NullMarked
 package io.yike.kit.security;
 

@@ -7,9 +7,10 @@ import java.util.UUID;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Wakes long polls: who waits for changes of one subject, e.g. the offers of a store, is not woken by those of others.
+/// Wakes long polls. A request that waits for one subject, e.g. a store's offers, is not woken by changes
+/// to other subjects.
 ///
-/// Only a convenience. A change that nobody signals is seen when whoever waits looks again.
+/// This is only an optimisation. A change without a signal is found at the waiting request's next poll.
 public final class Signals {
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -17,7 +18,8 @@ public final class Signals {
     private final Map<UUID, Long> counts = new HashMap<>();
     private long ofEverything;
 
-    /// How many changes were signalled so far; to be asked before looking, so that none falls between.
+    /// The number of changes signalled so far. Call this before reading the state, so that no change is
+    /// missed.
     public long seen(UUID subject) {
         lock.lock();
         try {
@@ -37,7 +39,7 @@ public final class Signals {
         }
     }
 
-    /// Any subject may have changed.
+    /// Signals that any subject may have changed.
     public void anyChanged() {
         lock.lock();
         try {
@@ -48,7 +50,7 @@ public final class Signals {
         }
     }
 
-    /// Returns when there is a change after `seen`, or the time is over.
+    /// Blocks until there is a change after `seen`, or the timeout elapses.
     public void await(UUID subject, long seen, Duration atMost) throws InterruptedException {
         long nanos = atMost.toNanos();
         lock.lockInterruptibly();

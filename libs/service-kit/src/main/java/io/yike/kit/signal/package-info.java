@@ -1,4 +1,4 @@
-/// Waking those who wait for a change, whichever instance makes it.
+/// Wakes requests that wait for a change, whichever instance makes it.
 @NullMarked
 package io.yike.kit.signal;
 

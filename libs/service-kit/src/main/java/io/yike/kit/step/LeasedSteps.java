@@ -15,15 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/// Looks for steps that are due and takes them, several side by side. Steps are rows that a process leases for a while:
-/// whichever process runs this finds what another left behind, once its lease is over.
+/// Polls for due steps and runs several concurrently. A step is a row that a process leases for a limited
+/// time. If the process crashes, another one picks up the step after the lease expires.
 ///
-/// @param <S> a step that is leased, or what it is a step of
+/// @param <S> the leased step, or the entity it belongs to
 public final class LeasedSteps<S> extends Loop {
 
     private static final Logger log = LoggerFactory.getLogger(LeasedSteps.class);
 
-    /// Between two looks, while nothing is due.
+    /// The upper bound of the poll backoff while no step is due.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
     private final String name;
@@ -35,17 +35,18 @@ public final class LeasedSteps<S> extends Loop {
     private volatile ExecutorService steps = Executors.newVirtualThreadPerTaskExecutor();
     private int looksInVain;
 
-    /// How fast steps are taken.
+    /// The concurrency and timing of the steps.
     ///
-    /// @param atOnce how many are taken side by side
-    /// @param pollEvery how soon is looked for what nobody here was told of; doubles up to 5 s in vain
-    /// @param longest how long a step lasts at most, and its lease at least; a stop waits so long
+    /// @param atOnce the maximum number of concurrent steps
+    /// @param pollEvery the poll interval for steps that do not wake this process; doubles up to 5 s while
+    ///     idle
+    /// @param longest the maximum duration of a step, the minimum lease, and how long shutdown waits
     public record Pace(int atOnce, Duration pollEvery, Duration longest) {}
 
-    /// @param name of the steps, for logs and threads, such as `payment-steps`
-    /// @param lease takes at most so many that are due for this process alone, in a transaction of its own
-    /// @param step taken outside of any transaction; whatever it throws, it is taken again when its lease is over
-    /// @param subject what log lines of the step say that they are about
+    /// @param name the name used in logs and threads, such as `payment-steps`
+    /// @param lease leases up to the given number of due steps for this process, in its own transaction
+    /// @param step runs outside any transaction; after any exception it is retried when its lease expires
+    /// @param subject returns the subject shown in the step's log lines
     public LeasedSteps(
             String name,
             Pace pace,
@@ -67,14 +68,14 @@ public final class LeasedSteps<S> extends Loop {
         super.start();
     }
 
-    /// Steps that are under way are waited for.
+    /// Stops polling and waits for the running steps.
     @Override
     public void stop() {
         super.stop();
         try {
             steps.shutdown();
             if (!steps.awaitTermination(pace.longest().toMillis(), TimeUnit.MILLISECONDS)) {
-                log.warn("{} are still under way; their leases end by themselves", name);
+                log.warn("Some {} are still running at shutdown; their leases will expire", name);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -85,7 +86,7 @@ public final class LeasedSteps<S> extends Loop {
     protected Duration round() {
         int room = free.drainPermits();
         if (room == 0) {
-            // Whoever ends a step wakes this.
+            // Each step wakes the loop when it ends.
             return pace.pollEvery();
         }
         int taken = 0;
@@ -101,7 +102,7 @@ public final class LeasedSteps<S> extends Loop {
             looksInVain = 0;
             return Duration.ZERO;
         }
-        // A step that failed is due again after a pause that grows, too: it is found in twice that time.
+        // Failed steps also back off exponentially, so polling finds one within twice its retry delay.
         looksInVain = isWoken() ? 1 : looksInVain + 1;
         return pace.pollEvery().compareTo(LONGEST_PAUSE) < 0
                 ? Backoff.after(looksInVain, pace.pollEvery(), LONGEST_PAUSE)
@@ -112,7 +113,7 @@ public final class LeasedSteps<S> extends Loop {
         try (MDC.MDCCloseable _ = MDC.putCloseable("subject", String.valueOf(subject.apply(leased)))) {
             step.accept(leased);
         } catch (RuntimeException failed) {
-            log.warn("One of {} failed and is taken again when its lease is over", name, failed);
+            log.warn("A step of {} failed and will be retried when its lease expires", name, failed);
         } finally {
             free.release();
             wake();

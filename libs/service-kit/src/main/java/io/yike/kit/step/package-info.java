@@ -1,4 +1,4 @@
-/// Steps that a process takes after the commit that asked for them, such as a call of a provider.
+/// Steps that run after the commit that requested them, such as a call to a provider.
 @NullMarked
 package io.yike.kit.step;
 

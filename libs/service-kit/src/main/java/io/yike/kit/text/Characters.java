@@ -1,7 +1,7 @@
 package io.yike.kit.text;
 
-/// The length of text as contracts and PostgreSQL count it: in Unicode code points. Java's own `length()` counts an
-/// emoji and many a Chinese name's character as two.
+/// Measures text in Unicode code points, as the contracts and PostgreSQL do. Java's `length()` counts an
+/// emoji, and some characters in Chinese names, as two.
 public final class Characters {
 
     private Characters() {}
@@ -10,7 +10,7 @@ public final class Characters {
         return Character.codePointCount(text, 0, text.length());
     }
 
-    /// The text, or its beginning if it is longer.
+    /// Truncates the text to the given number of code points.
     public static String first(int most, String text) {
         return count(text) <= most ? text : text.substring(0, text.offsetByCodePoints(0, most));
     }

@@ -5,8 +5,8 @@ import jakarta.validation.ConstraintValidatorContext;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
-/// `@Size` of text, in [Characters]. `META-INF/services` names it, and for a `String` it comes before the validator's
-/// own, which is for any `CharSequence`.
+/// Validates `@Size` of text in code points (see [Characters]). It is registered in `META-INF/services`,
+/// and for a `String` takes precedence over the built-in `CharSequence` validator.
 public final class SizeInCharacters implements ConstraintValidator<Size, String> {
 
     private int min;

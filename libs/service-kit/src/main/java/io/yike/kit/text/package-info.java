@@ -1,4 +1,4 @@
-/// How long text is.
+/// Text length in Unicode code points.
 @NullMarked
 package io.yike.kit.text;
 

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// When a place is open: each week, and otherwise on single dates. Local times, so that a change to summer time moves
-/// the instants and not the hours.
+/// The weekly opening hours of a place, with exceptions for single dates. Times are local, so a daylight
+/// saving change moves the instants and not the hours.
 ///
-/// @param exceptions replace the openings that begin on that date; an empty list means closed
+/// @param exceptions replace the opening periods that begin on that date; an empty list means closed
 public record OpeningHours(Map<DayOfWeek, List<Opening>> weekly, Map<LocalDate, List<Opening>> exceptions) {
 
     public OpeningHours {
@@ -30,7 +30,7 @@ public record OpeningHours(Map<DayOfWeek, List<Opening>> weekly, Map<LocalDate, 
     }
 
     public boolean isOpenAt(Instant instant, ZoneId zone) {
-        // Of many stores at once, this is asked more often than anything else: it makes no calendar dates.
+        // Hot path when many stores are checked at once, so it avoids creating date objects.
         long seconds =
                 instant.getEpochSecond() + zone.getRules().getOffset(instant).getTotalSeconds();
         long minutes = Math.floorDiv(seconds, 60);
@@ -39,10 +39,10 @@ public record OpeningHours(Map<DayOfWeek, List<Opening>> weekly, Map<LocalDate, 
         return isOpen(today, minute) || isOpen(today - 1, minute + Opening.MINUTES_PER_DAY);
     }
 
-    /// By what begins on a day.
+    /// Whether an opening period that begins on the day covers the minute.
     ///
-    /// @param day since 1 January 1970, a Thursday
-    /// @param minute since its midnight
+    /// @param day days since 1 January 1970, a Thursday
+    /// @param minute minutes since that day's midnight
     private boolean isOpen(long day, int minute) {
         List<Opening> exception = exceptions.isEmpty() ? null : exceptions.get(LocalDate.ofEpochDay(day));
         List<Opening> openings =
@@ -55,11 +55,11 @@ public record OpeningHours(Map<DayOfWeek, List<Opening>> weekly, Map<LocalDate, 
         return false;
     }
 
-    /// When it is open within a span, in order. An opening until midnight and one from midnight on are one.
+    /// The opening periods within a span, in order. Periods that meet at midnight are merged.
     public List<Span> openings(Span within, ZoneId zone) {
         List<Span> open = new ArrayList<>();
         LocalDate last = within.end().atZone(zone).toLocalDate();
-        // What opened the day before may still be open.
+        // A period that began the day before may still be open.
         LocalDate first = within.start().atZone(zone).toLocalDate().minusDays(1);
         for (LocalDate date = first; !date.isAfter(last); date = date.plusDays(1)) {
             for (Opening opening : openingsOf(date)) {
@@ -72,7 +72,7 @@ public record OpeningHours(Map<DayOfWeek, List<Opening>> weekly, Map<LocalDate, 
                 .toList();
     }
 
-    /// Whether two openings that begin on the same day, or on a day and the next, have a minute in common.
+    /// Whether two opening periods that begin on the same day or on consecutive days overlap.
     public boolean overlap() {
         for (DayOfWeek day : DayOfWeek.values()) {
             if (overlaps(weekly.getOrDefault(day, List.of()), weekly.getOrDefault(day.plus(1), List.of()))) {
@@ -87,8 +87,8 @@ public record OpeningHours(Map<DayOfWeek, List<Opening>> weekly, Map<LocalDate, 
         return exception != null ? exception : weekly.getOrDefault(date.getDayOfWeek(), List.of());
     }
 
-    /// Where the clock is put back, a local time exists twice: what begins then begins at the first, and what ends then
-    /// ends at the second. A time that does not exist is as much later as the clock was put forward.
+    /// When clocks go back, a local time occurs twice: a period begins at the first occurrence and ends at
+    /// the second. When clocks go forward, a skipped time is moved later by the length of the gap.
     private static Instant begin(LocalDate date, int minute, ZoneId zone) {
         return date.atStartOfDay().plusMinutes(minute).atZone(zone).toInstant();
     }

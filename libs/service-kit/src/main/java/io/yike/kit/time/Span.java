@@ -8,16 +8,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// From a time on, until just before another.
+/// A time interval that includes its start and excludes its end.
 public record Span(Instant start, Instant end) {
 
     public Span {
         if (!start.isBefore(end)) {
-            throw new IllegalArgumentException("A span ends after it starts");
+            throw new IllegalArgumentException("A span must end after it starts");
         }
     }
 
-    /// Empty if it would end before or as it starts.
+    /// Creates a span, or returns empty if the end is not after the start.
     public static Optional<Span> find(Instant start, Instant end) {
         return start.isBefore(end) ? Optional.of(new Span(start, end)) : Optional.empty();
     }
@@ -38,7 +38,7 @@ public record Span(Instant start, Instant end) {
         return !moment.isBefore(start) && moment.isBefore(end);
     }
 
-    /// Whether a moment is in it, or is just its end.
+    /// Whether the instant is within the span or equal to its end.
     public boolean touches(Instant moment) {
         return !moment.isBefore(start) && !moment.isAfter(end);
     }
@@ -47,12 +47,12 @@ public record Span(Instant start, Instant end) {
         return find(latest(start, other.start), earliest(end, other.end));
     }
 
-    /// Begins so much earlier and ends so much later.
+    /// Extends the span at both ends.
     public Span widened(Duration before, Duration after) {
         return new Span(start.minus(before), end.plus(after));
     }
 
-    /// What all of them cover, in order, without overlaps.
+    /// The union of the spans, in order and without overlaps.
     public static List<Span> union(Collection<Span> spans) {
         List<Span> union = new ArrayList<>();
         for (Span span :
@@ -67,7 +67,7 @@ public record Span(Instant start, Instant end) {
         return union;
     }
 
-    /// What is in the first and in none of the others, in order.
+    /// The parts of the first spans that none of the other spans cover, in order.
     public static List<Span> difference(Collection<Span> spans, Collection<Span> without) {
         List<Span> rest = new ArrayList<>();
         List<Span> holes = union(without);
@@ -84,7 +84,7 @@ public record Span(Instant start, Instant end) {
         return rest;
     }
 
-    /// What is in both, in order.
+    /// The intersection of the two sets of spans, in order.
     public static List<Span> intersection(Collection<Span> some, Collection<Span> others) {
         List<Span> both = new ArrayList<>();
         for (Span one : union(some)) {

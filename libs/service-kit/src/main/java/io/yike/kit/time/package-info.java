@@ -1,4 +1,4 @@
-/// Spans of time and opening hours. Knows no framework, so that domains may use it.
+/// Time intervals and opening hours. Has no framework dependencies, so domain code may use it.
 @NullMarked
 package io.yike.kit.time;
 

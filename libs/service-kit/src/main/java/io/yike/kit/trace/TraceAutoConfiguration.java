@@ -6,7 +6,7 @@ import io.micrometer.tracing.propagation.Propagator;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
-/// Traces through rows and messages.
+/// Configures trace propagation through database rows and messages.
 @AutoConfiguration
 class TraceAutoConfiguration {
 

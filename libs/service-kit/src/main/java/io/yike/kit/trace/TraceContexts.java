@@ -11,7 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Carries a trace through rows and messages: stored with what waits, continued by who takes it up.
+/// Propagates traces through rows and messages. The context is stored with pending work and restored when
+/// the work runs.
 public final class TraceContexts {
 
     private static final String TRACEPARENT = "traceparent";
@@ -26,7 +27,7 @@ public final class TraceContexts {
         this.observations = observations;
     }
 
-    /// The W3C `traceparent` of what this thread is at.
+    /// The W3C `traceparent` of the current span, or null if there is none.
     public @Nullable String current() {
         Span span = tracer.currentSpan();
         if (span == null) {
@@ -41,9 +42,9 @@ public final class TraceContexts {
         return carrier.get(TRACEPARENT);
     }
 
-    /// Notes in what this thread is at that it contributes to a story of another trace.
+    /// Tags the current span with the id of another trace that it contributes to (a story).
     ///
-    /// @param traceparent of the story
+    /// @param traceparent the context of the other trace
     public void tellsOf(String traceparent) {
         Span span = tracer.currentSpan();
         if (span != null && !traceparent.contains(span.context().traceId())) {
@@ -52,11 +53,11 @@ public final class TraceContexts {
         }
     }
 
-    /// Does the work as a part of the trace, timed.
+    /// Runs and times the work as part of the trace.
     ///
-    /// @param name of the metric, e.g. `yike.inbox`
-    /// @param type what of that kind it is, e.g. an event's type; one of a few
-    /// @param subject whom it concerns; only in the trace
+    /// @param name the metric name, e.g. `yike.inbox`
+    /// @param type a low-cardinality tag, e.g. an event's type
+    /// @param subject the entity concerned; recorded only in the trace
     public void continueFrom(@Nullable String traceparent, String name, String type, String subject, Runnable work) {
         ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get, Kind.CONSUMER);
         context.setCarrier(traceparent == null ? Map.of() : Map.of(TRACEPARENT, traceparent));

@@ -1,4 +1,4 @@
-/// One trace from the first request to the last effect, across the bus and across waiting.
+/// Keeps one trace from the first request to the last effect, across the broker and deferred work.
 @NullMarked
 package io.yike.kit.trace;
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Constants and times as they stand in rows and on the wire. What may be absent is null there, and stays so.
+/// Converts enum constants and times to and from their database and wire formats. Absent values stay null.
 public final class WireValues {
 
     private static final int EARLIEST_YEAR = 1970;
@@ -32,9 +32,9 @@ public final class WireValues {
         return constant == null ? null : word(constant);
     }
 
-    /// The constant of that name.
+    /// The constant with the given wire value.
     ///
-    /// @param word one of the type's, in lower case
+    /// @param word the name of one of the type's constants, in lower case
     public static <E extends Enum<E>> E constant(Class<E> type, String word) {
         return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
     }
@@ -51,13 +51,13 @@ public final class WireValues {
         return instant == null ? null : time(instant);
     }
 
-    /// A time that a request names and the database can hold.
+    /// Converts a time from a request, and checks that the database can store it.
     ///
-    /// @param field for the problem
-    /// @throws ProblemException 400 otherwise
+    /// @param field the field name to report in the problem
+    /// @throws ProblemException 400 if the year is out of range
     public static Instant instant(String field, OffsetDateTime time) {
         if (time.getYear() < EARLIEST_YEAR || time.getYear() > LATEST_YEAR) {
-            throw new ProblemException(Problem.malformed(field, "out_of_range", "must be of our times"));
+            throw new ProblemException(Problem.malformed(field, "out_of_range", "must be in the years 1970 to 9999"));
         }
         return time.toInstant();
     }
@@ -66,19 +66,19 @@ public final class WireValues {
         return time == null ? null : instant(field, time);
     }
 
-    /// The time of a day as a clock shows it, `18:30`.
+    /// Formats a time of day, e.g. `18:30`.
     ///
     /// @param minute 0 to 1440 after midnight
     public static String clock(int minute) {
         return String.format(Locale.ROOT, "%02d:%02d", minute / 60, minute % 60);
     }
 
-    /// Minutes after midnight.
+    /// Parses a time of day to minutes after midnight.
     public static int minute(String clock) {
         return Integer.parseInt(clock.substring(0, 2)) * 60 + Integer.parseInt(clock.substring(3));
     }
 
-    /// A usual week as events tell it, in its order.
+    /// The regular weekly hours in the format used by events, in order.
     public static List<WeeklyOpening> week(OpeningHours hours) {
         return Arrays.stream(DayOfWeek.values())
                 .flatMap(day -> hours.weekly().getOrDefault(day, List.of()).stream()

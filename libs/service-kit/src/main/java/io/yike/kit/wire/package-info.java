@@ -1,4 +1,4 @@
-/// What contracts, rows and domains write differently.
+/// Conversions between the representations used by contracts, rows and domain code.
 @NullMarked
 package io.yike.kit.wire;
 

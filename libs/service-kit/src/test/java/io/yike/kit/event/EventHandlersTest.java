@@ -37,6 +37,6 @@ class EventHandlersTest {
     @Test
     void refusesTwoHandlersOfOneType() {
         assertThatThrownBy(() -> new EventHandlers(List.of(placed, placed), Set.of("order.placed.v1")))
-                .hasMessageContaining("Two handlers");
+                .hasMessageContaining("More than one handler");
     }
 }

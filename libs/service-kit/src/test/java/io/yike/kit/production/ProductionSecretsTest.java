@@ -39,7 +39,7 @@ class ProductionSecretsTest {
     void asksNothingOfTheLocalStackAndTakesNoOtherProfile() {
         assertThatCode(() -> ProductionSecrets.check(environment("local", ""))).doesNotThrowAnyException();
         assertThatThrownBy(() -> ProductionSecrets.check(environment("productoin", GOOD)))
-                .hasMessage("YIKE_PROFILE is local or production, not productoin");
+                .hasMessage("YIKE_PROFILE must be local or production, not productoin");
     }
 
     @Test
