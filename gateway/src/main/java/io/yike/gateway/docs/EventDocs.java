@@ -37,7 +37,7 @@ final class EventDocs {
             String type = event.getKey();
             JsonNode whole = contracts.get(type + SCHEMA);
             if (whole == null) {
-                throw new IllegalStateException("there is no schema of " + type);
+                throw new IllegalStateException("No schema for event type " + type);
             }
             ObjectNode told = (ObjectNode) whole.deepCopy();
             told.put("$id", PATH + "/" + type + ".json");
@@ -66,7 +66,7 @@ final class EventDocs {
         }
         JsonNode outside = contracts.remove("outside.json");
         if (outside == null) {
-            throw new IllegalStateException("the contracts do not say who is told of what");
+            throw new IllegalStateException("The event contracts do not contain outside.json");
         }
         return new EventDocs(contracts, outside);
     }

@@ -14,11 +14,11 @@ public record Problem(
     }
 
     public static Problem unauthenticated() {
-        return new Problem(401, "unauthenticated", "A valid token is needed", null);
+        return new Problem(401, "unauthenticated", "A valid token is required", null);
     }
 
     public static Problem forbidden() {
-        return new Problem(403, "forbidden", "The role is missing", null);
+        return new Problem(403, "forbidden", "The caller lacks the required role", null);
     }
 
     public static Problem notFound() {
@@ -38,6 +38,6 @@ public record Problem(
     }
 
     public static Problem unavailable(Duration retryAfter) {
-        return new Problem(503, "unavailable", "Not available right now", retryAfter);
+        return new Problem(503, "unavailable", "The service is temporarily unavailable", retryAfter);
     }
 }

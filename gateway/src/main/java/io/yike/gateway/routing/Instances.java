@@ -70,6 +70,6 @@ public class Instances {
         boolean secure = "https".equals(uri.getScheme());
         int port = uri.getPort() != -1 ? uri.getPort() : secure ? 443 : 80;
         return new DefaultServiceInstance(
-                id, service, Objects.requireNonNull(uri.getHost(), "An address without a host"), port, secure);
+                id, service, Objects.requireNonNull(uri.getHost(), "The instance address has no host"), port, secure);
     }
 }

@@ -88,7 +88,7 @@ public class RateLimit implements GatewayFilter {
     private void letRedisRest() {
         Instant now = clock.instant();
         if (!now.isBefore(redisRestsUntil)) {
-            log.warn("Redis is away: requests {} unlimited", rate.failOpen() ? "pass" : "are refused, not");
+            log.warn("Redis is unavailable for rate limiting; requests {}", rate.failOpen() ? "pass" : "are rejected");
         }
         redisRestsUntil = now.plus(rate.redisRest());
     }

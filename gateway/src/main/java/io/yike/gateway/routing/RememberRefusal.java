@@ -57,7 +57,7 @@ class RememberRefusal implements GatewayFilter {
         return Mono.error(
                 Boolean.TRUE.equals(route.getMetadata().get(BODY_IS_KEPT))
                         ? new ConnectException("The instance is stopping")
-                        : new IOException("The instance is stopping, and the request's body has passed"));
+                        : new IOException("The instance is stopping, and the request body cannot be sent again"));
     }
 
     private void remember(ServerWebExchange exchange) {

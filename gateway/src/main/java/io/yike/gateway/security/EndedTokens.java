@@ -27,7 +27,7 @@ final class EndedTokens implements OAuth2TokenValidator<Jwt>, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EndedTokens.class);
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final OAuth2Error ENDED =
-            new OAuth2Error(OAuth2ErrorCodes.INVALID_TOKEN, "The token has ended before its time", null);
+            new OAuth2Error(OAuth2ErrorCodes.INVALID_TOKEN, "The token was revoked", null);
 
     private final Disposable asking;
     private volatile Map<String, Instant> endedAt = Map.of();
@@ -75,7 +75,7 @@ final class EndedTokens implements OAuth2TokenValidator<Jwt>, AutoCloseable {
 
     private void missed(Throwable failure) {
         if (!away) {
-            log.warn("identity-service does not say whose tokens have ended: {}", failure.toString());
+            log.warn("Fetching token revocations from identity-service failed: {}", failure.toString());
         }
         away = true;
     }

@@ -138,7 +138,7 @@ class SecurityConfiguration {
                 token -> decoder.decode(token)
                         .onErrorMap(
                                 IllegalStateException.class,
-                                away -> new JwtException("The keys of the issuer cannot be had", away)),
+                                away -> new JwtException("Fetching the issuer's keys failed", away)),
                 new DelegatingOAuth2TokenValidator<>(new JwtTimestampValidator(), endedTokens));
     }
 
@@ -179,7 +179,7 @@ class SecurityConfiguration {
         try {
             return JWKSet.parse(keys);
         } catch (ParseException none) {
-            throw new IllegalStateException("The issuer answers with something else than keys", none);
+            throw new IllegalStateException("The issuer's response is not a valid JWK set", none);
         }
     }
 }

@@ -88,7 +88,7 @@ class Issuer {
         return ask(MultiValueMap.fromSingleValue(form), 0)
                 .map(json::readTree)
                 .onErrorMap(failure -> !(failure instanceof ProblemException), failure -> {
-                    log.warn("The issuer gives no tokens: {}", failure.toString());
+                    log.warn("The token request to the issuer failed: {}", failure.toString());
                     return new ProblemException(Problem.unavailable(retryAfter));
                 });
     }
@@ -140,7 +140,7 @@ class Issuer {
         try {
             return JWTParser.parse(token).getJWTClaimsSet();
         } catch (ParseException e) {
-            throw new IllegalStateException("The issuer answers with something else than a token", e);
+            throw new IllegalStateException("The issuer's response is not a valid JWT", e);
         }
     }
 

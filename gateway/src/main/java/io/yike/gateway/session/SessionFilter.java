@@ -56,7 +56,7 @@ class SessionFilter implements WebFilter {
         }
         if (!READING.contains(request.getMethod()) && !request.getHeaders().containsHeader(PAGE)) {
             return Mono.error(
-                    new ProblemException(new Problem(403, "forbidden", "Only a page of ours may do this", null)));
+                    new ProblemException(new Problem(403, "forbidden", "Only Yike's web apps may do this", null)));
         }
         SessionKey key = new SessionKey(cookie.getValue());
         return renewal.current(key)

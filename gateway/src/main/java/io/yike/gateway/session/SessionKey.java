@@ -45,7 +45,7 @@ record SessionKey(String cookie) {
                     .put(hidden)
                     .array());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("A session cannot be sealed", e);
+            throw new IllegalStateException("Encrypting the session failed", e);
         }
     }
 
@@ -56,7 +56,7 @@ record SessionKey(String cookie) {
                     .doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES);
             return new String(content, StandardCharsets.UTF_8);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("A session does not open with its own key", e);
+            throw new IllegalStateException("Decrypting the session failed", e);
         }
     }
 

@@ -125,7 +125,7 @@ class SessionRoutes {
                 .orElse("/");
         if (properties.clientSecret().isBlank()) {
             return Mono.error(new ProblemException(
-                    new Problem(404, "not_found", "Nobody can log in here: the pages have no client", null)));
+                    new Problem(404, "not_found", "Login is disabled: the web apps have no client secret", null)));
         }
         boolean isKnownOtherwise =
                 !Objects.equals(properties.publicUrl().getHost(), request.uri().getHost());

@@ -54,7 +54,7 @@ class SignIns {
         }
         return ask("/v1/users/" + session.subject() + "/sign-ins" + signIn, session, 0)
                 .onErrorMap(failure -> {
-                    log.warn("A login cannot be ended: {}", failure.toString());
+                    log.warn("Ending a sign-in failed: {}", failure.toString());
                     return new ProblemException(Problem.unavailable(retryAfter));
                 });
     }
@@ -74,7 +74,7 @@ class SignIns {
     private static Mono<Boolean> hasEnded(HttpStatusCode status) {
         return status.is2xxSuccessful() || status.value() == HttpStatus.NOT_FOUND.value()
                 ? Mono.just(status.is2xxSuccessful())
-                : Mono.error(new IllegalStateException("identity-service answers " + status));
+                : Mono.error(new IllegalStateException("identity-service returned " + status));
     }
 
     /// As its token says; null for one that an earlier release gave.
@@ -84,7 +84,7 @@ class SignIns {
                     JWTParser.parse(session.accessToken()).getJWTClaimsSet().getStringClaim("sid");
             return name == null ? null : "/" + name;
         } catch (ParseException notOurs) {
-            log.debug("A token that names no sign-in", notOurs);
+            log.debug("Cannot read the sign-in id from the token", notOurs);
             return null;
         }
     }

@@ -43,7 +43,7 @@ public interface HeldPayment<P extends HeldPayment<P>> {
     /// @throws IllegalStateException if more is due than was authorised
     default P settle(Money due, Instant quietFrom) {
         if (due.isGreaterThan(amount())) {
-            throw new IllegalStateException("more is due than was authorised");
+            throw new IllegalStateException("the amount due exceeds the authorised amount");
         }
         return answered(before -> before.settle(due, quietFrom));
     }

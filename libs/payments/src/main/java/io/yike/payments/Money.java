@@ -82,7 +82,7 @@ public record Money(long amount, String currency) implements Comparable<Money> {
 
     private Money sameCurrency(Money other) {
         if (!currency.equals(other.currency)) {
-            throw new IllegalArgumentException(currency + " and " + other.currency + " do not add up");
+            throw new IllegalArgumentException(currency + " and " + other.currency + " are different currencies");
         }
         return other;
     }

@@ -17,7 +17,7 @@ public record Entry(String party, String code, Money amount) {
             throw new IllegalArgumentException("code must be lower_snake_case, not " + code);
         }
         if (amount.isZero()) {
-            throw new IllegalArgumentException("an entry of zero says nothing");
+            throw new IllegalArgumentException("the amount of an entry must not be zero");
         }
     }
 }

@@ -24,7 +24,7 @@ public record Journal(UUID id, String reference, String kind, LocalDate day, Ins
         }
         entries = List.copyOf(entries);
         if (entries.size() < 2) {
-            throw new IllegalArgumentException("a journal has at least two entries");
+            throw new IllegalArgumentException("a journal must have at least two entries");
         }
         Map<String, Money> sums = entries.stream()
                 .map(Entry::amount)

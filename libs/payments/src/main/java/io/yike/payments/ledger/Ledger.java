@@ -29,7 +29,7 @@ public final class Ledger {
     ///     stands under the same reference and kind
     public Posting post(Journal journal) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException("a journal is posted in the transaction of what it records");
+            throw new IllegalStateException("posting a journal requires an active transaction");
         }
         List<Entry> entries = journal.entries();
         int inserted = jdbc.sql("""
@@ -158,7 +158,7 @@ public final class Ledger {
                 .list();
         if (!day.equals(journal.day()) || !entries.equals(journal.entries())) {
             throw new IllegalStateException(
-                    "another journal %s of %s was posted before".formatted(journal.kind(), journal.reference()));
+                    "a different journal %s of %s was already posted".formatted(journal.kind(), journal.reference()));
         }
     }
 

@@ -33,7 +33,7 @@ public final class OfferedProvider implements AutoCloseable {
     ///
     /// @throws IllegalStateException if there is none; what is under way there waits until there is one again
     public PaymentProvider get() {
-        return provider.orElseThrow(() -> new IllegalStateException("There is no payment provider, or no key for it"));
+        return provider.orElseThrow(() -> new IllegalStateException("The payment provider or its key is not set"));
     }
 
     @Override

@@ -35,7 +35,7 @@ public record ProviderSettings(
             throw new IllegalArgumentException("attempts, concurrentCalls and calls must be at least 1");
         }
         if (failureRatePercent < 1 || failureRatePercent > 100) {
-            throw new IllegalArgumentException("failureRatePercent must be within 1 and 100");
+            throw new IllegalArgumentException("failureRatePercent must be between 1 and 100");
         }
     }
 

@@ -130,7 +130,7 @@ public final class PaymentRows {
             case "releasing" -> new PaymentState.Releasing(row.text("authorisation_id"));
             case "released" -> new PaymentState.Released(row.text("authorisation_id"));
             case "never_held" -> new PaymentState.NeverHeld();
-            default -> throw new SQLException("No state of a payment: " + word);
+            default -> throw new SQLException("Unknown payment state: " + word);
         };
     }
 

@@ -56,7 +56,7 @@ public final class TakePaymentStep<P extends HeldPayment<P>> {
         P after = before.answered(answer);
         if (after.equals(before)) {
             payments.save(before, now.plus(StepPauses.after(leased.attempts())));
-            log.info("Payment {} has no answer yet, attempt {}", leased.id(), leased.attempts());
+            log.info("Payment {} has no definite outcome yet, attempt {}", leased.id(), leased.attempts());
         } else {
             payments.save(after, now);
             tell(before.state(), after, now);
@@ -73,7 +73,7 @@ public final class TakePaymentStep<P extends HeldPayment<P>> {
             case PaymentState.Refused _ -> outcomes.refused(payment, now);
             case PaymentState.Captured _ -> outcomes.captured(payment, now);
             case PaymentState.CaptureRefused refused -> {
-                log.error("The provider refuses to pay for {}: {}", payment.subjectId(), refused.reason());
+                log.error("The provider refused the capture for {}: {}", payment.subjectId(), refused.reason());
                 outcomes.captureRefused(payment, now);
             }
             case PaymentState.Released _ -> outcomes.released(payment, now);
@@ -94,7 +94,7 @@ public final class TakePaymentStep<P extends HeldPayment<P>> {
                 && given.isGreaterThan(refund.refunded())) {
             outcomes.refunded(payment, refund.refundId(), now);
         } else {
-            log.error("The provider refuses refund {} of {}", refund.refundId(), payment.subjectId());
+            log.error("The provider refused refund {} of {}", refund.refundId(), payment.subjectId());
             outcomes.refundRefused(payment, refund.refundId(), now);
         }
     }
