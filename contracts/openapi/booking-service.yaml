@@ -2073,7 +2073,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             stale:
-              value: {type: 'urn:yike:problem:stale', title: "It was edited meanwhile", status: 412, code: stale}
+              value: {type: 'urn:yike:problem:stale', title: The resource has changed since it was read, status: 412, code: stale}
     FacilityRefused:
       description: |-
         `zone_unknown`: the time zone does not exist. `hours_invalid`: an opening period starts at 24:00, or a date is listed twice. `idempotency_key_reused`.
@@ -2084,13 +2084,13 @@ components:
             zone_unknown:
               value: {type: 'urn:yike:problem:zone_unknown', title: "There is no such time zone", status: 422, code: zone_unknown, fields: [{field: 'zone', code: zone_unknown}]}
             hours_invalid:
-              value: {type: 'urn:yike:problem:hours_invalid', title: "The hours are not possible", status: 422, code: hours_invalid, fields: [{field: 'hours.weekly[0]', code: hours_invalid}]}
+              value: {type: 'urn:yike:problem:hours_invalid', title: The opening hours are not valid, status: 422, code: hours_invalid, fields: [{field: 'hours.weekly[0]', code: hours_invalid}]}
     KeyInProgress:
       description: The first request with this key is still in progress (`idempotency_key_in_progress`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first call with this key has not ended, status: 409, code: idempotency_key_in_progress}
+          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}
     ResourceConflict:
       description: |-
         `parent_has_bookings`: the room has upcoming bookings and cannot be divided. `idempotency_key_in_progress`.
@@ -2099,7 +2099,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             parent_has_bookings:
-              value: {type: 'urn:yike:problem:parent_has_bookings', title: "The room has bookings ahead", status: 409, code: parent_has_bookings, fields: [{field: 'parentId', code: parent_has_bookings}]}
+              value: {type: 'urn:yike:problem:parent_has_bookings', title: The room has upcoming bookings, status: 409, code: parent_has_bookings, fields: [{field: 'parentId', code: parent_has_bookings}]}
     ResourceRefused:
       description: |-
         `parent_unknown`: the parent room is not in this facility. `parent_not_a_room`: the parent and its parts must be rooms. `rules_invalid`. `blackout_invalid`. `pricing_invalid`: there is no price, a price is not in the city's currency, or a later refund tier is higher than an earlier one. `idempotency_key_reused`.
@@ -2114,7 +2114,7 @@ components:
             rules_invalid:
               value: {type: 'urn:yike:problem:rules_invalid', title: "The rules contradict each other", status: 422, code: rules_invalid, fields: [{field: 'rules.maxMinutes', code: rules_invalid}]}
             blackout_invalid:
-              value: {type: 'urn:yike:problem:blackout_invalid', title: "It ends before it begins", status: 422, code: blackout_invalid, fields: [{field: 'blackouts[0].end', code: blackout_invalid}]}
+              value: {type: 'urn:yike:problem:blackout_invalid', title: The blackout ends before it starts, status: 422, code: blackout_invalid, fields: [{field: 'blackouts[0].end', code: blackout_invalid}]}
     RulesRefused:
       description: |-
         `rules_invalid`: the maximum duration is below the minimum, or is not a multiple of the step. `blackout_invalid`: a blackout ends before it starts. `pricing_invalid`.
@@ -2161,9 +2161,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             range_empty:
-              value: {type: 'urn:yike:problem:range_empty', title: "The span ends before it begins", status: 422, code: range_empty, fields: [{field: 'until', code: range_empty}]}
+              value: {type: 'urn:yike:problem:range_empty', title: The time range ends before it starts, status: 422, code: range_empty, fields: [{field: 'until', code: range_empty}]}
             range_too_large:
-              value: {type: 'urn:yike:problem:range_too_large', title: "The span is too long", status: 422, code: range_too_large, fields: [{field: 'until', code: range_too_large}]}
+              value: {type: 'urn:yike:problem:range_too_large', title: The time range is too long, status: 422, code: range_too_large, fields: [{field: 'until', code: range_too_large}]}
     Taken:
       description: |-
         `taken`: the resource is already booked at that time; the next free times are in the fields. `idempotency_key_in_progress`.
@@ -2172,7 +2172,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             taken:
-              value: {type: 'urn:yike:problem:taken', title: "Somebody has it at that time", status: 409, code: taken, fields: [{field: start, code: taken}, {field: start, code: next_free, message: '2026-11-26T12:00:00Z/2026-11-26T13:30:00Z'}]}
+              value: {type: 'urn:yike:problem:taken', title: The resource is already booked at that time, status: 409, code: taken, fields: [{field: start, code: taken}, {field: start, code: next_free, message: '2026-11-26T12:00:00Z/2026-11-26T13:30:00Z'}]}
     ChangeConflict:
       description: |-
         `taken`: the resource is already booked at that time; the booking keeps its current time. `not_changeable`: the booking has ended, or has started and more than its end would change; only the keeper can change an overdue booking. `price_differs`: the booking is paid and its price would change; the extra cost of an extension, in minor units, is in the fields as `costs_now`.
@@ -2181,11 +2181,11 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             taken:
-              value: {type: 'urn:yike:problem:taken', title: "Somebody has it at that time", status: 409, code: taken, fields: [{field: start, code: taken}, {field: start, code: next_free, message: '2026-11-26T12:00:00Z/2026-11-26T13:30:00Z'}]}
+              value: {type: 'urn:yike:problem:taken', title: The resource is already booked at that time, status: 409, code: taken, fields: [{field: start, code: taken}, {field: start, code: next_free, message: '2026-11-26T12:00:00Z/2026-11-26T13:30:00Z'}]}
             not_changeable:
-              value: {type: 'urn:yike:problem:not_changeable', title: "It has begun or ended", status: 409, code: not_changeable}
+              value: {type: 'urn:yike:problem:not_changeable', title: The booking has started or ended, status: 409, code: not_changeable}
             price_differs:
-              value: {type: 'urn:yike:problem:price_differs', title: "It costs more", status: 409, code: price_differs, fields: [{field: payment, code: price_differs}, {field: costsAtMost, code: costs_now, message: '1000'}]}
+              value: {type: 'urn:yike:problem:price_differs', title: The change increases the price, status: 409, code: price_differs, fields: [{field: payment, code: price_differs}, {field: costsAtMost, code: costs_now, message: '1000'}]}
     TimeRefused:
       description: |-
         `end_before_start`: the end is not after the start. `too_short`, `too_long`, `not_on_a_step`: the time violates the rules of the named resource. `too_soon`: the start is in the past or within the lead time. `too_far_ahead`: the start is beyond the booking horizon. `closed`: the time is outside the opening hours. `blacked_out`: the resource is blocked at that time. `resource_retired`: the resource is retired. `payment_method_not_offered`: there is no payment provider, or a caller other than the keeper chose cash. Fair use: `weekly_limit_reached`, `cooling_down` after no-shows, `kept_for_a_group` while the time is reserved for a group; an entry of `fields` with the code `lifts_at` has the end of the restriction as its `message`.
@@ -2194,31 +2194,31 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             end_before_start:
-              value: {type: 'urn:yike:problem:end_before_start', title: "It ends before it begins", status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
+              value: {type: 'urn:yike:problem:end_before_start', title: The blackout ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
             resource_retired:
-              value: {type: 'urn:yike:problem:resource_retired', title: "It is not booked any more", status: 422, code: resource_retired, fields: [{field: 'lines[0].resourceId', code: resource_retired}]}
+              value: {type: 'urn:yike:problem:resource_retired', title: The resource is retired, status: 422, code: resource_retired, fields: [{field: 'lines[0].resourceId', code: resource_retired}]}
             too_short:
-              value: {type: 'urn:yike:problem:too_short', title: "Shorter than may be", status: 422, code: too_short, fields: [{field: 'end', code: too_short}]}
+              value: {type: 'urn:yike:problem:too_short', title: The booking is too short, status: 422, code: too_short, fields: [{field: 'end', code: too_short}]}
             too_long:
-              value: {type: 'urn:yike:problem:too_long', title: "Longer than may be", status: 422, code: too_long, fields: [{field: 'end', code: too_long}]}
+              value: {type: 'urn:yike:problem:too_long', title: The booking is too long, status: 422, code: too_long, fields: [{field: 'end', code: too_long}]}
             not_on_a_step:
-              value: {type: 'urn:yike:problem:not_on_a_step', title: "Not on a step", status: 422, code: not_on_a_step, fields: [{field: 'start', code: not_on_a_step}]}
+              value: {type: 'urn:yike:problem:not_on_a_step', title: The time is not aligned to the booking step, status: 422, code: not_on_a_step, fields: [{field: 'start', code: not_on_a_step}]}
             too_soon:
-              value: {type: 'urn:yike:problem:too_soon', title: "Too soon", status: 422, code: too_soon, fields: [{field: 'start', code: too_soon}]}
+              value: {type: 'urn:yike:problem:too_soon', title: The booking starts too soon, status: 422, code: too_soon, fields: [{field: 'start', code: too_soon}]}
             too_far_ahead:
-              value: {type: 'urn:yike:problem:too_far_ahead', title: "Too far ahead", status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
+              value: {type: 'urn:yike:problem:too_far_ahead', title: The booking starts too far ahead, status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
             closed:
               value: {type: 'urn:yike:problem:closed', title: "Closed at that time", status: 422, code: closed, fields: [{field: 'start', code: closed}]}
             blacked_out:
               value: {type: 'urn:yike:problem:blacked_out', title: "Not to be had at that time", status: 422, code: blacked_out, fields: [{field: 'start', code: blacked_out}]}
             weekly_limit_reached:
-              value: {type: 'urn:yike:problem:weekly_limit_reached', title: "As many as may be in that week", status: 422, code: weekly_limit_reached, fields: [{field: start, code: weekly_limit_reached}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
+              value: {type: 'urn:yike:problem:weekly_limit_reached', title: The weekly booking limit is reached, status: 422, code: weekly_limit_reached, fields: [{field: start, code: weekly_limit_reached}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             cooling_down:
-              value: {type: 'urn:yike:problem:cooling_down', title: "After bookings to which you did not come, you have to wait", status: 422, code: cooling_down, fields: [{field: start, code: cooling_down}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
+              value: {type: 'urn:yike:problem:cooling_down', title: Booking is suspended after no-shows, status: 422, code: cooling_down, fields: [{field: start, code: cooling_down}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             kept_for_a_group:
-              value: {type: 'urn:yike:problem:kept_for_a_group', title: "What is left of that day is kept for others", status: 422, code: kept_for_a_group, fields: [{field: start, code: kept_for_a_group}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
+              value: {type: 'urn:yike:problem:kept_for_a_group', title: The rest of that day is reserved for a group, status: 422, code: kept_for_a_group, fields: [{field: start, code: kept_for_a_group}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             payment_method_not_offered:
-              value: {type: 'urn:yike:problem:payment_method_not_offered', title: "Not to be paid like that", status: 422, code: payment_method_not_offered, fields: [{field: 'payment.method', code: payment_method_not_offered}]}
+              value: {type: 'urn:yike:problem:payment_method_not_offered', title: The payment method is not available, status: 422, code: payment_method_not_offered, fields: [{field: 'payment.method', code: payment_method_not_offered}]}
     BookingRefused:
       description: |-
         `end_before_start`: the end is not after the start. `too_short`, `too_long`, `not_on_a_step`: the time violates the rules of the named resource. `too_soon`: the start is in the past or within the lead time. `too_far_ahead`: the start is beyond the booking horizon. `closed`: the time is outside the opening hours. `blacked_out`: the resource is blocked at that time. `resource_unknown`: the resource does not exist, or is not in the same facility as the first. `resource_twice`: a resource is in two lines, or one is a part of another. `resource_retired`: the resource is retired. `quantity_too_large`: the quantity exceeds the number of units. `too_many_people`: the number of people exceeds the capacity. `group_required`: the resource is restricted to groups. `resident_required`, `resident_not_yours`, `consent_required`: the resident or their consent is missing or not valid. `idempotency_key_reused`. Fair use: `weekly_limit_reached`, `cooling_down` after no-shows, `kept_for_a_group` while the time is reserved for a group; an entry of `fields` with the code `lifts_at` has the end of the restriction as its `message`.
@@ -2227,45 +2227,45 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             end_before_start:
-              value: {type: 'urn:yike:problem:end_before_start', title: "It ends before it begins", status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
+              value: {type: 'urn:yike:problem:end_before_start', title: The blackout ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
             too_short:
-              value: {type: 'urn:yike:problem:too_short', title: "Shorter than may be", status: 422, code: too_short, fields: [{field: 'end', code: too_short}]}
+              value: {type: 'urn:yike:problem:too_short', title: The booking is too short, status: 422, code: too_short, fields: [{field: 'end', code: too_short}]}
             too_long:
-              value: {type: 'urn:yike:problem:too_long', title: "Longer than may be", status: 422, code: too_long, fields: [{field: 'end', code: too_long}]}
+              value: {type: 'urn:yike:problem:too_long', title: The booking is too long, status: 422, code: too_long, fields: [{field: 'end', code: too_long}]}
             not_on_a_step:
-              value: {type: 'urn:yike:problem:not_on_a_step', title: "Not on a step", status: 422, code: not_on_a_step, fields: [{field: 'start', code: not_on_a_step}]}
+              value: {type: 'urn:yike:problem:not_on_a_step', title: The time is not aligned to the booking step, status: 422, code: not_on_a_step, fields: [{field: 'start', code: not_on_a_step}]}
             too_soon:
-              value: {type: 'urn:yike:problem:too_soon', title: "Too soon", status: 422, code: too_soon, fields: [{field: 'start', code: too_soon}]}
+              value: {type: 'urn:yike:problem:too_soon', title: The booking starts too soon, status: 422, code: too_soon, fields: [{field: 'start', code: too_soon}]}
             too_far_ahead:
-              value: {type: 'urn:yike:problem:too_far_ahead', title: "Too far ahead", status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
+              value: {type: 'urn:yike:problem:too_far_ahead', title: The booking starts too far ahead, status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
             closed:
               value: {type: 'urn:yike:problem:closed', title: "Closed at that time", status: 422, code: closed, fields: [{field: 'start', code: closed}]}
             blacked_out:
               value: {type: 'urn:yike:problem:blacked_out', title: "Not to be had at that time", status: 422, code: blacked_out, fields: [{field: 'start', code: blacked_out}]}
             weekly_limit_reached:
-              value: {type: 'urn:yike:problem:weekly_limit_reached', title: "As many as may be in that week", status: 422, code: weekly_limit_reached, fields: [{field: start, code: weekly_limit_reached}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
+              value: {type: 'urn:yike:problem:weekly_limit_reached', title: The weekly booking limit is reached, status: 422, code: weekly_limit_reached, fields: [{field: start, code: weekly_limit_reached}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             cooling_down:
-              value: {type: 'urn:yike:problem:cooling_down', title: "After bookings to which you did not come, you have to wait", status: 422, code: cooling_down, fields: [{field: start, code: cooling_down}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
+              value: {type: 'urn:yike:problem:cooling_down', title: Booking is suspended after no-shows, status: 422, code: cooling_down, fields: [{field: start, code: cooling_down}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             kept_for_a_group:
-              value: {type: 'urn:yike:problem:kept_for_a_group', title: "What is left of that day is kept for others", status: 422, code: kept_for_a_group, fields: [{field: start, code: kept_for_a_group}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
+              value: {type: 'urn:yike:problem:kept_for_a_group', title: The rest of that day is reserved for a group, status: 422, code: kept_for_a_group, fields: [{field: start, code: kept_for_a_group}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             resource_unknown:
               value: {type: 'urn:yike:problem:resource_unknown', title: "There is no such thing here", status: 422, code: resource_unknown, fields: [{field: 'lines[0].resourceId', code: resource_unknown}]}
             resource_twice:
-              value: {type: 'urn:yike:problem:resource_twice', title: "It stands there twice", status: 422, code: resource_twice, fields: [{field: 'lines[1].resourceId', code: resource_twice}]}
+              value: {type: 'urn:yike:problem:resource_twice', title: The resource is listed twice, status: 422, code: resource_twice, fields: [{field: 'lines[1].resourceId', code: resource_twice}]}
             resource_retired:
-              value: {type: 'urn:yike:problem:resource_retired', title: "It is not booked any more", status: 422, code: resource_retired, fields: [{field: 'lines[0].resourceId', code: resource_retired}]}
+              value: {type: 'urn:yike:problem:resource_retired', title: The resource is retired, status: 422, code: resource_retired, fields: [{field: 'lines[0].resourceId', code: resource_retired}]}
             quantity_too_large:
               value: {type: 'urn:yike:problem:quantity_too_large', title: "There are not so many", status: 422, code: quantity_too_large, fields: [{field: 'lines[0].quantity', code: quantity_too_large}]}
             too_many_people:
               value: {type: 'urn:yike:problem:too_many_people', title: "It does not hold so many", status: 422, code: too_many_people, fields: [{field: 'people', code: too_many_people}]}
             group_required:
-              value: {type: 'urn:yike:problem:group_required', title: "For certain residents only", status: 422, code: group_required, fields: [{field: 'lines[0].resourceId', code: group_required}]}
+              value: {type: 'urn:yike:problem:group_required', title: The resource is restricted to certain groups, status: 422, code: group_required, fields: [{field: 'lines[0].resourceId', code: group_required}]}
             resident_required:
-              value: {type: 'urn:yike:problem:resident_required', title: "It is not clear for whom", status: 422, code: resident_required, fields: [{field: 'residentId', code: resident_required}]}
+              value: {type: 'urn:yike:problem:resident_required', title: The resident must be specified, status: 422, code: resident_required, fields: [{field: 'residentId', code: resident_required}]}
             resident_not_yours:
-              value: {type: 'urn:yike:problem:resident_not_yours', title: "You book for yourself", status: 422, code: resident_not_yours, fields: [{field: 'residentId', code: resident_not_yours}]}
+              value: {type: 'urn:yike:problem:resident_not_yours', title: Residents can book only for themselves, status: 422, code: resident_not_yours, fields: [{field: 'residentId', code: resident_not_yours}]}
             consent_required:
-              value: {type: 'urn:yike:problem:consent_required', title: "The consent is missing", status: 422, code: consent_required, fields: [{field: 'consent', code: consent_required}]}
+              value: {type: 'urn:yike:problem:consent_required', title: The resident's consent is missing, status: 422, code: consent_required, fields: [{field: 'consent', code: consent_required}]}
     WaitingAlready:
       description: |-
         `waiting_already`: the resident is already waiting for this resource and time. `idempotency_key_in_progress`.
@@ -2274,7 +2274,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             waiting_already:
-              value: {type: 'urn:yike:problem:waiting_already', title: "You wait for that already", status: 409, code: waiting_already, fields: [{field: 'resourceId', code: waiting_already}]}
+              value: {type: 'urn:yike:problem:waiting_already', title: The resident is already on the waiting list, status: 409, code: waiting_already, fields: [{field: 'resourceId', code: waiting_already}]}
     WaitingRefused:
       description: |-
         `end_before_start`: the end is not after the start. `too_short`, `too_long`, `not_on_a_step`: the time violates the rules of the named resource. `too_soon`: the start is in the past or within the lead time. `too_far_ahead`: the start is beyond the booking horizon. `closed`: the time is outside the opening hours. `blacked_out`: the resource is blocked at that time. `resource_unknown`: the resource does not exist. `resource_retired`, `quantity_too_large`, `group_required`: the request could never be fulfilled. `mandate_required`: the caller has no mandate from the resident. `idempotency_key_reused`.
@@ -2283,19 +2283,19 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             mandate_required:
-              value: {type: 'urn:yike:problem:mandate_required', title: "The resident has not confirmed you", status: 422, code: mandate_required, fields: [{field: 'residentId', code: mandate_required}]}
+              value: {type: 'urn:yike:problem:mandate_required', title: The caller has no mandate from the resident, status: 422, code: mandate_required, fields: [{field: 'residentId', code: mandate_required}]}
             end_before_start:
-              value: {type: 'urn:yike:problem:end_before_start', title: "It ends before it begins", status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
+              value: {type: 'urn:yike:problem:end_before_start', title: The blackout ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
             too_short:
-              value: {type: 'urn:yike:problem:too_short', title: "Shorter than may be", status: 422, code: too_short, fields: [{field: 'end', code: too_short}]}
+              value: {type: 'urn:yike:problem:too_short', title: The booking is too short, status: 422, code: too_short, fields: [{field: 'end', code: too_short}]}
             too_long:
-              value: {type: 'urn:yike:problem:too_long', title: "Longer than may be", status: 422, code: too_long, fields: [{field: 'end', code: too_long}]}
+              value: {type: 'urn:yike:problem:too_long', title: The booking is too long, status: 422, code: too_long, fields: [{field: 'end', code: too_long}]}
             not_on_a_step:
-              value: {type: 'urn:yike:problem:not_on_a_step', title: "Not on a step", status: 422, code: not_on_a_step, fields: [{field: 'start', code: not_on_a_step}]}
+              value: {type: 'urn:yike:problem:not_on_a_step', title: The time is not aligned to the booking step, status: 422, code: not_on_a_step, fields: [{field: 'start', code: not_on_a_step}]}
             too_soon:
-              value: {type: 'urn:yike:problem:too_soon', title: "Too soon", status: 422, code: too_soon, fields: [{field: 'start', code: too_soon}]}
+              value: {type: 'urn:yike:problem:too_soon', title: The booking starts too soon, status: 422, code: too_soon, fields: [{field: 'start', code: too_soon}]}
             too_far_ahead:
-              value: {type: 'urn:yike:problem:too_far_ahead', title: "Too far ahead", status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
+              value: {type: 'urn:yike:problem:too_far_ahead', title: The booking starts too far ahead, status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
             closed:
               value: {type: 'urn:yike:problem:closed', title: "Closed at that time", status: 422, code: closed, fields: [{field: 'start', code: closed}]}
             blacked_out:
@@ -2303,11 +2303,11 @@ components:
             resource_unknown:
               value: {type: 'urn:yike:problem:resource_unknown', title: "There is no such thing here", status: 422, code: resource_unknown, fields: [{field: 'resourceId', code: resource_unknown}]}
             resource_retired:
-              value: {type: 'urn:yike:problem:resource_retired', title: "It is not booked any more", status: 422, code: resource_retired, fields: [{field: 'resourceId', code: resource_retired}]}
+              value: {type: 'urn:yike:problem:resource_retired', title: The resource is retired, status: 422, code: resource_retired, fields: [{field: 'resourceId', code: resource_retired}]}
             quantity_too_large:
               value: {type: 'urn:yike:problem:quantity_too_large', title: "There are not so many", status: 422, code: quantity_too_large, fields: [{field: 'quantity', code: quantity_too_large}]}
             group_required:
-              value: {type: 'urn:yike:problem:group_required', title: "For certain residents only", status: 422, code: group_required, fields: [{field: 'resourceId', code: group_required}]}
+              value: {type: 'urn:yike:problem:group_required', title: The resource is restricted to certain groups, status: 422, code: group_required, fields: [{field: 'resourceId', code: group_required}]}
     NotWaiting:
       description: |-
         `not_waiting`: the time was already offered, or the resident left the waiting list.
@@ -2316,7 +2316,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             not_waiting:
-              value: {type: 'urn:yike:problem:not_waiting', title: "It has been offered, or you have left", status: 409, code: not_waiting}
+              value: {type: 'urn:yike:problem:not_waiting', title: The entry is no longer waiting, status: 409, code: not_waiting}
     SeriesRefused:
       description: |-
         `recurrence_not_understood`; `recurrence_without_end`: the rule has neither `COUNT` nor `UNTIL`; `recurrence_too_long`: the rule has more than 100 occurrences. Any problem of a single booking can also be returned for the first occurrence: `resource_unknown`, `too_far_ahead`, ….
@@ -2325,15 +2325,15 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             recurrence_not_understood:
-              value: {type: 'urn:yike:problem:recurrence_not_understood', title: "The rule is not understood", status: 422, code: recurrence_not_understood, fields: [{field: 'recurrence', code: recurrence_not_understood}]}
+              value: {type: 'urn:yike:problem:recurrence_not_understood', title: The recurrence rule is not supported, status: 422, code: recurrence_not_understood, fields: [{field: 'recurrence', code: recurrence_not_understood}]}
             recurrence_without_end:
-              value: {type: 'urn:yike:problem:recurrence_without_end', title: "The rule has no end", status: 422, code: recurrence_without_end, fields: [{field: 'recurrence', code: recurrence_without_end}]}
+              value: {type: 'urn:yike:problem:recurrence_without_end', title: The recurrence rule has no end, status: 422, code: recurrence_without_end, fields: [{field: 'recurrence', code: recurrence_without_end}]}
             recurrence_too_long:
-              value: {type: 'urn:yike:problem:recurrence_too_long', title: "The rule has too many times", status: 422, code: recurrence_too_long, fields: [{field: 'recurrence', code: recurrence_too_long}]}
+              value: {type: 'urn:yike:problem:recurrence_too_long', title: The recurrence rule has too many occurrences, status: 422, code: recurrence_too_long, fields: [{field: 'recurrence', code: recurrence_too_long}]}
             resource_unknown:
               value: {type: 'urn:yike:problem:resource_unknown', title: "There is no such thing here", status: 422, code: resource_unknown, fields: [{field: 'lines[0].resourceId', code: resource_unknown}]}
             too_far_ahead:
-              value: {type: 'urn:yike:problem:too_far_ahead', title: "Too far ahead", status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
+              value: {type: 'urn:yike:problem:too_far_ahead', title: The booking starts too far ahead, status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
     StateConflict:
       description: |-
         `booking_ended`: the booking has ended. `booking_not_begun`: the booking has not started. `booking_begun`: the booking has already started.
@@ -2346,7 +2346,7 @@ components:
             booking_not_begun:
               value: {type: 'urn:yike:problem:booking_not_begun', title: "It has not begun", status: 409, code: booking_not_begun}
             booking_begun:
-              value: {type: 'urn:yike:problem:booking_begun', title: "It has begun already", status: 409, code: booking_begun}
+              value: {type: 'urn:yike:problem:booking_begun', title: The booking has already started, status: 409, code: booking_begun}
     ConfirmConflict:
       description: |-
         `booking_ended`: the booking has ended. `booking_not_requested`: a keeper confirms after a change of time was refused.
@@ -2366,7 +2366,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             mandate_required:
-              value: {type: 'urn:yike:problem:mandate_required', title: "The resident has not confirmed you", status: 422, code: mandate_required, fields: [{field: 'residentId', code: mandate_required}]}
+              value: {type: 'urn:yike:problem:mandate_required', title: The caller has no mandate from the resident, status: 422, code: mandate_required, fields: [{field: 'residentId', code: mandate_required}]}
     DecisionConflict:
       description: |-
         `booking_not_requested`: approval was not requested, or is already decided. `booking_ended`: the booking has ended.
@@ -2386,9 +2386,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             payment_required:
-              value: {type: 'urn:yike:problem:payment_required', title: "It costs something", status: 422, code: payment_required, fields: [{field: 'payment', code: payment_required}]}
+              value: {type: 'urn:yike:problem:payment_required', title: The booking requires a payment, status: 422, code: payment_required, fields: [{field: 'payment', code: payment_required}]}
             payment_method_not_offered:
-              value: {type: 'urn:yike:problem:payment_method_not_offered', title: "Not to be paid like that", status: 422, code: payment_method_not_offered, fields: [{field: 'payment.method', code: payment_method_not_offered}]}
+              value: {type: 'urn:yike:problem:payment_method_not_offered', title: The payment method is not available, status: 422, code: payment_method_not_offered, fields: [{field: 'payment.method', code: payment_method_not_offered}]}
     CancelConflict:
       description: |-
         `booking_begun`: some units have not been returned. `booking_ended`: the booking has ended. `terms_changed`: the cancellation fee exceeds `keptAtMost`; the current fee, in minor units, is in the fields as `kept_now`.
@@ -2397,11 +2397,11 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             booking_begun:
-              value: {type: 'urn:yike:problem:booking_begun', title: "It has begun already", status: 409, code: booking_begun}
+              value: {type: 'urn:yike:problem:booking_begun', title: The booking has already started, status: 409, code: booking_begun}
             booking_ended:
               value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
             terms_changed:
-              value: {type: 'urn:yike:problem:terms_changed', title: "More would be kept", status: 409, code: terms_changed, fields: [{field: 'keptAtMost', code: terms_changed}, {field: keptAtMost, code: kept_now, message: '2000'}]}
+              value: {type: 'urn:yike:problem:terms_changed', title: The cancellation fee has increased, status: 409, code: terms_changed, fields: [{field: 'keptAtMost', code: terms_changed}, {field: keptAtMost, code: kept_now, message: '2000'}]}
     SeriesCancelConflict:
       description: |-
         `terms_changed`: the cancellation fees exceed `keptAtMost`; the current total, in minor units, is in the fields as `kept_now`.
@@ -2410,7 +2410,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             terms_changed:
-              value: {type: 'urn:yike:problem:terms_changed', title: "More would be kept", status: 409, code: terms_changed, fields: [{field: 'keptAtMost', code: terms_changed}, {field: keptAtMost, code: kept_now, message: '2000'}]}
+              value: {type: 'urn:yike:problem:terms_changed', title: The cancellation fee has increased, status: 409, code: terms_changed, fields: [{field: 'keptAtMost', code: terms_changed}, {field: keptAtMost, code: kept_now, message: '2000'}]}
     TermsConflict:
       description: |-
         `booking_begun`: some units have not been returned. `booking_ended`: the booking has ended.
@@ -2419,7 +2419,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             booking_begun:
-              value: {type: 'urn:yike:problem:booking_begun', title: "It has begun already", status: 409, code: booking_begun}
+              value: {type: 'urn:yike:problem:booking_begun', title: The booking has already started, status: 409, code: booking_begun}
             booking_ended:
               value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
     DepositConflict:
@@ -2430,9 +2430,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             booking_not_over:
-              value: {type: 'urn:yike:problem:booking_not_over', title: "It is not over", status: 409, code: booking_not_over}
+              value: {type: 'urn:yike:problem:booking_not_over', title: The booking is not over, status: 409, code: booking_not_over}
             deposit_not_held:
-              value: {type: 'urn:yike:problem:deposit_not_held', title: "There is none, or it is settled", status: 409, code: deposit_not_held}
+              value: {type: 'urn:yike:problem:deposit_not_held', title: The deposit does not exist or is already settled, status: 409, code: deposit_not_held}
     DepositRefused:
       description: |-
         `keep_too_large`: the amount exceeds the deposit, or is in another currency. `damage_unknown`: retaining an amount requires a damage report of this booking.
@@ -2441,9 +2441,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             keep_too_large:
-              value: {type: 'urn:yike:problem:keep_too_large', title: "More than is held", status: 422, code: keep_too_large, fields: [{field: 'keep', code: keep_too_large}]}
+              value: {type: 'urn:yike:problem:keep_too_large', title: The amount exceeds the deposit, status: 422, code: keep_too_large, fields: [{field: 'keep', code: keep_too_large}]}
             damage_unknown:
-              value: {type: 'urn:yike:problem:damage_unknown', title: "A part is kept for a damage of this booking", status: 422, code: damage_unknown, fields: [{field: 'damageId', code: damage_unknown}]}
+              value: {type: 'urn:yike:problem:damage_unknown', title: A damage report of this booking is required, status: 422, code: damage_unknown, fields: [{field: 'damageId', code: damage_unknown}]}
     DamageRefused:
       description: |-
         `unit_unknown`: the unit was never part of the booking. `idempotency_key_reused`.
@@ -2479,7 +2479,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             lot_expired:
-              value: {type: 'urn:yike:problem:lot_expired', title: "It does not go out any more", status: 422, code: lot_expired, fields: [{field: 'expiresOn', code: lot_expired}]}
+              value: {type: 'urn:yike:problem:lot_expired', title: The lot has expired, status: 422, code: lot_expired, fields: [{field: 'expiresOn', code: lot_expired}]}
     DispenseConflict:
       description: |-
         `out_of_stock`: there is not enough stock that is neither expired nor recalled. `medicine_retired`. `idempotency_key_in_progress`.
@@ -2490,7 +2490,7 @@ components:
             out_of_stock:
               value: {type: 'urn:yike:problem:out_of_stock', title: "There are not so many", status: 409, code: out_of_stock, fields: [{field: 'quantity', code: out_of_stock}]}
             medicine_retired:
-              value: {type: 'urn:yike:problem:medicine_retired', title: "It is not given out any more", status: 409, code: medicine_retired}
+              value: {type: 'urn:yike:problem:medicine_retired', title: The medicine is retired, status: 409, code: medicine_retired}
     DispenseRefused:
       description: |-
         `code_wrong`: the code is wrong or expired. `resident_required`: the request has neither a code nor a resident. `person_limit_reached`: the resident's daily limit is reached. `day_limit_reached`: the medicine's total daily limit is reached. An entry of `fields` with the code `lifts_at` has the end of the restriction as its `message`. `idempotency_key_reused`.
@@ -2499,13 +2499,13 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             code_wrong:
-              value: {type: 'urn:yike:problem:code_wrong', title: "It is nobody's code now", status: 422, code: code_wrong, fields: [{field: code, code: code_wrong}]}
+              value: {type: 'urn:yike:problem:code_wrong', title: The code is wrong or expired, status: 422, code: code_wrong, fields: [{field: code, code: code_wrong}]}
             resident_required:
-              value: {type: 'urn:yike:problem:resident_required', title: "It is not clear for whom", status: 422, code: resident_required, fields: [{field: residentId, code: resident_required}]}
+              value: {type: 'urn:yike:problem:resident_required', title: The resident must be specified, status: 422, code: resident_required, fields: [{field: residentId, code: resident_required}]}
             person_limit_reached:
-              value: {type: 'urn:yike:problem:person_limit_reached', title: "As many as one may have today", status: 422, code: person_limit_reached, fields: [{field: 'quantity', code: person_limit_reached}]}
+              value: {type: 'urn:yike:problem:person_limit_reached', title: The resident's daily limit is reached, status: 422, code: person_limit_reached, fields: [{field: 'quantity', code: person_limit_reached}]}
             day_limit_reached:
-              value: {type: 'urn:yike:problem:day_limit_reached', title: "As many as are given out today", status: 422, code: day_limit_reached, fields: [{field: 'quantity', code: day_limit_reached}]}
+              value: {type: 'urn:yike:problem:day_limit_reached', title: The medicine's total daily limit is reached, status: 422, code: day_limit_reached, fields: [{field: 'quantity', code: day_limit_reached}]}
     CalendarRefused:
       description: |-
         `resource_unknown`: the resource is not at one of the keeper's facilities. `resident_required`: the resident cannot be determined. `idempotency_key_reused`.
@@ -2516,7 +2516,7 @@ components:
             resource_unknown:
               value: {type: 'urn:yike:problem:resource_unknown', title: "There is no such thing here", status: 422, code: resource_unknown, fields: [{field: 'resourceId', code: resource_unknown}]}
             resident_required:
-              value: {type: 'urn:yike:problem:resident_required', title: "It is not clear for whom", status: 422, code: resident_required, fields: [{field: 'resourceId', code: resident_required}]}
+              value: {type: 'urn:yike:problem:resident_required', title: The resident must be specified, status: 422, code: resident_required, fields: [{field: 'resourceId', code: resident_required}]}
     LockRefused:
       description: |-
         `no_lock`: the resource has no lock at a lock provider.
@@ -2534,7 +2534,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             cell_label_taken:
-              value: {type: 'urn:yike:problem:cell_label_taken', title: "Another cell has this on its door", status: 409, code: cell_label_taken, fields: [{field: 'label', code: cell_label_taken}]}
+              value: {type: 'urn:yike:problem:cell_label_taken', title: Another cell has this label, status: 409, code: cell_label_taken, fields: [{field: 'label', code: cell_label_taken}]}
     CellRefused:
       description: >-
         `idempotency_key_reused`.
@@ -2543,7 +2543,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             idempotency_key_reused:
-              value: {type: 'urn:yike:problem:idempotency_key_reused', title: "The key was used for something else", status: 422, code: idempotency_key_reused, fields: [{field: 'Idempotency-Key', code: idempotency_key_reused}]}
+              value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused, fields: [{field: 'Idempotency-Key', code: idempotency_key_reused}]}
     CellsFull:
       description: |-
         `cells_full`: no large enough cell is free; lockers that have one are in the fields with the code `alternative` and their ID as `message`. `too_many_parcels`: a resident can have three outgoing parcels at a time. `idempotency_key_in_progress`.
@@ -2565,9 +2565,9 @@ components:
             locker_unknown:
               value: {type: 'urn:yike:problem:locker_unknown', title: "There is no such locker", status: 422, code: locker_unknown, fields: [{field: 'facilityId', code: locker_unknown}]}
             fleet_unknown:
-              value: {type: 'urn:yike:problem:fleet_unknown', title: "Not a fleet of yours", status: 422, code: fleet_unknown, fields: [{field: 'fleetId', code: fleet_unknown}]}
+              value: {type: 'urn:yike:problem:fleet_unknown', title: The caller does not act for this fleet, status: 422, code: fleet_unknown, fields: [{field: 'fleetId', code: fleet_unknown}]}
             fleet_required:
-              value: {type: 'urn:yike:problem:fleet_required', title: "Which of your fleets", status: 422, code: fleet_required, fields: [{field: 'fleetId', code: fleet_required}]}
+              value: {type: 'urn:yike:problem:fleet_required', title: The fleet must be specified, status: 422, code: fleet_required, fields: [{field: 'fleetId', code: fleet_required}]}
     CellDoorLocked:
       description: |-
         `door_locked`: too many wrong codes. To open the cell, send `cell` or read the code again. `idempotency_key_in_progress`.
@@ -2587,9 +2587,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             code_wrong:
-              value: {type: 'urn:yike:problem:code_wrong', title: "The code does not open this now", status: 422, code: code_wrong, fields: [{field: 'code', code: code_wrong}]}
+              value: {type: 'urn:yike:problem:code_wrong', title: The code is not currently valid here, status: 422, code: code_wrong, fields: [{field: 'code', code: code_wrong}]}
             cell_unknown:
-              value: {type: 'urn:yike:problem:cell_unknown', title: "No cell here has this on its door", status: 422, code: cell_unknown, fields: [{field: 'cell', code: cell_unknown}]}
+              value: {type: 'urn:yike:problem:cell_unknown', title: No cell has this label, status: 422, code: cell_unknown, fields: [{field: 'cell', code: cell_unknown}]}
     NoCellCode:
       description: |-
         `no_cell_code`: the caller has no code in the hold's current state.
@@ -2620,7 +2620,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             cell_not_held:
-              value: {type: 'urn:yike:problem:cell_not_held', title: "It does not wait for anything", status: 409, code: cell_not_held}
+              value: {type: 'urn:yike:problem:cell_not_held', title: The cell is not awaiting a deposit, status: 409, code: cell_not_held}
     CellCollectConflict:
       description: |-
         `cell_hold_ended`: the hold has ended. `too_many_collectors`: a hold has at most ten collectors.
@@ -2629,9 +2629,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             cell_hold_ended:
-              value: {type: 'urn:yike:problem:cell_hold_ended', title: "It is over", status: 409, code: cell_hold_ended}
+              value: {type: 'urn:yike:problem:cell_hold_ended', title: The hold has ended, status: 409, code: cell_hold_ended}
             too_many_collectors:
-              value: {type: 'urn:yike:problem:too_many_collectors', title: "Ten at most", status: 409, code: too_many_collectors, fields: [{field: 'residentId', code: too_many_collectors}]}
+              value: {type: 'urn:yike:problem:too_many_collectors', title: At most ten collectors are allowed, status: 409, code: too_many_collectors, fields: [{field: 'residentId', code: too_many_collectors}]}
     OpenConflict:
       description: |-
         `no_access_code`: the booking is neither confirmed nor in use, or its code is not valid at this time. `no_lock`: no booked resource has a lock at a lock provider. `lock_refuses`: the provider refused to open the lock.
@@ -2655,7 +2655,7 @@ components:
             no_access_code:
               value: {type: 'urn:yike:problem:no_access_code', title: "There is no code now", status: 409, code: no_access_code}
             mandate_required:
-              value: {type: 'urn:yike:problem:mandate_required', title: "The resident has not confirmed you", status: 409, code: mandate_required}
+              value: {type: 'urn:yike:problem:mandate_required', title: The caller has no mandate from the resident, status: 409, code: mandate_required}
     DoorLocked:
       description: |-
         `door_locked`: the code is wrong, and the limit of wrong codes is reached.
@@ -2675,7 +2675,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             code_wrong:
-              value: {type: 'urn:yike:problem:code_wrong', title: "The code does not open this now", status: 422, code: code_wrong, fields: [{field: 'code', code: code_wrong}]}
+              value: {type: 'urn:yike:problem:code_wrong', title: The code is not currently valid here, status: 422, code: code_wrong, fields: [{field: 'code', code: code_wrong}]}
     HandOutConflict:
       description: |-
         `booking_ended`, `booking_not_confirmed`: the booking must be confirmed, now or at `happenedAt`. `booking_begun`: it was already handed out with other units. `too_early`: the booking starts in more than an hour. `unit_is_out`: a unit has not been returned yet. `unit_needed`: another booking needs that unit and cannot be reassigned.
@@ -2684,13 +2684,13 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             booking_not_confirmed:
-              value: {type: 'urn:yike:problem:booking_not_confirmed', title: "It is not confirmed", status: 409, code: booking_not_confirmed}
+              value: {type: 'urn:yike:problem:booking_not_confirmed', title: The booking is not confirmed, status: 409, code: booking_not_confirmed}
             too_early:
               value: {type: 'urn:yike:problem:too_early', title: "It is too early", status: 409, code: too_early}
             unit_is_out:
-              value: {type: 'urn:yike:problem:unit_is_out', title: "Somebody still has it", status: 409, code: unit_is_out, fields: [{field: 'units', code: unit_is_out}]}
+              value: {type: 'urn:yike:problem:unit_is_out', title: The unit has not been returned yet, status: 409, code: unit_is_out, fields: [{field: 'units', code: unit_is_out}]}
             unit_needed:
-              value: {type: 'urn:yike:problem:unit_needed', title: "Another booking needs it", status: 409, code: unit_needed, fields: [{field: 'units', code: unit_needed}]}
+              value: {type: 'urn:yike:problem:unit_needed', title: Another booking needs the unit, status: 409, code: unit_needed, fields: [{field: 'units', code: unit_needed}]}
     UnitUnknown:
       description: |-
         `unit_unknown`: the unit cannot be assigned to this booking, or is not part of it. `happened_at_invalid`: the reported time is not valid. `payment_required`: the booking is still to be paid at the counter (hand-out only).
@@ -2699,11 +2699,11 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             payment_required:
-              value: {type: 'urn:yike:problem:payment_required', title: "It costs something", status: 422, code: payment_required, fields: [{field: payment, code: payment_required}]}
+              value: {type: 'urn:yike:problem:payment_required', title: The booking requires a payment, status: 422, code: payment_required, fields: [{field: payment, code: payment_required}]}
             unit_unknown:
               value: {type: 'urn:yike:problem:unit_unknown', title: "It is not of this booking", status: 422, code: unit_unknown, fields: [{field: 'units[0]', code: unit_unknown}]}
             happened_at_invalid:
-              value: {type: 'urn:yike:problem:happened_at_invalid', title: "It cannot have happened then", status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
+              value: {type: 'urn:yike:problem:happened_at_invalid', title: The reported time is not valid, status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
   schemas:
     ClockTime:
       type: string

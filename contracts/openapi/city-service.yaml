@@ -1128,13 +1128,13 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
-            stale: {value: {type: 'urn:yike:problem:stale', title: 'It was edited meanwhile', status: 412, code: stale}}
+            stale: {value: {type: 'urn:yike:problem:stale', title: The resource has changed since it was read, status: 412, code: stale}}
     KeyInProgress:
       description: The first request with this key is in progress (`idempotency_key_in_progress`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first request is in progress, status: 409, code: idempotency_key_in_progress}
+          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}
     NoTable:
       description: The body is not a table or its header lacks required columns (`malformed_request`), or a parameter is not valid (`validation_failed`).
       content:
@@ -1148,11 +1148,11 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
-            line_decided: {value: {type: 'urn:yike:problem:line_decided', title: 'The line is not for review', status: 409, code: line_decided}}
+            line_decided: {value: {type: 'urn:yike:problem:line_decided', title: The line is not marked for review, status: 409, code: line_decided}}
             wish_closed: {value: {type: 'urn:yike:problem:wish_closed', title: 'The wish is closed', status: 409, code: wish_closed}}
-            step_not_possible: {value: {type: 'urn:yike:problem:step_not_possible', title: 'The project is in another state', status: 409, code: step_not_possible}}
-            only_source: {value: {type: 'urn:yike:problem:only_source', title: 'Nobody else knows of the outlet', status: 409, code: only_source}}
-            idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: 'The first request is in progress', status: 409, code: idempotency_key_in_progress}}
+            step_not_possible: {value: {type: 'urn:yike:problem:step_not_possible', title: The project's state does not allow this step, status: 409, code: step_not_possible}}
+            only_source: {value: {type: 'urn:yike:problem:only_source', title: The outlet has no other source, status: 409, code: only_source}}
+            idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}}
             survey_over: {value: {type: 'urn:yike:problem:survey_over', title: 'The survey is over', status: 409, code: survey_over}}
     Refused:
       description: 'The request violates a rule: the key was used with another request (`idempotency_key_reused`); the category is not in the rulebook (`category_unknown`); the outlet (`outlet_unknown`), outlet source (`source_unknown`), space (`space_unknown`), project (`project_unknown`), study (`study_unknown`), circle (`circle_unknown`) or wish (`wish_unknown`) does not exist; no vacant space suits the category (`no_space`); no population data is imported (`people_unknown`); the rules are inconsistent (`rules_invalid`, with the error as the code of its field); opening hours overlap (`hours_overlap`); the resident is not specified (`resident_required`) or has not consented (`resident_unknown`); no line of the file was imported (`nothing_imported`).'
@@ -1160,22 +1160,22 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
-            idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: 'The key was used with another request', status: 422, code: idempotency_key_reused}}
+            idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused}}
             category_unknown: {value: {type: 'urn:yike:problem:category_unknown', title: 'The rulebook has no such category', status: 422, code: category_unknown}}
             outlet_unknown: {value: {type: 'urn:yike:problem:outlet_unknown', title: 'No such outlet', status: 422, code: outlet_unknown}}
             source_unknown: {value: {type: 'urn:yike:problem:source_unknown', title: 'The outlet has no such source', status: 422, code: source_unknown}}
             resident_unknown: {value: {type: 'urn:yike:problem:resident_unknown', title: 'No such resident', status: 422, code: resident_unknown}}
-            space_unknown: {value: {type: 'urn:yike:problem:space_unknown', title: 'No such idle space', status: 422, code: space_unknown}}
+            space_unknown: {value: {type: 'urn:yike:problem:space_unknown', title: No such vacant space, status: 422, code: space_unknown}}
             project_unknown: {value: {type: 'urn:yike:problem:project_unknown', title: 'No such project', status: 422, code: project_unknown}}
             study_unknown: {value: {type: 'urn:yike:problem:study_unknown', title: 'No such study', status: 422, code: study_unknown}}
             circle_unknown: {value: {type: 'urn:yike:problem:circle_unknown', title: 'No such circle', status: 422, code: circle_unknown}}
             wish_unknown: {value: {type: 'urn:yike:problem:wish_unknown', title: 'No such wish', status: 422, code: wish_unknown}}
-            no_space: {value: {type: 'urn:yike:problem:no_space', title: 'No idle space is meant for this category', status: 422, code: no_space}}
-            people_unknown: {value: {type: 'urn:yike:problem:people_unknown', title: 'Nobody knows where people live', status: 422, code: people_unknown}}
+            no_space: {value: {type: 'urn:yike:problem:no_space', title: No vacant space suits this category, status: 422, code: no_space}}
+            people_unknown: {value: {type: 'urn:yike:problem:people_unknown', title: No population data has been imported, status: 422, code: people_unknown}}
             rules_invalid: {value: {type: 'urn:yike:problem:rules_invalid', title: 'The rules contradict each other', status: 422, code: rules_invalid}}
             hours_overlap: {value: {type: 'urn:yike:problem:hours_overlap', title: 'Opening hours overlap', status: 422, code: hours_overlap}}
-            resident_required: {value: {type: 'urn:yike:problem:resident_required', title: 'For whom is it?', status: 422, code: resident_required}}
-            nothing_imported: {value: {type: 'urn:yike:problem:nothing_imported', title: 'No line of the file took effect', status: 422, code: nothing_imported}}
+            resident_required: {value: {type: 'urn:yike:problem:resident_required', title: The resident must be specified, status: 422, code: resident_required}}
+            nothing_imported: {value: {type: 'urn:yike:problem:nothing_imported', title: No line of the file was imported, status: 422, code: nothing_imported}}
   schemas:
     CategoryCode: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9_]{1,39}$', description: 'A category of the rulebook.', example: pharmacy}
     Skill: {type: string, minLength: 2, maxLength: 60, pattern: '^[a-z][a-z0-9_.]{1,59}$', description: A service that an outlet offers per item., example: repair.shoes}

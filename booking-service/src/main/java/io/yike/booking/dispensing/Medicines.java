@@ -181,7 +181,7 @@ class Medicines {
     public void recall(UUID lotId, String reason, Instant at) {
         boolean locked =
                 findLot(lotId).map(Lot::medicineId).flatMap(this::findLocked).isPresent();
-        Assert.state(locked, "A lot belongs to a medicine");
+        Assert.state(locked, "A lot must belong to a medicine");
         int rows = jdbc.sql("update lot set recalled = :reason, recalled_at = :at where id = :id and recalled is null")
                 .param("id", lotId)
                 .param("reason", reason)

@@ -136,7 +136,7 @@ class MedicinesController implements MedicinesApi {
                     case Delivery.CodeTaken() ->
                         throw Refusals.conflict("lot_code_taken", "Another lot has this number", "code");
                     case Delivery.Expired() ->
-                        throw Refusals.rule("lot_expired", "It does not go out any more", "expiresOn");
+                        throw Refusals.rule("lot_expired", "The lot has expired", "expiresOn");
                 });
     }
 
@@ -203,13 +203,13 @@ class MedicinesController implements MedicinesApi {
                     case DispenseDecision.Done(var dispensing) ->
                         ResponseEntity.status(HttpStatus.CREATED).body(wire(dispensing));
                     case DispenseDecision.Retired() ->
-                        throw Refusals.conflict("medicine_retired", "It is not given out any more");
+                        throw Refusals.conflict("medicine_retired", "The medicine is retired");
                     case DispenseDecision.OutOfStock() ->
                         throw Refusals.conflict("out_of_stock", "There are not so many", "quantity");
                     case DispenseDecision.PersonLimit(Instant liftsAt) ->
-                        throw limit("person_limit_reached", "As many as one may have today", liftsAt);
+                        throw limit("person_limit_reached", "The resident's daily limit is reached", liftsAt);
                     case DispenseDecision.DayLimit(Instant liftsAt) ->
-                        throw limit("day_limit_reached", "As many as are given out today", liftsAt);
+                        throw limit("day_limit_reached", "The medicine's total daily limit is reached", liftsAt);
                 });
     }
 
@@ -217,9 +217,10 @@ class MedicinesController implements MedicinesApi {
         String code = wanted.getCode();
         return code == null
                 ? Optional.ofNullable(wanted.getResidentId())
-                        .orElseThrow(() -> Refusals.rule("resident_required", "It is not clear for whom", "residentId"))
+                        .orElseThrow(() -> Refusals.rule(
+                                "resident_required", "The resident must be specified", "residentId"))
                 : codes.use(facilityId, code)
-                        .orElseThrow(() -> Refusals.rule("code_wrong", "It is nobody's code now", "code"));
+                        .orElseThrow(() -> Refusals.rule("code_wrong", "The code is wrong or expired", "code"));
     }
 
     @Override

@@ -113,7 +113,7 @@ class FeedsController implements FeedsApi {
     private static UUID resident(Caller caller) {
         Set<UUID> own = own(caller, Role.RESIDENT, "resident");
         if (own.size() != 1) {
-            throw Refusals.rule("resident_required", "It is not clear for whom", "resourceId");
+            throw Refusals.rule("resident_required", "The resident must be specified", "resourceId");
         }
         return own.iterator().next();
     }
@@ -245,9 +245,9 @@ class FeedsController implements FeedsApi {
                 .orElseThrow(Refusals::notFound);
         DateTimeFormatter onTheWall = ON_THE_WALL.withZone(facility.zone());
         Span span = Span.find(WireValues.instant("from", from), WireValues.instant("until", until))
-                .orElseThrow(() -> Refusals.rule("range_empty", "The span ends before it begins", "until"));
+                .orElseThrow(() -> Refusals.rule("range_empty", "The time range ends before it starts", "until"));
         if (span.length().compareTo(LONGEST_EXPORT) > 0) {
-            throw Refusals.rule("range_too_large", "The span is too long", "until");
+            throw Refusals.rule("range_too_large", "The time range is too long", "until");
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("booking", "start", "end", "what", "people", "state", "resident", "name"));

@@ -33,7 +33,7 @@ class ForgottenAdvice {
             throw refused;
         }
         problems.write(
-                new Problem(403, "resident_forgotten", "The resident was forgotten", null, List.of(), null),
+                new Problem(403, "resident_forgotten", "The resident's data was erased", null, List.of(), null),
                 request,
                 response);
     }

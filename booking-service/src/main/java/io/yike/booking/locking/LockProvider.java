@@ -141,13 +141,13 @@ public class LockProvider {
 
     private Answer call(String step, Supplier<Answer> attempt) {
         if (!isThere) {
-            return new Answer.Unknown("there is no lock provider");
+            return new Answer.Unknown("no lock provider is configured");
         }
         try {
             return CircuitBreaker.decorateSupplier(circuitBreaker, Bulkhead.decorateSupplier(bulkhead, attempt))
                     .get();
         } catch (RestClientException | Unclear | CallNotPermittedException | BulkheadFullException unclear) {
-            log.warn("Step {} of a lock has an unknown outcome: {}", step, unclear.getMessage());
+            log.warn("Lock step {} has an unknown outcome: {}", step, unclear.getMessage());
             return new Answer.Unknown(unclear.getClass().getSimpleName());
         }
     }

@@ -63,7 +63,7 @@ public class TakeLockStep {
             Optional<Instant> again = isSame ? before.revokedAgainAt(answer, now) : Optional.empty();
             lockCodes.save(after, moved ? now : again.orElseGet(() -> now.plus(pauseAfter(leased.attempts()))));
             if (!moved && again.isEmpty()) {
-                log.info("Lock {} has no answer yet, attempt {}: {}", leased.lockId(), leased.attempts(), answer);
+                log.info("Lock {} has not responded, attempt {}: {}", leased.lockId(), leased.attempts(), answer);
             }
         });
     }

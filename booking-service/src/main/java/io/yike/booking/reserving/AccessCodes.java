@@ -59,7 +59,7 @@ public class AccessCodes {
                 return;
             }
         }
-        throw new IllegalStateException("No access code is left at " + facilityId);
+        throw new IllegalStateException("No unused access code is left at " + facilityId);
     }
 
     /// Ends the booking's code, if it has one.

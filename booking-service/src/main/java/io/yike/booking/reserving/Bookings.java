@@ -413,7 +413,7 @@ public class Bookings {
                         row.findText("refusal_note").orElse(null));
             case "cancelled" -> new BookingState.Cancelled(kept(row), row.flag("given_up_late"));
             case "no_show" -> new BookingState.NoShow();
-            default -> throw new SQLException("No state of a booking: " + word);
+            default -> throw new SQLException("Unknown booking state: " + word);
         };
     }
 }

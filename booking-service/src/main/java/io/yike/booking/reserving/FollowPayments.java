@@ -56,7 +56,7 @@ class FollowPayments implements PaymentOutcomes<Payment> {
     @Override
     public void lock(UUID bookingId) {
         if (bookings.findLocked(bookingId).isEmpty()) {
-            throw new IllegalStateException("A payment of no booking: " + bookingId);
+            throw new IllegalStateException("The payment belongs to no booking: " + bookingId);
         }
     }
 

@@ -154,7 +154,7 @@ public class WaitingLists {
             case "lapsed" -> new WaitingState.Lapsed(row.uuid("booking_id"));
             case "left" -> new WaitingState.Left();
             case "passed" -> new WaitingState.Passed();
-            default -> throw new SQLException("No state of somebody in line: " + word);
+            default -> throw new SQLException("Unknown waiting list state: " + word);
         };
     }
 }

@@ -161,7 +161,7 @@ public class CellHolds {
                 return code;
             }
         }
-        throw new IllegalStateException("No code of a cell is left at " + facilityId);
+        throw new IllegalStateException("No unused cell code is left at " + facilityId);
     }
 
     private void tell(Changed changed) {
@@ -406,7 +406,7 @@ public class CellHolds {
             case "uncollected" -> new CellHoldState.Uncollected(row.instant("ends_at"));
             case "released" ->
                 new CellHoldState.Released(WireValues.constant(CellHoldState.Ending.class, row.text("outcome")));
-            default -> throw new SQLException("No state of a hold: " + word);
+            default -> throw new SQLException("Unknown hold state: " + word);
         };
     }
 }

@@ -38,7 +38,8 @@ public final class Refusals {
     }
 
     public static ProblemException stale() {
-        return new ProblemException(new Problem(412, "stale", "It was edited meanwhile", null, List.of(), null));
+        return new ProblemException(new Problem(
+                412, "stale", "The resource has changed since it was read", null, List.of(), null));
     }
 
     public static ProblemException notFound() {
@@ -65,7 +66,7 @@ public final class Refusals {
     /// @throws ProblemException 422 otherwise
     public static UUID resident(Caller caller, UUID named) {
         if (!caller.is(Role.RESIDENT, named)) {
-            throw rule("mandate_required", "The resident has not confirmed you", "residentId");
+            throw rule("mandate_required", "The caller has no mandate from the resident", "residentId");
         }
         return named;
     }

@@ -45,7 +45,7 @@ class DemandMessages {
                             })
                             .orElseGet(() -> demands.isOfACategory(need)
                                     ? EventOutcome.early("the facility is not known yet")
-                                    : EventOutcome.ignored("no category of the rulebook is served by such"));
+                                    : EventOutcome.ignored("no rulebook category matches this kind"));
                 });
     }
 }

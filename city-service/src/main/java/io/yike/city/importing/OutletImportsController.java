@@ -98,7 +98,7 @@ class OutletImportsController implements OutletImportsApi {
         return idempotency.once("importOutlets", idempotencyKey, said, OutletImportJson.class, () -> {
             Register register = Uploads.read(body, file -> Register.read(file, intake));
             if (register.lines().isEmpty()) {
-                throw Refusals.rule("nothing_imported", "No line of the file took effect", "name");
+                throw Refusals.rule("nothing_imported", "No line of the file was imported", "name");
             }
             OutletImport done = importOutlets.read(register, name, trial);
             return ResponseEntity.created(URI.create("/v1/outlet-imports/" + done.id()))
@@ -160,10 +160,10 @@ class OutletImportsController implements OutletImportsApi {
         return switch (importOutlets.decide(importId, line, decision, Boolean.TRUE.equals(said.getAlike()))) {
             case Decided.Done(ImportLine decided) -> ResponseEntity.ok(json(decided));
             case Decided.NoSuchLine() -> throw Refusals.notFound();
-            case Decided.TooLate() -> throw Refusals.notThen("line_decided", "The line is not for review");
+            case Decided.TooLate() -> throw Refusals.notThen("line_decided", "The line is not marked for review");
             case Decided.NoSuchOutlet() -> throw Refusals.rule("outlet_unknown", "No such outlet", "outletId");
             case Decided.PlaceMissing() ->
-                throw Refusals.malformed("point", "required", "the line does not say where it is, or what");
+                throw Refusals.malformed("point", "required", "the line has no location or no category");
         };
     }
 

@@ -30,7 +30,7 @@ public final class Entries {
                 entry.name(),
                 entry.address().isEmpty() ? null : entry.address(),
                 place,
-                List.of(Objects.requireNonNull(entry.kind(), "an outlet has a category")),
+                List.of(Objects.requireNonNull(entry.kind(), "an outlet must have a category")),
                 skills(entry, rules),
                 entry.phone().isEmpty() ? null : entry.phone(),
                 entry.squareMetres(),

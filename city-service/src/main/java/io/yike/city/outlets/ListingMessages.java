@@ -154,7 +154,7 @@ class ListingMessages {
     private EventOutcome know(long sequence, Listed listed) {
         return knowListed.know(listed, sequence)
                 ? EventOutcome.applied()
-                : EventOutcome.ignored("it said something newer, or is of no category");
+                : EventOutcome.ignored("the listing is outdated or has no category");
     }
 
     private EventOutcome serve(Source source, UUID id, Sign.Kind kind, Instant at) {

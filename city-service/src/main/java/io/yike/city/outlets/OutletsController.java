@@ -127,7 +127,7 @@ class OutletsController implements OutletsApi {
                     .toList()));
         }
         if (object != null) {
-            throw Refusals.malformed("lat", "required", "an object is looked for near a place");
+            throw Refusals.malformed("lat", "required", "searching by object requires a location");
         }
         Page<Outlet> page = Page.of(
                 limit,
@@ -181,7 +181,7 @@ class OutletsController implements OutletsApi {
             case Split.NoSuchOutlet() -> throw Refusals.notFound();
             case Split.NoSuchSource() ->
                 throw Refusals.rule("source_unknown", "The outlet has no such source", "sourceId");
-            case Split.OnlySource() -> throw Refusals.notThen("only_source", "Nobody else knows of the outlet");
+            case Split.OnlySource() -> throw Refusals.notThen("only_source", "The outlet has no other source");
         });
     }
 

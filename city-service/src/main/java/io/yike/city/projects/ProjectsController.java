@@ -136,14 +136,15 @@ class ProjectsController implements ProjectsApi {
         return switch (step) {
             case Step.Done(Project project) -> ResponseEntity.ok(json(project));
             case Step.NoSuchProject() -> throw Refusals.notFound();
-            case Step.NotThen() -> throw Refusals.notThen("step_not_possible", "The project is in another state");
-            case Step.NoSuchSpace() -> throw Refusals.rule("space_unknown", "No such idle space", "spaceId");
+            case Step.NotThen() -> throw Refusals.notThen(
+                    "step_not_possible", "The project's state does not allow this step");
+            case Step.NoSuchSpace() -> throw Refusals.rule("space_unknown", "No such vacant space", "spaceId");
         };
     }
 
     private static <T> T needed(@Nullable T said, String field) {
         if (said == null) {
-            throw Refusals.malformed(field, "required", "is needed for this step");
+            throw Refusals.malformed(field, "required", "is required for this step");
         }
         return said;
     }

@@ -88,7 +88,7 @@ class SurveysController implements SurveysApi {
             UUID projectId = survey.getProjectId();
             String circleId = survey.getCircleId();
             if ((projectId == null) == (circleId == null)) {
-                throw Refusals.malformed("projectId", "required", "a survey is about a project, or about a circle");
+                throw Refusals.malformed("projectId", "required", "a survey needs either a project or a circle");
             }
             if (projectId != null && projects.find(projectId).isEmpty()) {
                 throw Refusals.rule("project_unknown", "No such project", "projectId");

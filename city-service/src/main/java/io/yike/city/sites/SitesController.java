@@ -140,7 +140,7 @@ class SitesController implements SitesApi {
         return idempotency.once("importSpaces", idempotencyKey, request, SpaceImportJson.class, () -> {
             Imported done = Uploads.read(body, file -> importSpaces.read(file, intake, trial));
             if (done.added() + done.known() == 0 && !trial) {
-                throw Refusals.rule("nothing_imported", "No line of the file took effect", "name");
+                throw Refusals.rule("nothing_imported", "No line of the file was imported", "name");
             }
             return ResponseEntity.status(HttpStatus.CREATED)
                     .body(new SpaceImportJson(
@@ -176,7 +176,7 @@ class SitesController implements SitesApi {
                     .filter(space -> space.isFor(category.code()) && (only.isEmpty() || only.contains(space.id())))
                     .toList();
             if (allowed.isEmpty()) {
-                throw Refusals.rule("no_space", "No idle space is meant for this category", "spaces");
+                throw Refusals.rule("no_space", "No vacant space suits this category", "spaces");
             }
             Study study = studySites.study(new Question(
                     category,
@@ -190,7 +190,7 @@ class SitesController implements SitesApi {
                     asked.getOrdersShare(),
                     asked.getAim() == SiteAimJson.WALK));
             if (study.layers().people() == 0) {
-                throw Refusals.rule("people_unknown", "Nobody knows where people live", "category");
+                throw Refusals.rule("people_unknown", "No population data has been imported", "category");
             }
             Instant now = clock.instant();
             SiteStudyJson answer = json(category, study, allowed.size(), now);

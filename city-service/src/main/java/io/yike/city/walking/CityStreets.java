@@ -81,7 +81,7 @@ class CityStreets {
                 loaded = new Loaded(streets, streets.asOf().orElse(changed), mark);
             }
         } catch (IOException | JacksonException | IllegalArgumentException unreadable) {
-            log.warn("{} holds no streets that can be read: {}", file, unreadable.toString());
+            log.warn("{} contains no readable streets: {}", file, unreadable.toString());
         }
     }
 

@@ -105,7 +105,7 @@ class ImportPopulation {
             }
         });
         if (cells.values().stream().mapToDouble(cell -> cell.people).sum() > MOST) {
-            throw tooMany("people", "all lines together");
+            throw tooMany("people", "total of all lines");
         }
         Instant now = clock.instant();
         List<Home> homes = homes(cells);

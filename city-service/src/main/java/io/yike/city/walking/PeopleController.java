@@ -54,7 +54,7 @@ class PeopleController implements PeopleApi {
             Imported done = Uploads.read(
                     body, file -> importPopulation.read(file, given, intakes.surroundings(), options, trial));
             if (done.census().places() == 0 && !trial) {
-                throw Refusals.rule("nothing_imported", "No line of the file took effect", "people");
+                throw Refusals.rule("nothing_imported", "No line of the file was imported", "people");
             }
             return ResponseEntity.status(HttpStatus.CREATED)
                     .body(new PopulationJson()

@@ -51,7 +51,7 @@ public class ActingResident {
             return Refusals.resident(caller);
         }
         if (named == null) {
-            throw Refusals.rule("resident_required", "It is not clear for which resident", "residentId");
+            throw Refusals.rule("resident_required", "The resident must be specified", "residentId");
         }
         if (!caller.is(Role.RESIDENT, named) && !(caller.has(Role.AGENT) && hasAgreed(caller, named))) {
             throw Refusals.rule("resident_unknown", "No such resident", "residentId");

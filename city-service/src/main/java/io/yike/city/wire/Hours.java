@@ -51,7 +51,7 @@ public final class Hours {
     private static Opening opening(String opens, String closes, String field) {
         int opensMinute = WireValues.minute(opens);
         if (opensMinute == Opening.MINUTES_PER_DAY) {
-            throw Refusals.malformed(field, "malformed", "24:00 ends a day and begins none");
+            throw Refusals.malformed(field, "malformed", "An opening period cannot start at 24:00");
         }
         return new Opening(opensMinute, WireValues.minute(closes));
     }

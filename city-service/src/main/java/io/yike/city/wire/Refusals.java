@@ -22,7 +22,8 @@ public final class Refusals {
     }
 
     public static ProblemException stale() {
-        return new ProblemException(new Problem(412, "stale", "It was edited meanwhile", null, List.of(), null));
+        return new ProblemException(new Problem(
+                412, "stale", "The resource has changed since it was read", null, List.of(), null));
     }
 
     public static ProblemException malformed(String field, String code, String message) {
@@ -52,6 +53,6 @@ public final class Refusals {
                 return UUID.fromString(id);
             }
         }
-        throw rule("resident_required", "The token is not of exactly one resident", "Authorization");
+        throw rule("resident_required", "The token must belong to exactly one resident", "Authorization");
     }
 }

@@ -126,7 +126,7 @@ class FacilitiesController implements FacilitiesApi {
     private Profile priced(Profile profile) {
         Pricing pricing = profile.pricing();
         if (pricing != null && !pricing.deposit().currency().equals(settings.currency())) {
-            throw Refusals.rule("pricing_invalid", "Prices here are in " + settings.currency(), "pricing");
+            throw Refusals.rule("pricing_invalid", "Prices must be in " + settings.currency(), "pricing");
         }
         return profile;
     }
@@ -139,7 +139,7 @@ class FacilitiesController implements FacilitiesApi {
                     case PARENT_UNKNOWN -> Refusals.rule("parent_unknown", "There is no such room here", "parentId");
                     case PARENT_NOT_A_ROOM -> Refusals.rule("parent_not_a_room", "Only rooms have parts", "parentId");
                     case PARENT_HAS_BOOKINGS ->
-                        Refusals.conflict("parent_has_bookings", "The room has bookings ahead", "parentId");
+                        Refusals.conflict("parent_has_bookings", "The room has upcoming bookings", "parentId");
                 };
         };
     }

@@ -169,7 +169,7 @@ final class KeepingWire {
     }
 
     private static RuntimeException hoursInvalid(String field) {
-        return Refusals.rule("hours_invalid", "The hours are not possible", field);
+        return Refusals.rule("hours_invalid", "The opening hours are not valid", field);
     }
 
     static FacilityJson facility(Facility facility) {
@@ -258,7 +258,8 @@ final class KeepingWire {
             spans.add(Span.find(
                             WireValues.instant(field + ".start", window.getStart()),
                             WireValues.instant(field + ".end", window.getEnd()))
-                    .orElseThrow(() -> Refusals.rule("blackout_invalid", "It ends before it begins", field + ".end")));
+                    .orElseThrow(() -> Refusals.rule(
+                            "blackout_invalid", "The blackout ends before it starts", field + ".end")));
         }
         return new Profile(
                 name,
@@ -282,7 +283,7 @@ final class KeepingWire {
                 .reduce((_, _) -> "")
                 .orElse("");
         if (currency.isEmpty()) {
-            throw Refusals.rule("pricing_invalid", "It needs one price at least, all in one currency", "pricing");
+            throw Refusals.rule("pricing_invalid", "Pricing needs at least one price, all in one currency", "pricing");
         }
         Pricing pricing = new Pricing(
                 money(wire.getPerBooking(), currency),
@@ -293,7 +294,8 @@ final class KeepingWire {
                                 new Pricing.Refund(Duration.ofHours(tier.getUntilHoursBefore()), tier.getPercent()))
                         .toList());
         if (!pricing.isConsistent()) {
-            throw Refusals.rule("pricing_invalid", "Who cancels later never gets more", "pricing.refunds");
+            throw Refusals.rule(
+                    "pricing_invalid", "A later refund tier must not be higher than an earlier one", "pricing.refunds");
         }
         return pricing;
     }

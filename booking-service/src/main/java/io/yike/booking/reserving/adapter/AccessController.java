@@ -82,8 +82,10 @@ class AccessController implements AccessApi {
         // Read first: a mandate that ends in between kills this code.
         Optional<AccessCodes.AccessCode> read = readAccessCode.read(bookingId);
         if (!sight.isOwn(arranged)) {
-            throw new ProblemException(Problem.conflict("mandate_required", "The resident has not confirmed you")
-                    .withDetail("Ask them with POST /v1/mandates, and confirm it with the code that they are sent"));
+            throw new ProblemException(Problem.conflict(
+                    "mandate_required", "The caller has no mandate from the resident")
+                    .withDetail(
+                            "Request one with POST /v1/mandates and confirm it with the code sent to the resident"));
         }
         AccessCodes.AccessCode code =
                 read.orElseThrow(() -> Refusals.conflict("no_access_code", "There is no code now"));
@@ -147,7 +149,8 @@ class AccessController implements AccessApi {
             case Remote.LockRefuses() -> throw Refusals.conflict("lock_refuses", "The lock does not open");
             case Remote.Unreachable() ->
                 throw new ProblemException(new Problem(
-                        503, "lock_unreachable", "The lock cannot be reached; use the code", null, List.of(), RETRY));
+                        503, "lock_unreachable", "The lock provider is unavailable; use the access code", null,
+                                List.of(), RETRY));
         };
     }
 
@@ -163,7 +166,7 @@ class AccessController implements AccessApi {
             case Answer.Open(var booking) ->
                 ResponseEntity.ok(new OpeningJson(
                         booking.id(), WireValues.time(booking.span().end())));
-            case Answer.Wrong() -> throw Refusals.rule("code_wrong", "The code does not open this now", "code");
+            case Answer.Wrong() -> throw Refusals.rule("code_wrong", "The code is not currently valid here", "code");
             case Answer.Locked(Instant until) -> throw Refusals.doorLocked(until, clock.instant());
         };
     }

@@ -48,21 +48,23 @@ final class BookingProblems {
             case BookingRefusal.Unfair(var why) -> refused(why);
             case PaymentRefusal why ->
                 switch (why) {
-                    case PAYMENT_REQUIRED -> Refusals.rule("payment_required", "It costs something", "payment");
+                    case PAYMENT_REQUIRED -> Refusals.rule(
+                            "payment_required", "The booking requires a payment", "payment");
                     case PAYMENT_METHOD_NOT_OFFERED ->
-                        Refusals.rule("payment_method_not_offered", "Not to be paid like that", "payment.method");
+                        Refusals.rule(
+                                "payment_method_not_offered", "The payment method is not available", "payment.method");
                 };
             case BookingRefusal.TermsChanged(var kept) -> termsChanged(kept);
             case BookingRefusal.CostsMore(var more) -> costsMore(more);
             case UnitRefusal why ->
                 switch (why) {
-                    case UNIT_IS_OUT -> Refusals.conflict("unit_is_out", "Somebody still has it", "units");
-                    case UNIT_NEEDED -> Refusals.conflict("unit_needed", "Another booking needs it", "units");
+                    case UNIT_IS_OUT -> Refusals.conflict("unit_is_out", "The unit has not been returned yet", "units");
+                    case UNIT_NEEDED -> Refusals.conflict("unit_needed", "Another booking needs the unit", "units");
                 };
             case DeedRefusal why ->
                 switch (why) {
                     case HAPPENED_AT_INVALID ->
-                        Refusals.rule("happened_at_invalid", "It cannot have happened then", "happenedAt");
+                        Refusals.rule("happened_at_invalid", "The reported time is not valid", "happenedAt");
                 };
             case BookingRefusal.UnitUnknown(int place) ->
                 Refusals.rule("unit_unknown", "It is not of this booking", "units[" + place + "]");
@@ -74,12 +76,12 @@ final class BookingProblems {
                 WireValues.word(why),
                 switch (why) {
                     case BOOKING_ENDED -> "It has ended";
-                    case BOOKING_BEGUN -> "It has begun already";
+                    case BOOKING_BEGUN -> "The booking has already started";
                     case BOOKING_NOT_BEGUN -> "It has not begun";
-                    case BOOKING_NOT_CONFIRMED -> "It is not confirmed";
+                    case BOOKING_NOT_CONFIRMED -> "The booking is not confirmed";
                     case BOOKING_NOT_REQUESTED -> "It does not wait for approval";
-                    case PRICE_DIFFERS -> "It is paid for, and would cost another amount";
-                    case NOT_CHANGEABLE -> "It has begun or ended";
+                    case PRICE_DIFFERS -> "The booking is paid and its price would change";
+                    case NOT_CHANGEABLE -> "The booking has started or ended";
                     case TOO_EARLY -> "It is too early";
                 });
     }
@@ -88,7 +90,7 @@ final class BookingProblems {
     private static ProblemException costsMore(Money more) {
         return new ProblemException(Problem.conflict(
                 "price_differs",
-                "It costs more",
+                "The change increases the price",
                 new FieldProblem("payment", "price_differs", null),
                 new FieldProblem("costsAtMost", "costs_now", String.valueOf(more.amount()))));
     }
@@ -97,7 +99,7 @@ final class BookingProblems {
     private static ProblemException termsChanged(Money kept) {
         return new ProblemException(Problem.conflict(
                 "terms_changed",
-                "More would be kept",
+                "The cancellation fee has increased",
                 new FieldProblem("keptAtMost", "terms_changed", null),
                 new FieldProblem("keptAtMost", "kept_now", String.valueOf(kept.amount()))));
     }
@@ -109,12 +111,14 @@ final class BookingProblems {
         return switch (why) {
             case RESOURCE_UNKNOWN ->
                 Refusals.rule("resource_unknown", "There is no such thing here", field + "resourceId");
-            case RESOURCE_TWICE -> Refusals.rule("resource_twice", "It stands there twice", field + "resourceId");
+            case RESOURCE_TWICE -> Refusals.rule(
+                    "resource_twice", "The resource is listed twice", field + "resourceId");
             case RESOURCE_RETIRED ->
-                Refusals.rule("resource_retired", "It is not booked any more", field + "resourceId");
+                Refusals.rule("resource_retired", "The resource is retired", field + "resourceId");
             case QUANTITY_TOO_LARGE -> Refusals.rule("quantity_too_large", "There are not so many", field + "quantity");
             case TOO_MANY_PEOPLE -> Refusals.rule("too_many_people", "It does not hold so many", "people");
-            case GROUP_REQUIRED -> Refusals.rule("group_required", "For certain residents only", field + "resourceId");
+            case GROUP_REQUIRED -> Refusals.rule(
+                    "group_required", "The resource is restricted to certain groups", field + "resourceId");
         };
     }
 
@@ -122,11 +126,11 @@ final class BookingProblems {
         return Refusals.rule(
                 WireValues.word(why),
                 switch (why) {
-                    case TOO_SHORT -> "Shorter than may be";
-                    case TOO_LONG -> "Longer than may be";
-                    case NOT_ON_A_STEP -> "Not on a step";
-                    case TOO_SOON -> "Too soon";
-                    case TOO_FAR_AHEAD -> "Too far ahead";
+                    case TOO_SHORT -> "The booking is too short";
+                    case TOO_LONG -> "The booking is too long";
+                    case NOT_ON_A_STEP -> "The time is not aligned to the booking step";
+                    case TOO_SOON -> "The booking starts too soon";
+                    case TOO_FAR_AHEAD -> "The booking starts too far ahead";
                     case CLOSED -> "Closed at that time";
                     case BLACKED_OUT -> "Not to be had at that time";
                 },
@@ -142,9 +146,9 @@ final class BookingProblems {
         return new ProblemException(Problem.unprocessable(
                 code,
                 switch (why.rule()) {
-                    case WEEKLY_LIMIT_REACHED -> "As many as may be in that week";
-                    case COOLING_DOWN -> "After bookings to which you did not come, you have to wait";
-                    case KEPT_FOR_A_GROUP -> "What is left of that day is kept for others";
+                    case WEEKLY_LIMIT_REACHED -> "The weekly booking limit is reached";
+                    case COOLING_DOWN -> "Booking is suspended after no-shows";
+                    case KEPT_FOR_A_GROUP -> "The rest of that day is reserved for a group";
                 },
                 new FieldProblem("start", code, null),
                 new FieldProblem("start", "lifts_at", why.liftsAt().toString())));
@@ -156,6 +160,7 @@ final class BookingProblems {
         fields.add(new FieldProblem("start", "taken", null));
         next.forEach(span -> fields.add(new FieldProblem("start", "next_free", span.start() + "/" + span.end())));
         return new ProblemException(
-                Problem.conflict("taken", "Somebody has it at that time", fields.toArray(FieldProblem[]::new)));
+                Problem.conflict(
+                        "taken", "The resource is already booked at that time", fields.toArray(FieldProblem[]::new)));
     }
 }

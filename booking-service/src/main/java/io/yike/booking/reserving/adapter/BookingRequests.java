@@ -30,14 +30,14 @@ final class BookingRequests {
         if (!forThemselves && !caller.has(Role.KEEPER) && !caller.has(Role.AGENT)) {
             throw named == null
                     ? residentRequired()
-                    : Refusals.rule("resident_not_yours", "You book for yourself", "residentId");
+                    : Refusals.rule("resident_not_yours", "Residents can book only for themselves", "residentId");
         }
         if (named == null && own.size() != 1) {
             throw residentRequired();
         }
         var consent = wanted.getConsent();
         if (!forThemselves && consent == null) {
-            throw Refusals.rule("consent_required", "The consent is missing", "consent");
+            throw Refusals.rule("consent_required", "The resident's consent is missing", "consent");
         }
         Predicate<UUID> mayBookAt =
                 forThemselves || caller.has(Role.AGENT) ? _ -> true : facilityId -> Refusals.keeps(caller, facilityId);
@@ -60,12 +60,12 @@ final class BookingRequests {
     }
 
     private static ProblemException residentRequired() {
-        return Refusals.rule("resident_required", "It is not clear for whom", "residentId");
+        return Refusals.rule("resident_required", "The resident must be specified", "residentId");
     }
 
     static Span span(OffsetDateTime start, OffsetDateTime end) {
         return Span.find(WireValues.instant("start", start), WireValues.instant("end", end))
-                .orElseThrow(() -> Refusals.rule("end_before_start", "It ends before it begins", "end"));
+                .orElseThrow(() -> Refusals.rule("end_before_start", "The blackout ends before it starts", "end"));
     }
 
     /// Ids of the parties of this kind, if the caller has the role that goes with it.

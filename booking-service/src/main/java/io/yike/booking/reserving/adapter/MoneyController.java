@@ -85,11 +85,12 @@ class MoneyController implements MoneyApi {
 
     private static ProblemException refused(DepositRefusal why) {
         return switch (why) {
-            case BOOKING_NOT_OVER -> Refusals.conflict("booking_not_over", "It is not over");
-            case DEPOSIT_NOT_HELD -> Refusals.conflict("deposit_not_held", "There is none, or it is settled");
-            case KEEP_TOO_LARGE -> Refusals.rule("keep_too_large", "More than is held", "keep");
+            case BOOKING_NOT_OVER -> Refusals.conflict("booking_not_over", "The booking is not over");
+            case DEPOSIT_NOT_HELD -> Refusals.conflict(
+                    "deposit_not_held", "The deposit does not exist or is already settled");
+            case KEEP_TOO_LARGE -> Refusals.rule("keep_too_large", "The amount exceeds the deposit", "keep");
             case DAMAGE_UNKNOWN ->
-                Refusals.rule("damage_unknown", "A part is kept for a damage of this booking", "damageId");
+                Refusals.rule("damage_unknown", "A damage report of this booking is required", "damageId");
         };
     }
 

@@ -68,9 +68,9 @@ class SeriesController implements SeriesApi {
                     throw Refusals.rule(
                             WireValues.word(why),
                             switch (why) {
-                                case RECURRENCE_NOT_UNDERSTOOD -> "The rule is not understood";
-                                case RECURRENCE_WITHOUT_END -> "The rule has no end";
-                                case RECURRENCE_TOO_LONG -> "The rule has too many times";
+                                case RECURRENCE_NOT_UNDERSTOOD -> "The recurrence rule is not supported";
+                                case RECURRENCE_WITHOUT_END -> "The recurrence rule has no end";
+                                case RECURRENCE_TOO_LONG -> "The recurrence rule has too many occurrences";
                             },
                             "recurrence");
             };

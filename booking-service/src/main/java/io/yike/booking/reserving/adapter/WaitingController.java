@@ -67,7 +67,7 @@ class WaitingController implements WaitingApi {
                     .orElseThrow(() -> Refusals.rule("resource_unknown", "There is no such thing here", "resourceId"));
             Span span = Span.find(
                             WireValues.instant("start", wanted.getStart()), WireValues.instant("end", wanted.getEnd()))
-                    .orElseThrow(() -> Refusals.rule("end_before_start", "It ends before it begins", "end"));
+                    .orElseThrow(() -> Refusals.rule("end_before_start", "The blackout ends before it starts", "end"));
             return switch (waitInLine.join(
                     facilities.find(resource.facilityId()).orElseThrow(),
                     resource,
@@ -78,7 +78,8 @@ class WaitingController implements WaitingApi {
                     ResponseEntity.created(URI.create("/v1/waiting-list/" + waiting.id()))
                             .body(wire(waiting));
                 case Joining.Already() ->
-                    throw Refusals.conflict("waiting_already", "You wait for that already", "resourceId");
+                    throw Refusals.conflict(
+                            "waiting_already", "The resident is already on the waiting list", "resourceId");
                 case Joining.Never(var why) -> throw BookingProblems.refused(why, "");
                 case Joining.BadTime(var why) -> throw BookingProblems.refused(why);
             };
@@ -105,7 +106,7 @@ class WaitingController implements WaitingApi {
                 .orElseThrow(Refusals::notFound);
         return ResponseEntity.ok(wire(waitInLine
                 .leave(waiting.id())
-                .orElseThrow(() -> Refusals.conflict("not_waiting", "It has been offered, or you have left"))));
+                .orElseThrow(() -> Refusals.conflict("not_waiting", "The entry is no longer waiting"))));
     }
 
     private UUID resident(@Nullable UUID named) {

@@ -30,7 +30,7 @@ class CellMessages {
                 CellHoldRequested::holdId,
                 event -> switch (holdCell.forOrder(wish(event.data()))) {
                     case HoldCell.Granted _, HoldCell.NotGranted _ -> EventOutcome.applied();
-                    case HoldCell.Known() -> EventOutcome.ignored("the hold is known already");
+                    case HoldCell.Known() -> EventOutcome.ignored("the hold already exists");
                 });
     }
 
@@ -55,17 +55,17 @@ class CellMessages {
                 CellReleaseRequested.class,
                 CellReleaseRequested::holdId,
                 event -> holds.isRefused(event.data().holdId())
-                        ? EventOutcome.ignored("it was refused")
+                        ? EventOutcome.ignored("the hold was refused")
                         : released(changeCellHold.release(event.data().holdId())));
     }
 
     private static EventOutcome released(Optional<CellDecision> decision) {
         return decision.map(made -> switch (made) {
                     case CellDecision.Changed _ -> EventOutcome.applied();
-                    case CellDecision.Ignored _ -> EventOutcome.ignored("released before");
-                    case CellDecision.Denied() -> EventOutcome.ignored("something lies in it, or it is over");
+                    case CellDecision.Ignored _ -> EventOutcome.ignored("the hold was already released");
+                    case CellDecision.Denied() -> EventOutcome.ignored("the cell is occupied, or the hold has ended");
                 })
-                .orElseGet(() -> EventOutcome.early("the request has not come yet"));
+                .orElseGet(() -> EventOutcome.early("the hold request has not arrived yet"));
     }
 
     @Bean

@@ -121,7 +121,7 @@ class CellsController implements CellsApi {
                                         wanted.getOfflineCode())
                                 .map(CellsController::wire)
                                 .orElseThrow(() -> Refusals.conflict(
-                                        "cell_label_taken", "Another cell has this on its door", "label"))));
+                                        "cell_label_taken", "Another cell has this label", "label"))));
     }
 
     private void requireFacility(UUID facilityId) {
@@ -169,7 +169,8 @@ class CellsController implements CellsApi {
                 CellOpeningJson.class,
                 () -> switch (openCell.byCode(facilityId, cellId, opening.getCode())) {
                     case Answer.Open(var hold, var use) -> ResponseEntity.ok(opening(hold, use));
-                    case Answer.Wrong() -> throw Refusals.rule("code_wrong", "The code does not open this now", "code");
+                    case Answer.Wrong() -> throw Refusals.rule(
+                            "code_wrong", "The code is not currently valid here", "code");
                 });
     }
 
@@ -177,7 +178,7 @@ class CellsController implements CellsApi {
         return label == null
                 ? null
                 : cells.find(facilityId, label)
-                        .orElseThrow(() -> Refusals.rule("cell_unknown", "No cell here has this on its door", "cell"))
+                        .orElseThrow(() -> Refusals.rule("cell_unknown", "No cell has this label", "cell"))
                         .id();
     }
 
@@ -222,7 +223,7 @@ class CellsController implements CellsApi {
                 ResponseEntity.created(URI.create("/v1/cell-holds/" + hold.id()))
                         .body(wire(hold));
             case HoldCell.NotGranted refused -> throw refused(refused);
-            case HoldCell.Known() -> throw new IllegalStateException("a parcel's hold is new");
+            case HoldCell.Known() -> throw new IllegalStateException("a parcel's hold must be new");
         };
     }
 
@@ -230,12 +231,12 @@ class CellsController implements CellsApi {
         Set<UUID> fleets = CellSight.fleets(caller);
         if (named != null) {
             if (!fleets.contains(named)) {
-                throw Refusals.rule("fleet_unknown", "Not a fleet of yours", "fleetId");
+                throw Refusals.rule("fleet_unknown", "The caller does not act for this fleet", "fleetId");
             }
             return named;
         }
         if (fleets.size() != 1) {
-            throw Refusals.rule("fleet_required", "Which of your fleets", "fleetId");
+            throw Refusals.rule("fleet_required", "The fleet must be specified", "fleetId");
         }
         return fleets.iterator().next();
     }
@@ -310,7 +311,7 @@ class CellsController implements CellsApi {
                 throw new ProblemException(new Problem(
                         503,
                         "lock_unreachable",
-                        "The lock cannot be reached; use what it knows by itself",
+                        "The lock provider is unavailable; use the offline code",
                         null,
                         List.of(),
                         RETRY));
@@ -326,13 +327,14 @@ class CellsController implements CellsApi {
         var seen = sight.emptied(holdId);
         boolean isBeingTakenOut = seen.state() instanceof CellHoldState.Leaving;
         if (!isBeingTakenOut && !sight.isBrought(seen)) {
-            throw Refusals.conflict("cell_not_held", "Nothing was taken out of it just now");
+            throw Refusals.conflict("cell_not_held", "The cell was not just emptied");
         }
         return switch ((isBeingTakenOut ? changeCellHold.empty(holdId) : changeCellHold.release(holdId))
                 .orElseThrow(Refusals::notFound)) {
             case CellDecision.Changed(var hold, var _) -> ResponseEntity.ok(wire(hold));
             case CellDecision.Ignored(var hold) -> ResponseEntity.ok(wire(hold));
-            case CellDecision.Denied() -> throw Refusals.conflict("cell_not_held", "It does not wait for anything");
+            case CellDecision.Denied() -> throw Refusals.conflict(
+                    "cell_not_held", "The cell is not awaiting a deposit");
         };
     }
 
@@ -341,8 +343,9 @@ class CellsController implements CellsApi {
         sight.own(holdId);
         return switch (changeCellHold.addCollector(holdId, residentId)) {
             case DONE -> ResponseEntity.ok(wire(holds.find(holdId).orElseThrow(Refusals::notFound)));
-            case TOO_MANY -> throw Refusals.conflict("too_many_collectors", "Ten at most", "residentId");
-            case ENDED -> throw Refusals.conflict("cell_hold_ended", "It is over");
+            case TOO_MANY -> throw Refusals.conflict(
+                    "too_many_collectors", "At most ten collectors are allowed", "residentId");
+            case ENDED -> throw Refusals.conflict("cell_hold_ended", "The hold has ended");
         };
     }
 

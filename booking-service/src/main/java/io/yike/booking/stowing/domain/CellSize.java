@@ -21,7 +21,7 @@ public enum CellSize {
             case 1 -> SMALL;
             case 2 -> MEDIUM;
             case 3 -> LARGE;
-            default -> throw new IllegalArgumentException("No size of a cell: " + rank);
+            default -> throw new IllegalArgumentException("Unknown cell size: " + rank);
         };
     }
 }

@@ -104,9 +104,9 @@ class AvailabilityController implements AvailabilityApi {
 
     private static Span span(OffsetDateTime from, OffsetDateTime until, Duration longest) {
         Span within = Span.find(WireValues.instant("from", from), WireValues.instant("until", until))
-                .orElseThrow(() -> Refusals.rule("range_empty", "The span ends before it begins", "until"));
+                .orElseThrow(() -> Refusals.rule("range_empty", "The time range ends before it starts", "until"));
         if (within.length().compareTo(longest) > 0) {
-            throw Refusals.rule("range_too_large", "The span is too long", "until");
+            throw Refusals.rule("range_too_large", "The time range is too long", "until");
         }
         return within;
     }

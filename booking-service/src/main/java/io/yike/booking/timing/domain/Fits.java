@@ -46,7 +46,7 @@ final class Fits {
                 return open.end().isBefore(free.end()) ? open.end() : free.end();
             }
         }
-        throw new IllegalStateException("What begins in it ends in it");
+        throw new IllegalStateException("A booking must end in the range in which it starts");
     }
 
     /// The first booking, and of those the shortest, that fits into a span that is free.

@@ -118,7 +118,7 @@ public record Recurrence(
             for (String day : list.split(",", -1)) {
                 int place = DAYS.indexOf(day);
                 if (place < 0) {
-                    throw new IllegalArgumentException("no day");
+                    throw new IllegalArgumentException("unknown weekday");
                 }
                 days.add(DayOfWeek.of(place + 1));
             }
