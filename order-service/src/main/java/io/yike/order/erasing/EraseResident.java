@@ -12,12 +12,13 @@ import java.util.UUID;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Forgets a resident: here at once, and everywhere else by an event of the same transaction. While something is under
-/// way for which they must be known, anywhere, the wish waits, and a deadline looks again.
+/// Erases a resident's data: immediately in this service, and in the others through an event written in the
+/// same transaction. While an activity in any service still needs the data, the request waits and a
+/// deadline triggers the next check.
 @Component
 public class EraseResident {
 
-    /// How often it is looked again whether a wish can be granted.
+    /// How often a waiting erasure is checked again.
     static final Duration LOOKS_EVERY = Duration.ofMinutes(1);
 
     private final Erasures erasures;
@@ -34,12 +35,13 @@ public class EraseResident {
         this.clock = clock;
     }
 
-    /// What other services have under way for the resident. To be asked before [#erase], outside of any transaction.
+    /// Returns the resident's open activities in other services. Call it before [#erase], outside any
+    /// transaction.
     public List<UnderWay> underWayElsewhere(UUID residentId) {
         return neighbours.underWay(residentId);
     }
 
-    /// Takes the wish. Who has one that waits keeps that one.
+    /// Records an erasure request, or returns the resident's existing request if one is waiting.
     @Transactional
     public Erasure erase(UUID residentId, List<UnderWay> elsewhere) {
         erasures.lock(residentId);
@@ -48,7 +50,7 @@ public class EraseResident {
         return carryOn(wish, elsewhere);
     }
 
-    /// Begins what has waited, if nothing is under way any more.
+    /// Starts a waiting erasure if no activity blocks it any more.
     @Transactional
     void lookAgain(UUID erasureId, UUID residentId, List<UnderWay> elsewhere) {
         erasures.lock(residentId);

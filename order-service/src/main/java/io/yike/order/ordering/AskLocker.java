@@ -10,7 +10,8 @@ import java.time.Instant;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Asks for a locker cell, and gives up what is not needed. In the caller's transaction, in which the order is locked.
+/// Requests locker cells and releases those that are no longer needed. Runs in the caller's transaction,
+/// which must hold the lock on the order.
 @Component
 class AskLocker {
 
@@ -26,7 +27,7 @@ class AskLocker {
         this.waits = settings.waits();
     }
 
-    /// A store has accepted: there will be a bag, and it is known by when.
+    /// Requests a cell once a store has accepted, because only then is the delivery time known.
     void ask(Order order, Instant at) {
         drops.find(order.id())
                 .filter(drop -> drop.state() instanceof State.Wanted)
@@ -45,8 +46,8 @@ class AskLocker {
         deadlines.set(OrderDeadline.LOCKER.kind(), order.id().toString(), at.plus(waits.locker()));
     }
 
-    /// The order has ended: what is held for it and empty is free again. With the bag still on its way the cell
-    /// is kept, so that the courier can end the delivery there.
+    /// Releases the empty cell of an order that has ended. If the bag is still in transit, the cell is kept
+    /// so that the courier can end the delivery there.
     void ended(Order order, Instant at) {
         drops.find(order.id()).ifPresent(drop -> {
             if (drop.state() instanceof State.Held && order.delivery().bagIsOut()) {

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Where the orders live.
+/// Stores orders with their timeline and outbox events in one transaction.
 @Repository
 public class Orders {
 
@@ -97,7 +97,7 @@ public class Orders {
         this.meters = meters;
     }
 
-    /// Writes a new order with its lines, who it is for and what happened, all in the running transaction.
+    /// Inserts a new order with its lines, contacts and events, all in the current transaction.
     public Order add(Order order, Contacts contacts, List<OrderEvent> events) {
         return write(
                 order,
@@ -109,7 +109,7 @@ public class Orders {
                         .update());
     }
 
-    /// Writes the order, its timeline and what others are told, all in the running transaction.
+    /// Saves the order, its timeline and its outbox events, all in the current transaction.
     public Order save(Order order, List<OrderEvent> events) {
         return write(
                 order,
@@ -186,7 +186,7 @@ public class Orders {
                 .optional();
     }
 
-    /// Locks the order until the transaction ends, for whoever needs nothing of it yet.
+    /// Locks the order until the transaction ends, without loading it.
     void lock(UUID id) {
         jdbc.sql("select id from orders where id = :id for update")
                 .param("id", id)
@@ -202,7 +202,8 @@ public class Orders {
                 .single();
     }
 
-    /// Newest first. Who sees everybody's sees those of tests only when asking for their platform.
+    /// Lists orders, newest first. A caller who can see all orders gets test orders only when filtering by
+    /// their platform.
     public List<Order> list(OrderFilter filter, int limit) {
         Owners owners = filter.visibleTo();
         Cursor after = filter.after();
@@ -250,7 +251,7 @@ public class Orders {
                 .list();
     }
 
-    /// Forgets who receives the order, who pays and where it went; the order stays.
+    /// Erases the recipient, the payer and the exact destination; the order itself remains.
     public void eraseContacts(UUID id) {
         jdbc.sql("""
                 update order_contact
@@ -261,7 +262,8 @@ public class Orders {
         jdbc.sql("update refund_claim set note = null, photo_ids = '{}' where order_id = :id")
                 .param("id", id)
                 .update();
-        // Two decimals of a degree are about a kilometre: enough for the city's map, too little for a door.
+        // Two decimal places of a degree are about a kilometre: enough for city maps, too coarse for an
+        // address.
         jdbc.sql("""
                 update orders set latitude = round(latitude::numeric, 2), longitude = round(longitude::numeric, 2)
                 where id = :id
@@ -280,7 +282,7 @@ public class Orders {
         return contacts(Set.of(id)).values().iterator().next();
     }
 
-    /// Of each of these orders.
+    /// Returns the contacts of each of these orders.
     public Map<UUID, Contacts> contacts(Collection<UUID> ids) {
         return jdbc
                 .sql("select * from order_contact where order_id = any(:ids)")
@@ -300,9 +302,9 @@ public class Orders {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// Who receives an order, as somebody may correct it.
+    /// The recipient details of an order, which the buyer can correct.
     ///
-    /// @param version counts the corrections
+    /// @param version incremented by each correction
     public record HandOver(Contacts contacts, long version) {}
 
     public HandOver handOver(UUID id) {
@@ -328,7 +330,7 @@ public class Orders {
                 .update();
     }
 
-    /// Records that somebody looked at who receives these orders.
+    /// Audit-logs a read of the recipient details of these orders.
     public void contactsRead(Collection<UUID> ids, String reader, Instant at) {
         jdbc.sql("""
                 insert into recipient_reading (order_id, reader, read_at)
@@ -429,7 +431,7 @@ public class Orders {
         }
     }
 
-    /// What changes of an order.
+    /// Returns the values of the columns that change during an order's lifecycle.
     private static Map<String, @Nullable Object> changing(Order order, List<OrderEvent> events) {
         Map<String, @Nullable Object> columns = new HashMap<>();
         columns.put("orderId", order.id());
@@ -446,7 +448,7 @@ public class Orders {
         return columns;
     }
 
-    /// What stays as it was placed.
+    /// Returns the values of the columns that are fixed when the order is placed.
     private static Map<String, @Nullable Object> lasting(Order order) {
         Coordinate destination = order.destination();
         Window window = order.window();

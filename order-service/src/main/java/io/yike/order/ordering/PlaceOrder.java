@@ -35,8 +35,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Places an order: commits it with its payment on the way. Nothing outside is asked here, so an order that was
-/// answered with 201 exists, whatever dies afterwards.
+/// Places an order by committing it with its payment pending. No external system is called here, so an
+/// order that got a 201 response exists even if a process crashes afterwards.
 @Component
 public class PlaceOrder {
 
@@ -161,12 +161,12 @@ public class PlaceOrder {
                 payment == null ? authorised(saved, now) : saved, draft.contacts(), payment, locker, takeBack);
     }
 
-    /// No provider is asked for the money of a test.
+    /// Test orders use the sandbox instead of the payment provider.
     private static PaymentMethod paidBy(Order order) {
         return order.isTest() && order.payBy() == PaymentMethod.PROVIDER ? PaymentMethod.SANDBOX : order.payBy();
     }
 
-    /// Nobody has to be asked whether nothing will be paid.
+    /// Authorises a free order immediately, because there is no payment to request.
     private Order authorised(Order free, Instant now) {
         return changeOrder
                                 .change(free.id(), order -> order.authorise(now, order.routeUntil(routing)))
@@ -210,7 +210,8 @@ public class PlaceOrder {
                         .filter(quote -> quote.askedBy().equals(draft.buyer().party()));
     }
 
-    /// Money at the door needs none, and credit is whose the order is; the row says so in a word.
+    /// Returns the token to store: the buyer's id for credit, or a placeholder for payment at the door,
+    /// which needs no token.
     private static String token(OrderDraft draft) {
         if (draft.payBy() == PaymentMethod.CREDIT) {
             return draft.buyer().id().toString();

@@ -20,7 +20,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// What booking-service says about the cell of an order, or does not say in time. Runs in the caller's transaction.
+/// Applies booking-service's responses about an order's locker cell, and their timeouts. Runs in the
+/// caller's transaction.
 @Component
 public class RecordLocker {
 
@@ -49,7 +50,8 @@ public class RecordLocker {
         this.clock = clock;
     }
 
-    /// A cell is held: the bag goes there. One that nobody waits for any more was given up when that was decided.
+    /// Redirects the bag to the granted cell. A hold that is no longer wanted needs no action: it was
+    /// released when the order stopped waiting for it.
     public Optional<Decision> granted(UUID orderId, Cell cell) {
         return onWaited(orderId, cell.holdId(), (order, drop) -> {
             drops.save(drop.held(cell));
@@ -57,10 +59,10 @@ public class RecordLocker {
         });
     }
 
-    /// No cell: another locker is asked, or the buyer which it shall be, or it goes to the door.
+    /// Handles a refused hold: tries another locker, lets the buyer choose one, or delivers to the door.
     ///
-    /// @param facilityId the one that had no cell
-    /// @param alternatives other lockers that had one, the nearest first
+    /// @param facilityId the locker that had no free cell
+    /// @param alternatives other lockers with a free cell, nearest first
     public Optional<Decision> refused(
             UUID orderId, UUID holdId, UUID facilityId, String reason, List<Alternative> alternatives) {
         return onWaited(orderId, holdId, (order, drop) -> switch (drop.next(alternatives)) {
@@ -89,20 +91,20 @@ public class RecordLocker {
                 .orElseThrow();
     }
 
-    /// What the buyer answers to the question which locker it shall be.
+    /// The result of the buyer's locker choice.
     public sealed interface Choosing {
         record Chosen() implements Choosing {}
 
-        /// Nothing is asked, or no longer.
+        /// No locker choice is pending.
         record NotAsked() implements Choosing {}
 
-        /// The locker is none of those that were named.
+        /// The locker is not one of the alternatives.
         record NotOffered() implements Choosing {}
     }
 
-    /// The buyer chooses.
+    /// Applies the buyer's choice.
     ///
-    /// @param facilityId null for the door
+    /// @param facilityId the chosen locker, or null for the door
     public Choosing choose(UUID orderId, @Nullable UUID facilityId) {
         Order order = orders.findLocked(orderId).orElseThrow();
         Optional<LockerDrop> drop = drops.find(orderId);
@@ -124,7 +126,7 @@ public class RecordLocker {
         return new Choosing.Chosen();
     }
 
-    /// The buyer has not answered in time.
+    /// Handles a buyer who did not choose in time.
     void noChoice(UUID orderId) {
         onDrop(
                 orderId,
@@ -138,7 +140,7 @@ public class RecordLocker {
         return redirect(order, null, reason);
     }
 
-    /// booking-service has not answered in time. What it may still grant is given up.
+    /// Handles a timeout of booking-service, and releases any hold that it may still grant.
     void noAnswer(UUID orderId, Instant now) {
         onDrop(orderId, (order, drop) -> {
             if (!(drop.state() instanceof State.Asked asked)) {
@@ -150,7 +152,8 @@ public class RecordLocker {
         });
     }
 
-    /// The bag lies in the cell. dispatch-service hears the same, and says that it is delivered.
+    /// Records that the bag is in the cell. dispatch-service consumes the same event and reports the
+    /// delivery.
     public Optional<Decision> stored(UUID orderId, UUID holdId) {
         return onDrop(orderId, (_, drop) -> {
             if (drop.waitsFor(holdId)) {
@@ -164,7 +167,7 @@ public class RecordLocker {
         });
     }
 
-    /// The hold is over with nothing in the cell: it goes to the door after all.
+    /// Handles a hold that ended while the cell was empty: the order is delivered to the door instead.
     public Optional<Decision> lost(UUID orderId, UUID holdId, String reason) {
         return onDrop(orderId, (order, drop) -> {
             if (drop.waitsFor(holdId)) {
@@ -188,7 +191,7 @@ public class RecordLocker {
         });
     }
 
-    /// Empty if there is no such order, or if it never wanted a locker.
+    /// Returns empty if the order does not exist or never requested a locker.
     private Optional<Decision> onDrop(UUID orderId, BiFunction<Order, LockerDrop, Decision> step) {
         return orders.findLocked(orderId).flatMap(order -> drops.find(orderId).map(drop -> step.apply(order, drop)));
     }

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Takes in what became of an order's money.
+/// Applies the outcome of a payment step to its order.
 @Component
 class RecordPayment implements PaymentOutcomes<Payment> {
 

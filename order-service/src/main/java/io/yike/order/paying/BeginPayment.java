@@ -10,9 +10,9 @@ import java.time.Instant;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Writes down, in the transaction that places the order, that its money is to be authorised. The authorising
-/// itself is a step after the commit: a provider is never asked for an order that might not exist, and a crash
-/// between the two leaves the step due.
+/// Schedules the payment authorisation in the transaction that places the order. The authorisation itself
+/// is a step that runs after the commit. The provider is therefore never called for an order that might not
+/// exist, and after a crash between the two the step is still due.
 @Component
 public class BeginPayment {
 

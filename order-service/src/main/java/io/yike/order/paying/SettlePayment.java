@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Writes down, in the transaction that ends an order, what is to be taken of its money; the rest is let go. Taking
-/// it is a step after the commit, tried until it has taken effect.
+/// Records the amount to capture in the transaction that ends an order; the rest of the hold is released.
+/// The capture is a step that runs after the commit and is retried until it takes effect.
 @Component
 public class SettlePayment {
 
@@ -24,9 +24,9 @@ public class SettlePayment {
         this.settings = settings;
     }
 
-    /// Settles at the end of an order.
+    /// Settles the payment when an order ends.
     ///
-    /// @param due what the buyer pays in the end, perhaps nothing
+    /// @param due the final amount that the buyer pays, possibly zero
     public void settle(UUID orderId, Money due, Instant now) {
         Payment payment = payments.lock(orderId);
         payments.save(payment.settle(due, now.plus(settings.waits().lateAuthorisation())), now);
@@ -35,12 +35,12 @@ public class SettlePayment {
         }
     }
 
-    /// Nobody waits for it any more.
+    /// Stops waiting for the authorisation of the order's payment.
     public void authorisationAnswered(UUID orderId) {
         deadlines.clear(GiveUpOnAuthorisation.KIND, orderId.toString());
     }
 
-    /// Money changed hands with goods that had been called off.
+    /// Records money that was collected for an order that was already cancelled.
     public void collect(UUID orderId, Money amount, Instant now) {
         payments.save(payments.lock(orderId).collect(amount), now);
     }

@@ -13,12 +13,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Writes who is owed what of an order that has ended, in the transaction that makes it known. Once per order and
-/// kind: the ledger refuses a second, different posting and ignores the same one.
+/// Posts the amounts owed for an ended order to the ledger, in the transaction that determines them. There
+/// is one posting per order and kind: the ledger ignores an identical second posting and rejects a
+/// different one.
 @Component
 public class SettleOrder {
 
-    /// What the kind of a refund's posting begins with.
+    /// The prefix of the kind of a refund posting.
     public static final String REFUND = "refund";
 
     private final Ledger ledger;
@@ -35,23 +36,23 @@ public class SettleOrder {
         post(order.orderId(), order.kind().name().toLowerCase(Locale.ROOT), Shares.of(order), order.at());
     }
 
-    /// Money was taken at the door though the order had been called off.
+    /// Posts money that was collected at the door although the order was already cancelled.
     ///
-    /// @param debt what `debtor` still owed for it, perhaps nothing
+    /// @param debt the amount that `debtor` still owed for the order, possibly zero
     public void collectedLate(
             UUID orderId, Money collected, String carrier, String debtor, Money debt, String seller, Instant at) {
         post(orderId, "late_collection", Shares.ofLateCollection(collected, carrier, debtor, debt, seller), at);
     }
 
-    /// The holder will never pay what the order was settled with.
+    /// Posts an amount that the order was settled with but that the holder will never pay.
     public void unpaid(UUID orderId, Money amount, String holder, String debtor, Instant at) {
         post(orderId, "unpaid", Shares.ofUnpaid(amount, holder, debtor), at);
     }
 
-    /// The buyer has money back.
+    /// Posts a refund to the buyer.
     ///
-    /// @param holder who held it and has given it back; null if `seller` gives it back
-    /// @param bearer at whose expense
+    /// @param holder the party that held the money and returned it; null if `seller` returns it
+    /// @param bearer the party that bears the cost
     public void refunded(
             UUID orderId,
             UUID refundId,
@@ -63,12 +64,12 @@ public class SettleOrder {
         post(orderId, refundKind(refundId), Shares.ofRefund(amount, holder, bearer, seller), at);
     }
 
-    /// An order may have several.
+    /// Includes the refund's id, because an order can have several refunds.
     private static String refundKind(UUID refundId) {
         return REFUND + "_" + refundId.toString().replace("-", "");
     }
 
-    /// Where nobody gets anything, as of an order that came to hold but a free gift, there is nothing to write.
+    /// Posts nothing if no party is owed anything, for example when only a free gift remains in the order.
     private void post(UUID orderId, String kind, List<Share> shares, Instant at) {
         if (shares.isEmpty()) {
             return;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What dispatch-service tells about the delivery of an order.
+/// Consumes dispatch-service's events about the delivery of an order.
 @Configuration(proxyBeanMethods = false)
 class DeliveryMessages {
 

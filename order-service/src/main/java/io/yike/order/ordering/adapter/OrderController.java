@@ -118,9 +118,9 @@ class OrderController implements OrdersApi {
         snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
     }
 
-    /// What an order without a quote costs is asked before the transaction begins, so that none stays
-    /// open while another service thinks. Everything else is judged within: a request that comes again is answered
-    /// as before, though its window may have passed meanwhile.
+    /// An order without a quote is priced before the transaction begins, so that no transaction stays open
+    /// during a call to another service. All other checks run inside it, so that a retried request gets its
+    /// original response even if its window has passed since.
     @Override
     public ResponseEntity<OrderJson> placeOrder(String idempotencyKey, PlaceOrderRequestJson request) {
         Caller caller = currentCaller.get();
@@ -137,7 +137,7 @@ class OrderController implements OrdersApi {
         });
     }
 
-    /// Asks what has to be asked now; what forbids the order is said when the draft is wanted.
+    /// Makes the remote calls now, but defers any refusal until the returned supplier is called.
     private Supplier<OrderDraft> draft(Caller caller, PlaceOrderRequestJson request, BasketRules.Verdict verdict) {
         try {
             Wanted wanted = Baskets.accepted(verdict);
@@ -166,8 +166,9 @@ class OrderController implements OrdersApi {
         }));
     }
 
-    /// An order and its payment stand in two tables; shown is how they stood together. That an operator or an agent
-    /// looked is written down with it, which fails while the order changes: then it is read again.
+    /// Reads an order and its payment from one snapshot, because they are in two tables. A read by an
+    /// operator or agent is audit-logged in the same transaction. That write fails if the order changes
+    /// concurrently, and the read is then retried.
     private <T> T atOneMoment(Supplier<T> reading) {
         for (int left = LOOKS; ; left--) {
             try {
@@ -293,7 +294,7 @@ class OrderController implements OrdersApi {
                         : problem);
     }
 
-    /// The buyer answers which locker it shall be; whoever asks twice under one key has chosen once.
+    /// Records the buyer's choice of locker. A retry with the same idempotency key has no further effect.
     @Override
     public ResponseEntity<OrderJson> chooseLocker(String idempotencyKey, UUID orderId, LockerAnswerJson request) {
         Caller caller = currentCaller.get();

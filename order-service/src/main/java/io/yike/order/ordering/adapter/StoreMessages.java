@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What store-service tells about the search for a store and the work in it.
+/// Consumes store-service's events about routing an order and preparing it in the store.
 @Configuration(proxyBeanMethods = false)
 class StoreMessages {
 

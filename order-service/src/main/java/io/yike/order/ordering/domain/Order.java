@@ -18,20 +18,21 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// An order and its life. Holds nobody's name, phone number or address: those are [Contacts], which only the few who
-/// need them read.
+/// An order and its lifecycle. It holds no names, phone numbers or addresses. Those are in [Contacts],
+/// which only the code that needs them reads.
 ///
-/// Every trigger is a method that says what the order makes of it in its present state; the switches have no
-/// default, so a new state must answer for each trigger before it compiles.
+/// Each trigger is a method that returns the order's decision for its current state. The switches have no
+/// default branch, so a new state does not compile until it handles every trigger.
 ///
-/// @param takenAt the store of a counter order, else null
-/// @param goodsTotal what the lines cost as ordered
+/// @param takenAt the store of a counter order, otherwise null
+/// @param goodsTotal the total of the lines as ordered
 /// @param deliveryFee as quoted; never raised afterwards
-/// @param destination where it goes, or where the resident is who fetches it; null only for counter pickups
-/// @param agreement what else was agreed
-/// @param toLocker it was to be put into a locker cell
-/// @param takesOldOnes old appliances go along
-/// @param sequence how many events have been told
+/// @param destination the delivery point, or the resident's location for a pickup; null only for counter
+///     pickups
+/// @param agreement the other agreed terms
+/// @param toLocker whether delivery to a locker cell was requested
+/// @param takesOldOnes whether the order includes a take-back of old appliances
+/// @param sequence the number of events recorded so far
 public record Order(
         UUID id,
         Kind kind,
@@ -60,18 +61,18 @@ public record Order(
         lines = List.copyOf(lines);
     }
 
-    /// What the buyer pays as things stand: as ordered, or for what the store put into the bag.
+    /// Returns the buyer's current total: as ordered, or for the goods that the store supplies.
     public Money total() {
         return goods().plus(deliveryFee);
     }
 
-    /// What the buyer pays for goods as things stand.
+    /// Returns the amount that the buyer currently pays for goods.
     public Money goods() {
         return state.findAcceptance().map(Acceptance::goodsTotal).orElse(goodsTotal);
     }
 
-    /// What the store gets for its goods. Who pays the store's prices pays the store, so that there is no difference
-    /// for anybody else to bear.
+    /// Returns the amount owed to the store for its goods. If the buyer pays store prices, the store gets
+    /// what the buyer pays, so that no other party has to bear a difference.
     public Money owedToStore(Acceptance acceptance) {
         return switch (buyer.pricedBy()) {
             case PLATFORM -> acceptance.storeTotal();
@@ -79,12 +80,13 @@ public record Order(
         };
     }
 
-    /// Until when a store is looked for: so long from placing, with a window until that ends.
+    /// Returns the routing deadline: the end of the window if there is one, otherwise `patience` after
+    /// placing.
     public Instant routeUntil(Duration patience) {
         return window == null ? placedAt.plus(patience) : window.end();
     }
 
-    /// What forbids to correct who receives it; null while it can be done.
+    /// Returns why the recipient details cannot be corrected, or null if they can.
     public @Nullable OrderRefusal correctionRefusal() {
         if (fulfilment != Fulfilment.DELIVERY) {
             return OrderRefusal.NOT_BROUGHT;
@@ -95,12 +97,12 @@ public record Order(
         return state instanceof OrderState.Ended ? OrderRefusal.ORDER_FINAL : null;
     }
 
-    /// Whether it reaches no shop, courier or payment provider.
+    /// Whether this is a test order, which reaches no real store, courier or payment provider.
     public boolean isTest() {
         return agreement.testRun() != null;
     }
 
-    /// Who answers for it when the buyer calls it off.
+    /// Returns the party at fault when the buyer cancels.
     public Fault buyersFault() {
         return switch (buyer.role()) {
             case PLATFORM -> Fault.PLATFORM;
@@ -112,8 +114,8 @@ public record Order(
         return lines.get(lineNumber - 1).item();
     }
 
-    /// The money is held, or will be paid at the door. A routed order goes on to look for a store until
-    /// `routeUntil`; a counter order has one.
+    /// Handles an authorised payment, or one that is due at the door. A routed order then searches for a
+    /// store until `routeUntil`; a counter order already has one.
     public Decision authorise(Instant at, Instant routeUntil) {
         return switch (state) {
             case OrderState.Placed() -> {
@@ -125,14 +127,14 @@ public record Order(
         };
     }
 
-    /// The payment was refused, or nothing was heard of it in time.
+    /// Handles a payment that was refused or timed out.
     public Decision refusePayment(Instant at) {
         return state instanceof OrderState.Placed
                 ? cancelled("payment_refused", buyersFault(), nothing(), Actor.SYSTEM, at)
                 : late();
     }
 
-    /// store-service asked a store.
+    /// Handles an offer that store-service made to a store.
     public Decision offer(Offer offer) {
         return switch (state) {
             case OrderState.Placed() -> new Decision.Early("not authorised yet");
@@ -148,17 +150,17 @@ public record Order(
         return changed(next, at, new OrderEvent.Offered(at, Actor.SYSTEM, next.offer()));
     }
 
-    /// A store declined. The order stays `offered`: the next store is asked, or none is left.
+    /// Handles a declined offer. The order stays `offered` until the next offer is made or routing fails.
     public Decision declineOffer(UUID offerId, UUID storeId, String reason, Fault fault, Instant at) {
         return passOn(new OrderEvent.OfferDeclined(at, Actor.store(storeId), offerId, storeId, reason, fault));
     }
 
-    /// A store stayed silent.
+    /// Handles an offer that the store did not respond to in time.
     public Decision expireOffer(UUID offerId, UUID storeId, Instant at) {
         return passOn(new OrderEvent.OfferExpired(at, Actor.SYSTEM, offerId, storeId));
     }
 
-    /// What became of an offer is told also when it is heard of after another store has accepted.
+    /// Records the outcome of an offer, even if it arrives after another store has accepted.
     private Decision passOn(OrderEvent.PassedOn event) {
         return switch (state) {
             case OrderState.Placed _, OrderState.Authorised _ -> new Decision.Early("no offer known yet");
@@ -169,9 +171,9 @@ public record Order(
         };
     }
 
-    /// A store accepted, whole or in part. store-service passes on only what the buyer permitted; should it
-    /// not, no other store can be asked any more, so the order ends unfulfilled rather than with what was not
-    /// wanted.
+    /// Handles a full or partial acceptance. store-service should forward only changes that the buyer
+    /// permitted. If it forwards others, the order can no longer be offered to another store, so it ends
+    /// unfulfilled rather than with unwanted goods.
     public Decision acceptOffer(UUID offerId, StoreAnswer answer) {
         return switch (state) {
             case OrderState.Placed _, OrderState.Authorised _ -> new Decision.Early("no offer known yet");
@@ -187,7 +189,7 @@ public record Order(
         };
     }
 
-    /// The store of a counter order says what it took from its shelves.
+    /// Handles the stock reservation that the store of a counter order reports.
     public Decision reserveAtCounter(StoreAnswer answer) {
         return switch (state) {
             case OrderState.Placed _ -> new Decision.Early("not authorised yet");
@@ -236,8 +238,8 @@ public record Order(
                 answer.changedAt());
     }
 
-    /// The store has it and found out while packing that something is missing. The latest it says counts, and the buyer
-    /// never pays more than before.
+    /// Handles a shortage that the store finds while packing. The store's latest report applies, and the
+    /// buyer never pays more than before.
     private Decision repacked(Acceptance before, StoreAnswer answer, Function<Acceptance, OrderState> in) {
         Instant changedAt = answer.changedAt();
         Instant known = before.changedAt();
@@ -273,21 +275,22 @@ public record Order(
                 new OrderState.Unfulfilled(ending, at), at, new OrderEvent.Unfulfilled(at, Actor.SYSTEM, ending));
     }
 
-    /// The store of a counter order has not said what it took: the order cannot be brought from a place nobody knows.
+    /// Handles a counter order whose store did not report its reservation in time. The order cannot be
+    /// delivered because the pickup location is unknown.
     public Decision giveUpOnCounter(Instant at) {
         return state instanceof OrderState.Taken
                 ? cancelled("store_silent", Fault.STORE, nothing(), Actor.SYSTEM, at)
                 : late();
     }
 
-    /// The store never said that it has packed, and nobody has fetched it either.
+    /// Handles an order that the store never reported as packed and that was not picked up.
     public Decision giveUpOnStore(Instant at) {
         return state instanceof OrderState.Accepted && !delivery.bagIsOut()
                 ? cancelled("store_silent", Fault.STORE, nothing(), Actor.SYSTEM, at)
                 : late();
     }
 
-    /// The store has packed it.
+    /// Handles the store's report that the order is packed.
     public Decision makeReady(UUID storeId, Instant readyAt, Instant now) {
         return switch (state) {
             case OrderState.Waiting _ -> new Decision.Early("not accepted yet");
@@ -302,7 +305,7 @@ public record Order(
         };
     }
 
-    /// The resident has shown the code at the store.
+    /// Handles a pickup after the resident has shown the code at the store.
     public Decision collect(Actor store, Instant at) {
         if (fulfilment != Fulfilment.PICKUP) {
             return new Decision.Forbidden(OrderRefusal.NOT_A_PICKUP_ORDER);
@@ -317,27 +320,27 @@ public record Order(
         };
     }
 
-    /// Until when it can be fetched: for so long after it was packed, and in any case until its window ends.
+    /// Returns the pickup deadline: `pickup` after packing, but not before the end of the window.
     public Instant collectBy(Instant readyAt, Duration pickup) {
         Instant patience = readyAt.plus(pickup);
         return window != null && window.end().isAfter(patience) ? window.end() : patience;
     }
 
-    /// Nobody fetched it in time.
+    /// Handles a pickup order that was not collected in time.
     public Decision giveUpOnResident(Instant at) {
         return state instanceof OrderState.Ready ready && fulfilment == Fulfilment.PICKUP
                 ? returned(ready.acceptance(), "not_collected", Fault.RESIDENT, at)
                 : late();
     }
 
-    /// Time to fetch it is running out.
+    /// Reminds the resident that the pickup deadline is near.
     public Decision remindOfPickup(Duration remaining, Instant at) {
         return state instanceof OrderState.Ready && fulfilment == Fulfilment.PICKUP
                 ? changed(state, at, new OrderEvent.PickupReminded(at, Actor.SYSTEM, remaining))
                 : late();
     }
 
-    /// Another code has been asked for.
+    /// Handles a request for a new pickup code.
     public Decision reissuePickupCode(OrderEvent.PickupCodeReissued event) {
         if (fulfilment != Fulfilment.PICKUP) {
             return new Decision.Forbidden(OrderRefusal.NOT_A_PICKUP_ORDER);
@@ -349,20 +352,20 @@ public record Order(
         };
     }
 
-    /// The buyer has money back. Only what was taken can be given back, and that is taken at the end.
+    /// Records a refund. Only captured money can be refunded, and capture happens when the order ends.
     public Decision refunded(Refund refund, Instant at) {
         return changed(state, at, new OrderEvent.Refunded(at, refund.requestedBy(), refund));
     }
 
-    /// Nothing was heard from dispatch-service though its own time limit has passed.
+    /// Handles the absence of any result from dispatch-service after its own time limit has passed.
     public Decision giveUpOnCourier(Instant at) {
         return state instanceof OrderState.Ready ready && fulfilment == Fulfilment.DELIVERY && !delivery.courierIsOnIt()
                 ? returned(ready.acceptance(), "no_courier", Fault.CARRIER, at)
                 : late();
     }
 
-    /// dispatch-service told a step. Steps older than the last one known stay in the timeline and change nothing
-    /// else.
+    /// Handles a delivery step from dispatch-service. A step older than the latest known one is added to
+    /// the timeline and changes nothing else.
     public Decision deliver(DeliveryStep step) {
         OrderEvent told = new OrderEvent.Delivering(step.at(), delivery.actorOf(step.what()), step);
         Order moved = delivery.knows(step) ? this : with(delivery.after(step), state, sequence, step.at());
@@ -403,7 +406,7 @@ public record Order(
         return new Decision.Changed(then.order(), events);
     }
 
-    /// The bag goes to a locker cell, or from there to the door after all; or another locker is to be chosen.
+    /// Records a redirection to a locker cell or back to the door, or a request to choose another locker.
     public Decision redirect(OrderEvent event) {
         return switch (state) {
             case OrderState.Waiting _ -> new Decision.Early("not accepted yet");
@@ -412,9 +415,9 @@ public record Order(
         };
     }
 
-    /// Somebody calls it off. Asked again for what is already cancelled, nothing more happens.
+    /// Cancels the order. Cancelling a cancelled order has no effect.
     ///
-    /// @param feeAtMost what the caller agreed to pay; null for whatever it costs
+    /// @param feeAtMost the maximum fee that the caller agreed to pay; null for no limit
     public Decision cancel(
             CancelReason reason, Fault fault, Actor actor, CancelTerms terms, @Nullable Money feeAtMost, Instant at) {
         if (state instanceof OrderState.Cancelled) {
@@ -467,7 +470,7 @@ public record Order(
         return Decision.Changed.to(with(delivery, next, sequence, at), event);
     }
 
-    /// The same order after `events` more have been told.
+    /// Returns a copy of this order with its event sequence set to `newSequence`.
     public Order toldTo(long newSequence) {
         return with(delivery, state, newSequence, updatedAt);
     }

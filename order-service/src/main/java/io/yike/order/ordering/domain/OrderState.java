@@ -8,33 +8,33 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Where an order stands. What is known only there lives there.
+/// The state of an order. Each state holds the data that exists only in that state.
 ///
-/// Two of the names told to the outside have two of these behind them: an order is `placed` before and after its
-/// payment is authorised, and `accepted` while a counter's store still says what it took from its shelves.
+/// Two public statuses each map to two states. An order is `placed` both before and after its payment is
+/// authorised. A counter order is `accepted` both before and after its store reports the reservation.
 public sealed interface OrderState {
 
-    /// No store has said yet what it puts into the bag.
+    /// No store has confirmed yet which goods it supplies.
     sealed interface Waiting extends OrderState {}
 
-    /// A store has it.
+    /// A store has accepted the order.
     sealed interface UnderWay extends OrderState {
 
         Acceptance acceptance();
     }
 
-    /// It never changes again.
+    /// A final state.
     sealed interface Ended extends OrderState {}
 
-    /// Committed; its payment is on the way.
+    /// The order is committed and its payment is pending.
     record Placed() implements Waiting {}
 
-    /// Paid for; store-service looks for a store until [#routeUntil].
+    /// The payment is authorised; store-service searches for a store until [#routeUntil].
     record Authorised(Instant routeUntil) implements Waiting {}
 
-    /// A store has been asked. On its decline or silence the next one is.
+    /// The order is offered to a store. If the store declines or times out, the next store gets an offer.
     ///
-    /// @param earlier the offers before this one, whose answers come too late
+    /// @param earlier the previous offers, whose responses are now too late
     record Offered(Offer offer, List<UUID> earlier, Instant routeUntil) implements Waiting {
         public Offered {
             earlier = List.copyOf(earlier);
@@ -52,36 +52,36 @@ public sealed interface OrderState {
         }
     }
 
-    /// Taken at a store's counter and paid for; the store has not yet said what it put into the bag.
+    /// A counter order whose payment is authorised; the store has not yet reported which goods it supplies.
     record Taken(UUID storeId, Instant takenAt) implements Waiting {}
 
-    /// A store has it and prepares.
+    /// A store has accepted the order and is preparing it.
     record Accepted(Acceptance acceptance) implements UnderWay {}
 
-    /// Packed; waits for the courier or the resident.
+    /// The order is packed and waiting for the courier or the resident.
     record Ready(Acceptance acceptance, Instant readyAt) implements UnderWay {}
 
-    /// In the recipient's hands.
+    /// The order was handed over to the recipient.
     ///
-    /// @param readyAt null if the store never said so
+    /// @param readyAt null if the store never reported the order as packed
     record Completed(Acceptance acceptance, @Nullable Instant readyAt, Money total, Instant completedAt)
             implements Ended {}
 
-    /// Called off.
+    /// The order was cancelled.
     ///
-    /// @param from what it was before
-    /// @param acceptance null if no store had it
+    /// @param from the status before the cancellation
+    /// @param acceptance null if no store had accepted the order
     record Cancelled(OrderStatus from, @Nullable Acceptance acceptance, Ending ending, Instant cancelledAt)
             implements Ended {}
 
-    /// No store could take it.
+    /// No store could fulfil the order.
     record Unfulfilled(Ending ending, Instant unfulfilledAt) implements Ended {}
 
-    /// Not handed over; the bag is back at the store or never left it.
+    /// The order was not handed over; the bag is back at the store or never left it.
     record Returned(Acceptance acceptance, @Nullable Instant readyAt, Ending ending, Instant returnedAt)
             implements Ended {}
 
-    /// The name that is told to the outside.
+    /// Returns the status that the API and events expose.
     default OrderStatus status() {
         return switch (this) {
             case Placed _, Authorised _ -> OrderStatus.PLACED;
@@ -95,7 +95,7 @@ public sealed interface OrderState {
         };
     }
 
-    /// The store that has been asked, or has it.
+    /// Returns the store that has the current offer or accepted the order.
     default Optional<UUID> findStoreId() {
         return switch (this) {
             case Offered offered -> Optional.of(offered.offer().storeId());
@@ -104,7 +104,7 @@ public sealed interface OrderState {
         };
     }
 
-    /// What the store said when it took the order.
+    /// Returns the store's acceptance.
     default Optional<Acceptance> findAcceptance() {
         return switch (this) {
             case Waiting _, Unfulfilled _ -> Optional.empty();
@@ -115,7 +115,7 @@ public sealed interface OrderState {
         };
     }
 
-    /// When it was packed.
+    /// Returns when the order was packed.
     default Optional<Instant> findReadyAt() {
         return switch (this) {
             case Waiting _, Accepted _, Cancelled _, Unfulfilled _ -> Optional.empty();
@@ -125,7 +125,7 @@ public sealed interface OrderState {
         };
     }
 
-    /// How it ended other than completed.
+    /// Returns how the order ended, unless it was completed.
     default Optional<Ending> findEnding() {
         return switch (this) {
             case Waiting _, UnderWay _, Completed _ -> Optional.empty();
@@ -135,7 +135,7 @@ public sealed interface OrderState {
         };
     }
 
-    /// When it ended.
+    /// Returns when the order ended.
     default Optional<Instant> findEndedAt() {
         return switch (this) {
             case Waiting _, UnderWay _ -> Optional.empty();
