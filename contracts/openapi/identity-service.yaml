@@ -1309,19 +1309,19 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first call with this key has not ended, status: 409, code: idempotency_key_in_progress}
+          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
       description: The key was used with a different request body (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used for another body, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused}
     Stale:
       description: The resource has changed since it was read (`precondition_failed`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:precondition_failed', title: It was edited since, status: 412, code: precondition_failed}
+          example: {type: 'urn:yike:problem:precondition_failed', title: The resource has changed since it was read, status: 412, code: precondition_failed}
     ClientRefused:
       description: >-
         `organisation_unknown`, `roles_with_redirect` (a client that logs users in has no roles of its own), `public_without_redirect`, `logout_without_login`
@@ -1349,7 +1349,7 @@ components:
             redirect_uri_refused:
               value: {type: 'urn:yike:problem:redirect_uri_refused', title: The redirect URI is not allowed, status: 422, code: redirect_uri_refused, fields: [{field: 'redirectUris[0]', code: not_allowed}]}
             redirect_uris_fixed:
-              value: {type: 'urn:yike:problem:redirect_uris_fixed', title: Whether a client logs users in is decided when it is created, status: 422, code: redirect_uris_fixed, fields: [{field: redirectUris, code: not_allowed}]}
+              value: {type: 'urn:yike:problem:redirect_uris_fixed', title: Whether a client logs users in cannot be changed after creation, status: 422, code: redirect_uris_fixed, fields: [{field: redirectUris, code: not_allowed}]}
     ClientConflict:
       description: The client is defined in the configuration and can be changed only there (`client_is_configured`).
       content:
@@ -1372,13 +1372,13 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:username_taken', title: The name is taken, status: 409, code: username_taken, fields: [{field: username, code: taken}]}
+          example: {type: 'urn:yike:problem:username_taken', title: The username is already taken, status: 409, code: username_taken, fields: [{field: username, code: taken}]}
     UsernameTaken:
       description: '`username_taken`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:username_taken', title: The name is taken, status: 409, code: username_taken, fields: [{field: username, code: taken}]}
+          example: {type: 'urn:yike:problem:username_taken', title: The username is already taken, status: 409, code: username_taken, fields: [{field: username, code: taken}]}
     OrganisationUnknown:
       description: '`organisation_unknown`, `idempotency_key_reused`.'
       content:
@@ -1432,7 +1432,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:holder_unknown', title: That is not the caller, status: 422, code: holder_unknown, fields: [{field: holder, code: unknown}]}
+          example: {type: 'urn:yike:problem:holder_unknown', title: The holder must be one of the caller's identities, status: 422, code: holder_unknown, fields: [{field: holder, code: unknown}]}
     MandateEnded:
       description: The mandate was ended, or the resident did not consent in time (`mandate_ended`).
       content:
@@ -1455,7 +1455,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             membership_exists:
-              value: {type: 'urn:yike:problem:membership_exists', title: The role was given already, status: 409, code: membership_exists}
+              value: {type: 'urn:yike:problem:membership_exists', title: The role is already assigned, status: 409, code: membership_exists}
             client_is_configured:
               value: {type: 'urn:yike:problem:client_is_configured', title: The client comes from the configuration, status: 409, code: client_is_configured}
     MembershipRefused:
@@ -1471,7 +1471,7 @@ components:
             organisation_unknown:
               value: {type: 'urn:yike:problem:organisation_unknown', title: There is no such organisation, status: 422, code: organisation_unknown, fields: [{field: party, code: unknown}]}
             too_many_parties:
-              value: {type: 'urn:yike:problem:too_many_parties', title: One client or user acts for 120 parties at most, status: 422, code: too_many_parties, fields: [{field: party, code: too_many}]}
+              value: {type: 'urn:yike:problem:too_many_parties', title: A client or user can act for at most 120 parties, status: 422, code: too_many_parties, fields: [{field: party, code: too_many}]}
             roles_with_redirect:
               value: {type: 'urn:yike:problem:roles_with_redirect', title: A client that logs users in has no roles of its own, status: 422, code: roles_with_redirect, fields: [{field: subjectId, code: not_allowed}]}
   schemas:

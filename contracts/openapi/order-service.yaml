@@ -403,7 +403,7 @@ paths:
                 order_final:
                   value: {type: 'urn:yike:problem:order_final', title: The order has ended, status: 409, code: order_final}
                 terms_changed:
-                  value: {type: 'urn:yike:problem:terms_changed', title: It costs more now, status: 409, code: terms_changed, detail: The fee is 2900 CNY in minor units, fields: [{field: feeAtMost, code: terms_changed}]}
+                  value: {type: 'urn:yike:problem:terms_changed', title: The amount exceeds the agreed maximum, status: 409, code: terms_changed, detail: The fee is 2900 CNY in minor units, fields: [{field: feeAtMost, code: terms_changed}]}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422': {$ref: '#/components/responses/ReasonRefused'}
@@ -444,7 +444,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:locker_not_asked', title: 'No locker is to be chosen, or no longer', status: 409, code: locker_not_asked}
+              example: {type: 'urn:yike:problem:locker_not_asked', title: No locker choice is pending, status: 409, code: locker_not_asked}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
@@ -452,7 +452,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:locker_not_offered', title: That locker was not among the others, status: 422, code: locker_not_offered, fields: [{field: facilityId, code: locker_not_offered}]}
+              example: {type: 'urn:yike:problem:locker_not_offered', title: The locker is not one of the alternatives, status: 422, code: locker_not_offered, fields: [{field: facilityId, code: locker_not_offered}]}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/orders/{orderId}/advance:
@@ -657,7 +657,7 @@ paths:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 wrong_code:
-                  value: {type: 'urn:yike:problem:wrong_code', title: The code is not the one of this order, status: 422, code: wrong_code, detail: 4 tries left, fields: [{field: code, code: wrong_code}]}
+                  value: {type: 'urn:yike:problem:wrong_code', title: The pickup code is wrong, status: 422, code: wrong_code, detail: 4 tries left, fields: [{field: code, code: wrong_code}]}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/orders/{orderId}/refunds:
@@ -702,9 +702,9 @@ paths:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 nothing_to_refund:
-                  value: {type: 'urn:yike:problem:nothing_to_refund', title: Nothing is left of what was taken, status: 409, code: nothing_to_refund}
+                  value: {type: 'urn:yike:problem:nothing_to_refund', title: There is nothing to refund, status: 409, code: nothing_to_refund}
                 refund_in_progress:
-                  value: {type: 'urn:yike:problem:refund_in_progress', title: Another refund has not taken effect yet, status: 409, code: refund_in_progress}
+                  value: {type: 'urn:yike:problem:refund_in_progress', title: Another refund is still pending, status: 409, code: refund_in_progress}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
@@ -714,7 +714,7 @@ paths:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 refund_too_large:
-                  value: {type: 'urn:yike:problem:refund_too_large', title: It is more than is left of what was taken, status: 422, code: refund_too_large, fields: [{field: amount.amount, code: refund_too_large}]}
+                  value: {type: 'urn:yike:problem:refund_too_large', title: The amount exceeds the refundable amount, status: 422, code: refund_too_large, fields: [{field: amount.amount, code: refund_too_large}]}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
     get:
@@ -821,7 +821,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:stale', title: It was edited meanwhile, status: 412, code: stale}
+              example: {type: 'urn:yike:problem:stale', title: The resource has changed since it was read, status: 412, code: stale}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
@@ -850,7 +850,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:not_on_the_way', title: The bag is not on its way, status: 409, code: not_on_the_way}
+              example: {type: 'urn:yike:problem:not_on_the_way', title: The order is not in transit, status: 409, code: not_on_the_way}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/orders/{orderId}/refund-claims:
@@ -890,7 +890,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:refund_claimed', title: Another claim waits for an answer, status: 409, code: refund_claimed}
+              example: {type: 'urn:yike:problem:refund_claimed', title: Another claim is awaiting a decision, status: 409, code: refund_claimed}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
@@ -967,7 +967,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:claim_decided', title: It has been decided, status: 409, code: claim_decided}
+              example: {type: 'urn:yike:problem:claim_decided', title: The claim was already decided, status: 409, code: claim_decided}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
@@ -977,7 +977,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:fault_required', title: Whoever is at fault bears it, status: 422, code: fault_required, fields: [{field: fault, code: fault_required}]}
+              example: {type: 'urn:yike:problem:fault_required', title: A granted claim must name the party at fault, status: 422, code: fault_required, fields: [{field: fault, code: fault_required}]}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/settlements/{party}/{day}:
@@ -1155,7 +1155,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:erasure_begun', title: It has begun and cannot be called off, status: 409, code: erasure_begun}
+              example: {type: 'urn:yike:problem:erasure_begun', title: The erasure has started and cannot be cancelled, status: 409, code: erasure_begun}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/residents/{residentId}/export:
@@ -1353,7 +1353,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:too_many_streams', title: Too many timelines are watched at once, status: 429, code: too_many_streams}
+          example: {type: 'urn:yike:problem:too_many_streams', title: Too many event streams are open, status: 429, code: too_many_streams}
     IdempotencyConflict:
       description: '`idempotency_key_in_progress`: a request with this key is still in progress.'
       content:
@@ -1361,7 +1361,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             idempotency_key_in_progress:
-              value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first request with this key is not answered yet, status: 409, code: idempotency_key_in_progress, fields: [{field: Idempotency-Key, code: in_progress}]}
+              value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress, fields: [{field: Idempotency-Key, code: in_progress}]}
     PlacingConflict:
       description: >-
         `terms_changed`: the total exceeds `totalAtMost`; `detail` gives the total. `idempotency_key_in_progress`: a request with this key is still in
@@ -1371,9 +1371,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             terms_changed:
-              value: {type: 'urn:yike:problem:terms_changed', title: It costs more now, status: 409, code: terms_changed, detail: The total is 2900 CNY in minor units, fields: [{field: totalAtMost, code: terms_changed}]}
+              value: {type: 'urn:yike:problem:terms_changed', title: The amount exceeds the agreed maximum, status: 409, code: terms_changed, detail: The total is 2900 CNY in minor units, fields: [{field: totalAtMost, code: terms_changed}]}
             idempotency_key_in_progress:
-              value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first request with this key is not answered yet, status: 409, code: idempotency_key_in_progress, fields: [{field: Idempotency-Key, code: in_progress}]}
+              value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress, fields: [{field: Idempotency-Key, code: in_progress}]}
     IdempotencyKeyReused:
       description: '`idempotency_key_reused`: this key was used for another request.'
       content:
@@ -1381,7 +1381,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             idempotency_key_reused:
-              value: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used for another request, status: 422, code: idempotency_key_reused, fields: [{field: Idempotency-Key, code: reused}]}
+              value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused, fields: [{field: Idempotency-Key, code: reused}]}
     BasketRefused:
       description: >-
         The basket violates a rule: `duplicate_sku`, `price_required`, `platform_only`, `discount_too_large`, `currency_mismatch`, `amount_too_large`,
@@ -1393,7 +1393,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             duplicate_sku:
-              value: {type: 'urn:yike:problem:duplicate_sku', title: An item stands on two lines, status: 422, code: duplicate_sku, fields: [{field: 'lines[1].sku', code: duplicate_sku}]}
+              value: {type: 'urn:yike:problem:duplicate_sku', title: An item appears on more than one line, status: 422, code: duplicate_sku, fields: [{field: 'lines[1].sku', code: duplicate_sku}]}
             window_in_the_past:
               value: {type: 'urn:yike:problem:window_in_the_past', title: The window has passed, status: 422, code: window_in_the_past, fields: [{field: window.end, code: window_in_the_past}]}
     OrderRefused:
@@ -1413,17 +1413,17 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             price_required:
-              value: {type: 'urn:yike:problem:price_required', title: A platform names its prices, status: 422, code: price_required, fields: [{field: 'lines[0].unitPrice', code: price_required}]}
+              value: {type: 'urn:yike:problem:price_required', title: A platform must set its prices, status: 422, code: price_required, fields: [{field: 'lines[0].unitPrice', code: price_required}]}
             price_unknown:
               value: {type: 'urn:yike:problem:price_unknown', title: No store can say what it costs, status: 422, code: price_unknown, fields: [{field: lines, code: price_unknown}]}
             quote_expired:
               value: {type: 'urn:yike:problem:quote_expired', title: The quote has expired, status: 422, code: quote_expired, fields: [{field: quoteId, code: quote_expired}]}
             locker_not_possible:
-              value: {type: 'urn:yike:problem:locker_not_possible', title: It cannot be put into a locker, status: 422, code: locker_not_possible, fields: [{field: locker, code: locker_not_possible}]}
+              value: {type: 'urn:yike:problem:locker_not_possible', title: The order cannot be delivered to a locker, status: 422, code: locker_not_possible, fields: [{field: locker, code: locker_not_possible}]}
             sandbox_not_possible:
               value: {type: 'urn:yike:problem:sandbox_not_possible', title: This cannot be a test order, status: 422, code: sandbox_not_possible, fields: [{field: sandbox, code: sandbox_not_possible}]}
             leave_at_door_not_possible:
-              value: {type: 'urn:yike:problem:leave_at_door_not_possible', title: Money is due at the door, status: 422, code: leave_at_door_not_possible, fields: [{field: unreachable, code: leave_at_door_not_possible}]}
+              value: {type: 'urn:yike:problem:leave_at_door_not_possible', title: The order cannot be left at the door, status: 422, code: leave_at_door_not_possible, fields: [{field: unreachable, code: leave_at_door_not_possible}]}
     ReasonRefused:
       description: '`reason_not_possible`: the caller cannot use this reason. `fault_not_possible`: only operators can set the fault. `currency_mismatch`: the fee limit in `feeAtMost` has another currency. `idempotency_key_reused`.'
       content:
@@ -1431,7 +1431,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             reason_not_possible:
-              value: {type: 'urn:yike:problem:reason_not_possible', title: This reason is not the caller's to give, status: 422, code: reason_not_possible, fields: [{field: reason, code: reason_not_possible}]}
+              value: {type: 'urn:yike:problem:reason_not_possible', title: The caller cannot use this cancellation reason, status: 422, code: reason_not_possible, fields: [{field: reason, code: reason_not_possible}]}
     PickupConflict:
       description: >-
         `not_a_pickup_order`; `not_accepted_yet`: no store has accepted the order; `not_ready`: the store has not packed the order; `code_locked`: five wrong
@@ -1443,7 +1443,7 @@ components:
             code_locked:
               value: {type: 'urn:yike:problem:code_locked', title: Five wrong tries have locked the code, status: 409, code: code_locked}
             not_a_pickup_order:
-              value: {type: 'urn:yike:problem:not_a_pickup_order', title: The order is brought and not fetched, status: 409, code: not_a_pickup_order}
+              value: {type: 'urn:yike:problem:not_a_pickup_order', title: "This is a delivery order, not a pickup order", status: 409, code: not_a_pickup_order}
   examples:
     PendingRefund:
       value: {refundId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b09, orderId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b03, amount: {amount: 500, currency: CNY}, reason: item_damaged, fault: store, status: pending, requestedAt: '2026-11-23T12:00:00Z'}

@@ -105,7 +105,7 @@ class ConfiguredClients implements ApplicationRunner {
     /// @param role null for a client that has only those of the people it logs in
     private void configure(List<String> names, @Nullable Role role, String secret) {
         if (secret.isBlank()) {
-            log.warn("No secret is configured for {}: left as they are", names);
+            log.warn("No secret is configured for clients {}; leaving them unchanged", names);
             return;
         }
         String hash = names.stream()

@@ -21,6 +21,7 @@ public final class Versions {
 
     public static ProblemException stale() {
         return new ProblemException(
-                new Problem(412, "precondition_failed", "It was edited since", null, List.of(), null));
+                new Problem(412,
+                        "precondition_failed", "The resource has changed since it was read", null, List.of(), null));
     }
 }

@@ -91,7 +91,7 @@ public class SignUp {
         String username = "resident-" + ids.next();
         Registration registration = createUser.create(new Authority.Operator(), username, password, displayName, null);
         if (!(registration instanceof Registration.Registered(User user))) {
-            throw new IllegalStateException("A name made of a new id is taken");
+            throw new IllegalStateException("The generated username is already taken");
         }
         memberships.add(new Membership(
                 ids.next(),

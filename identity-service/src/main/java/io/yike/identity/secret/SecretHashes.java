@@ -35,7 +35,7 @@ public class SecretHashes implements PasswordEncoder {
     @Override
     public String encode(@Nullable CharSequence chosen) {
         if (chosen == null) {
-            throw new IllegalArgumentException("Nothing to hash");
+            throw new IllegalArgumentException("The secret to hash is missing");
         }
         return CHOSEN + bcrypt.encode(shortened(chosen));
     }
@@ -75,7 +75,7 @@ public class SecretHashes implements PasswordEncoder {
             byte[] expected = HexFormat.of().parseHex(hash.substring(MADE.length()));
             return MessageDigest.isEqual(expected, sha256(presented));
         }
-        throw new IllegalStateException("A hash of no known kind");
+        throw new IllegalStateException("Unknown hash format");
     }
 
     private static String shortened(CharSequence text) {

@@ -80,7 +80,7 @@ final class AuthorizeErrors implements AuthenticationFailureHandler {
                 wrong(
                         parameter,
                         "redirect_uri_unknown",
-                        "The client has no such redirect_uri; it must be written as it was registered");
+                        "The redirect_uri must exactly match one that is registered for the client");
             case "" -> new Problem(400, "malformed_request", "The request is malformed", description, List.of(), null);
             default -> wrong(parameter, "malformed_request", "The parameter " + parameter + " is missing or wrong");
         };

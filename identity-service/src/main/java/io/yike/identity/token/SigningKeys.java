@@ -79,7 +79,7 @@ class SigningKeys implements JWKSource<SecurityContext> {
                 .filter(key -> !key.signsFrom().isAfter(now) && fitting.contains(key.jwk()))
                 .max(Comparator.comparing(Key::signsFrom))
                 .map(Key::jwk)
-                .orElseThrow(() -> new IllegalStateException("No key signs yet"));
+                .orElseThrow(() -> new IllegalStateException("No signing key is active yet"));
     }
 
     /// Makes the next key when the newest has signed long enough, and forgets those whose tokens have all expired.

@@ -112,7 +112,7 @@ final class UserAuthorizations implements OAuth2AuthorizationService {
         try {
             read = ours.decode(token);
         } catch (JwtException none) {
-            log.debug("A token is none of a client's own", none);
+            log.debug("The token is not a valid client token", none);
             return null;
         }
         String subject = read.getSubject();
@@ -135,7 +135,7 @@ final class UserAuthorizations implements OAuth2AuthorizationService {
         try {
             return find.get();
         } catch (DataRetrievalFailureException clientIsDisabled) {
-            log.debug("An authorization of a client that is disabled", clientIsDisabled);
+            log.debug("Ignoring an authorization of a disabled client", clientIsDisabled);
             return null;
         }
     }

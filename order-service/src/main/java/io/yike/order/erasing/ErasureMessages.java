@@ -96,6 +96,6 @@ class ErasureMessages {
     private EventOutcome forgotten(String service, UUID erasureId, Instant at) {
         return erasures.forgotten(erasureId, service, at)
                 ? EventOutcome.applied()
-                : EventOutcome.ignored("nobody asked for this erasure here");
+                : EventOutcome.ignored("no such erasure was requested here");
     }
 }

@@ -84,7 +84,7 @@ public class RecheckErasure implements DeadlineHandler {
             eraseResident.lookAgain(
                     erasure.id(), erasure.residentId(), eraseResident.underWayElsewhere(erasure.residentId()));
         } catch (RuntimeException broken) {
-            log.warn("It is looked again later whether erasure {} can begin", erasure.id(), broken);
+            log.warn("Checking whether erasure {} can start failed and will be retried", erasure.id(), broken);
         }
     }
 }

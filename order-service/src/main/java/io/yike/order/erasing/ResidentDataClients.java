@@ -70,7 +70,7 @@ class ResidentDataClients {
                                     service, thing.what(), thing.id().toString(), thing.until())));
                 }
             } catch (ServiceUnavailable | HttpClientErrorException noAnswer) {
-                log.warn("{} does not say what a resident has under way: {}", service, noAnswer.toString());
+                log.warn("Requesting a resident's open activities from {} failed: {}", service, noAnswer.toString());
                 all.add(UnderWay.silent(service));
             }
         }

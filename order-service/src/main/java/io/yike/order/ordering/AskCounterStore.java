@@ -85,18 +85,18 @@ class AskCounterStore implements DeadlineHandler {
             Optional<StoreAnswer> answer = stores.ask(order);
             transaction.executeWithoutResult(_ -> changeOrder.change(order.id(), current -> answered(current, answer)));
         } catch (RuntimeException broken) {
-            log.warn("The counter's store of order {} is asked again later", order.id(), broken);
+            log.warn("Querying the store of counter order {} failed and will be retried", order.id(), broken);
         }
     }
 
     private Decision answered(Order order, Optional<StoreAnswer> answer) {
         if (!(order.state() instanceof OrderState.Taken taken)) {
-            return new Decision.Ignored("the store has answered, or the order has ended");
+            return new Decision.Ignored("the store has responded, or the order has ended");
         }
         Instant now = clock.instant();
         return answer.map(order::reserveAtCounter)
                 .orElseGet(() -> now.isBefore(taken.takenAt().plus(waits.routing()))
-                        ? new Decision.Ignored("the store is asked again")
+                        ? new Decision.Ignored("the store request will be retried")
                         : order.giveUpOnCounter(now));
     }
 }

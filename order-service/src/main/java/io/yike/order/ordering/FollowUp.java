@@ -242,7 +242,7 @@ class FollowUp {
                                 OrderDeadline.PICKUP_LAST_REMINDER);
                 }
             }
-            case OrderState.Ended _ -> throw new IllegalStateException("an order ends once");
+            case OrderState.Ended _ -> throw new IllegalStateException("an order can end only once");
         }
     }
 

@@ -156,7 +156,7 @@ public class LockerDrops {
             case "held" -> new State.Held(cell(row));
             case "stored" -> new State.Stored(cell(row));
             case "at_door" -> new State.AtDoor(row.text("reason"));
-            default -> throw new SQLException("No state of a locker drop: " + word);
+            default -> throw new SQLException("Unknown locker drop state: " + word);
         };
     }
 

@@ -61,7 +61,7 @@ class OrderMeters {
             Gauge.builder("yike.orders.oldest", this, orders -> orders.oldestSeconds(word))
                     .tag("status", word)
                     .baseUnit("seconds")
-                    .description("Since the oldest order in this status was placed")
+                    .description("Age of the oldest order in this status")
                     .register(meters);
         }
         // Offered from the start: a rate of what is not there yet misses the first order.
@@ -92,7 +92,7 @@ class OrderMeters {
                 .tag("step", step)
                 .tag("fulfilment", WireValues.word(fulfilment))
                 .serviceLevelObjectives(BUCKETS)
-                .description("Since the order was placed")
+                .description("Time since the order was placed")
                 .register(meters);
     }
 

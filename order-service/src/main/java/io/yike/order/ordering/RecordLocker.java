@@ -68,7 +68,7 @@ public class RecordLocker {
         return onWaited(orderId, holdId, (order, drop) -> switch (drop.next(alternatives)) {
             case Next.Ask(UUID next) -> {
                 askLocker.ask(order, drop, next, clock.instant());
-                yield new Decision.Ignored("another locker is asked");
+                yield new Decision.Ignored("requested a cell at another locker");
             }
             case Next.LetChoose _ -> letChoose(order, drop, facilityId, alternatives);
             case Next.Door _ -> {
@@ -157,13 +157,13 @@ public class RecordLocker {
     public Optional<Decision> stored(UUID orderId, UUID holdId) {
         return onDrop(orderId, (_, drop) -> {
             if (drop.waitsFor(holdId)) {
-                return new Decision.Early("the grant has not come yet");
+                return new Decision.Early("the cell hold is not granted yet");
             }
             if (drop.state() instanceof State.Held(Cell cell) && cell.holdId().equals(holdId)) {
                 drops.save(drop.stored(cell));
                 return new Decision.Ignored("the bag is in the cell");
             }
-            return new Decision.Ignored("another cell, or none");
+            return new Decision.Ignored("the order does not hold this cell");
         });
     }
 
@@ -171,20 +171,20 @@ public class RecordLocker {
     public Optional<Decision> lost(UUID orderId, UUID holdId, String reason) {
         return onDrop(orderId, (order, drop) -> {
             if (drop.waitsFor(holdId)) {
-                return new Decision.Early("the grant has not come yet");
+                return new Decision.Early("the cell hold is not granted yet");
             }
             if (drop.state() instanceof State.Held(Cell cell) && cell.holdId().equals(holdId)) {
                 drops.save(drop.atDoor(reason));
                 return redirect(order, null, reason);
             }
-            return new Decision.Ignored("it goes elsewhere already");
+            return new Decision.Ignored("the order is already redirected");
         });
     }
 
     private Optional<Decision> onWaited(UUID orderId, UUID holdId, BiFunction<Order, LockerDrop, Decision> answer) {
         return onDrop(orderId, (order, drop) -> {
             if (!drop.waitsFor(holdId)) {
-                return new Decision.Ignored("nobody waits for it");
+                return new Decision.Ignored("the order is not waiting for this hold");
             }
             deadlines.clear(OrderDeadline.LOCKER.kind(), orderId.toString());
             return answer.apply(order, drop);

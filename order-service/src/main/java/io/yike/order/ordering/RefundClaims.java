@@ -50,7 +50,7 @@ public class RefundClaims {
     /// Writes what was decided.
     void save(RefundClaim claim) {
         switch (claim.state()) {
-            case State.Open _ -> throw new IllegalStateException("nothing was decided");
+            case State.Open _ -> throw new IllegalStateException("cannot save a claim without a decision");
             case State.Granted(UUID refundId, var at) -> save(claim.id(), "granted", refundId, null, Row.utc(at));
             case State.Declined(String answer, var at) -> save(claim.id(), "declined", null, answer, Row.utc(at));
         }

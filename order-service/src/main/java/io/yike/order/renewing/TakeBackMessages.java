@@ -29,7 +29,7 @@ class TakeBackMessages {
             };
             return takeOldBack.answered(answer.orderId(), state)
                     ? EventOutcome.applied()
-                    : EventOutcome.ignored("nothing waits for it");
+                    : EventOutcome.ignored("no take-back is waiting for this event");
         });
     }
 }

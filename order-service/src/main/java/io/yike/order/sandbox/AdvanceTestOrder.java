@@ -137,7 +137,7 @@ public class AdvanceTestOrder implements DeadlineHandler {
                         fact.data()));
         if (!(outcome instanceof EventOutcome.Applied)) {
             throw new IllegalStateException(
-                    "Test order " + order.id() + " makes nothing of " + fact.type() + ": " + outcome);
+                    "Test order " + order.id() + " did not apply event " + fact.type() + ": " + outcome);
         }
     }
 

@@ -184,7 +184,7 @@ final class SandboxSimulator {
 
     /// Round the corner of wherever it is to go.
     private Coordinate corner() {
-        Coordinate door = Objects.requireNonNull(order.destination(), "a routed order has a destination");
+        Coordinate door = Objects.requireNonNull(order.destination(), "a routed order must have a destination");
         double north = door.latitude() > 0 ? door.latitude() - NORTH : door.latitude() + NORTH;
         return new Coordinate(north, door.longitude());
     }

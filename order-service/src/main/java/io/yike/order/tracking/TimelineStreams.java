@@ -98,7 +98,7 @@ class TimelineStreams implements SmartLifecycle {
                     }
                 }
             } catch (IOException | IllegalStateException gone) {
-                log.debug("A reader of order {} has gone: {}", orderId, gone.toString());
+                log.debug("A timeline client of order {} disconnected: {}", orderId, gone.toString());
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             } finally {
@@ -112,7 +112,7 @@ class TimelineStreams implements SmartLifecycle {
             try {
                 emitter.complete();
             } catch (IllegalStateException gone) {
-                log.debug("The web server has ended a stream of order {} before: {}", orderId, gone.toString());
+                log.debug("The web server already closed a stream of order {}: {}", orderId, gone.toString());
             }
         }
 
@@ -136,7 +136,7 @@ class TimelineStreams implements SmartLifecycle {
                 try {
                     more = tell(timeline.list(orderId, stores, told, AT_ONCE), sightNow.get());
                 } catch (DataAccessException broken) {
-                    log.warn("The timeline of order {} cannot be read now", orderId, broken);
+                    log.warn("Reading the timeline of order {} failed", orderId, broken);
                     known = 0;
                     more = false;
                 }
@@ -177,7 +177,7 @@ class TimelineStreams implements SmartLifecycle {
 
         private void wake() {
             boolean first = wakeUps.offer(Boolean.TRUE);
-            log.trace("News of order {}, first to say so: {}", orderId, first);
+            log.trace("Timeline of order {} changed; first pending wake-up: {}", orderId, first);
         }
 
         void end() {
@@ -244,7 +244,7 @@ class TimelineStreams implements SmartLifecycle {
                 }
             }
         } catch (RuntimeException broken) {
-            log.warn("Timelines cannot be followed now", broken);
+            log.warn("Polling for timeline changes failed", broken);
         }
     }
 

@@ -28,7 +28,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 class TrackingController implements TrackingApi {
 
     private static final Problem TOO_MANY_STREAMS = new Problem(
-            429, "too_many_streams", "Too many timelines are watched at once", null, List.of(), Duration.ofSeconds(10));
+            429, "too_many_streams", "Too many event streams are open", null, List.of(), Duration.ofSeconds(10));
 
     private final Timeline timeline;
     private final StoreSearch storeSearch;

@@ -87,18 +87,18 @@ public final class Baskets {
 
     private static String title(BasketRefusal.Rule rule) {
         return switch (rule) {
-            case DUPLICATE_SKU -> "An item stands on two lines";
-            case PRICE_REQUIRED -> "A platform names its prices";
+            case DUPLICATE_SKU -> "An item appears on more than one line";
+            case PRICE_REQUIRED -> "A platform must set its prices";
             case PRICE_UNKNOWN -> "No store can say what it costs";
             case CURRENCY_MISMATCH -> "The price is not in the city's currency";
-            case AMOUNT_TOO_LARGE -> "The goods are worth too much";
-            case PLATFORM_ONLY -> "Only a platform names this";
-            case DISCOUNT_TOO_LARGE -> "More is taken off than the goods cost";
+            case AMOUNT_TOO_LARGE -> "The total of the goods is too large";
+            case PLATFORM_ONLY -> "Only a platform can set this field";
+            case DISCOUNT_TOO_LARGE -> "The discount exceeds the total of the goods";
             case NOTHING_TO_PAY -> "The goods cost nothing";
-            case STORE_REQUIRED -> "A counter order names its store";
-            case STORE_NOT_POSSIBLE -> "Only a counter order names its store";
-            case DESTINATION_REQUIRED -> "Where to is missing";
-            case WINDOW_NOT_POSSIBLE -> "A counter order is made at once";
+            case STORE_REQUIRED -> "A counter order requires a store";
+            case STORE_NOT_POSSIBLE -> "Only a counter order can specify a store";
+            case DESTINATION_REQUIRED -> "A destination is required";
+            case WINDOW_NOT_POSSIBLE -> "A counter order cannot have a time window";
             case WINDOW_IN_THE_PAST -> "The window has passed";
             case WINDOW_TOO_FAR_AHEAD -> "The window is too far ahead";
             case WINDOW_TOO_SHORT -> "The window is too short";

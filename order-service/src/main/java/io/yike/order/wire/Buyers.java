@@ -67,7 +67,7 @@ public class Buyers {
                     yield resident(caller, platformId, residentId);
                 }
                 throw residentId == null
-                        ? Wire.refused("resident_required", "It is not clear for which resident", "residentId")
+                        ? Wire.refused("resident_required", "The resident must be specified", "residentId")
                         : residentUnknown();
             }
         };
@@ -90,7 +90,7 @@ public class Buyers {
             return new Buyer(Buyer.Role.PLATFORM, platformId, residentId);
         }
         if (own.size() != 1) {
-            throw Wire.refused("platform_required", "It is not clear for which platform", "platformId");
+            throw Wire.refused("platform_required", "The platform must be specified", "platformId");
         }
         return new Buyer(Buyer.Role.PLATFORM, own.iterator().next(), residentId);
     }

@@ -132,7 +132,7 @@ class ApplicationsController implements ApplicationsApi {
                         Problem.unprocessable("registration_refused", "The store or courier could not be registered"));
             case TOO_MANY_PARTIES ->
                 throw new ProblemException(
-                        Problem.unprocessable("too_many_parties", "One client or user acts for 120 parties at most"));
+                        Problem.unprocessable("too_many_parties", "A client or user can act for at most 120 parties"));
         };
     }
 

@@ -139,7 +139,7 @@ class ClientsController implements ClientsApi {
                     case REDIRECT_URIS_FIXED ->
                         unprocessable(
                                 "redirect_uris_fixed",
-                                "Whether a client logs users in is decided when it is created",
+                                "Whether a client logs users in cannot be changed after creation",
                                 field,
                                 "not_allowed");
                     case LOGOUT_WITHOUT_LOGIN -> logoutWithoutLogin(field);
@@ -241,7 +241,7 @@ class ClientsController implements ClientsApi {
 
     private static ProblemException logoutWithoutLogin(String field) {
         return unprocessable(
-                "logout_without_login", "Nobody logs in through a client without redirect URIs", field, "not_allowed");
+                "logout_without_login", "A client without redirect URIs cannot log users in", field, "not_allowed");
     }
 
     private static ProblemException unprocessable(String code, String title, String field, String fault) {

@@ -138,9 +138,9 @@ class MembershipsController implements MembershipsApi {
             case TOO_MANY_PARTIES ->
                 Problem.unprocessable(
                         "too_many_parties",
-                        "One client or user acts for 120 parties at most",
+                        "A client or user can act for at most 120 parties",
                         new FieldProblem("party", "too_many", null));
-            case EXISTS -> Problem.conflict("membership_exists", "The role was given already");
+            case EXISTS -> Problem.conflict("membership_exists", "The role is already assigned");
         };
     }
 

@@ -27,7 +27,7 @@ public enum Role {
     }
 
     public static Role get(String claim) {
-        return find(claim).orElseThrow(() -> new IllegalArgumentException("No role is named " + claim));
+        return find(claim).orElseThrow(() -> new IllegalArgumentException("Unknown role: " + claim));
     }
 
     public static Optional<Role> find(String claim) {

@@ -19,6 +19,6 @@ class UserHousekeeping {
         return Deadlines.every(
                 Duration.ofHours(1),
                 "forget-disabled-users",
-                _ -> log.info("Forgot {} disabled users", forgetUser.forgetDisabled()));
+                _ -> log.info("Erased {} disabled users", forgetUser.forgetDisabled()));
     }
 }

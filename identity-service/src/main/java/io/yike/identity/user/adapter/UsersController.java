@@ -216,7 +216,7 @@ class UsersController implements UsersApi {
         return new Problem(
                 409,
                 "username_taken",
-                "The name is taken",
+                "The username is already taken",
                 null,
                 List.of(new FieldProblem("username", "taken", null)),
                 null);

@@ -44,7 +44,7 @@ final class Cancelling {
             return named == null ? faultOf(order, reason) : named;
         }
         if (named != null) {
-            throw Wire.refused("fault_not_possible", "Only operators say who is at fault", "fault");
+            throw Wire.refused("fault_not_possible", "Only operators can set the fault", "fault");
         }
         boolean buyersReason = switch (reason) {
             case CHANGED_MIND, ORDERED_BY_MISTAKE, WRONG_ADDRESS, TOO_SLOW -> true;
@@ -53,7 +53,7 @@ final class Cancelling {
         boolean possible = reason != CancelReason.OTHER
                 && (buyersReason ? OrderAccess.isBuyer(order, caller) : hasIt(order, caller));
         if (!possible) {
-            throw Wire.refused("reason_not_possible", "This reason is not the caller's to give", "reason");
+            throw Wire.refused("reason_not_possible", "The caller cannot use this cancellation reason", "reason");
         }
         return faultOf(order, reason);
     }

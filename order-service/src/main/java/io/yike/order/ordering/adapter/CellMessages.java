@@ -31,7 +31,7 @@ class CellMessages {
             CellHoldGranted granted = event.data();
             UUID orderId = granted.orderId();
             return orderId == null
-                    ? EventOutcome.ignored("for a parcel")
+                    ? EventOutcome.ignored("the hold is for a parcel, not an order")
                     : Decisions.outcome(recordLocker.granted(
                             orderId,
                             new Cell(
@@ -65,7 +65,7 @@ class CellMessages {
             CellOpened opened = event.data();
             UUID orderId = opened.orderId();
             return orderId == null || opened.use() != CellOpened.Use.DROP
-                    ? EventOutcome.ignored("nothing of an order was put in")
+                    ? EventOutcome.ignored("not a drop-off of an order")
                     : Decisions.outcome(recordLocker.stored(orderId, opened.holdId()));
         });
     }
@@ -80,7 +80,7 @@ class CellMessages {
                 case COLLECTED, TAKEN_BACK -> false;
             };
             return orderId == null || !wasEmpty
-                    ? EventOutcome.ignored("no order waits for it")
+                    ? EventOutcome.ignored("no order is waiting for this hold")
                     : Decisions.outcome(
                             recordLocker.lost(orderId, released.holdId(), WireValues.word(released.reason())));
         });

@@ -45,7 +45,7 @@ class CourierController implements CourierApi {
                 .flatMap(delivery -> order.isTest() ? halfWay(order) : positions.find(delivery.id()))
                 .map(known -> ResponseEntity.ok(view(orderId, known)))
                 .orElseThrow(
-                        () -> new ProblemException(Problem.conflict("not_on_the_way", "The bag is not on its way")));
+                        () -> new ProblemException(Problem.conflict("not_on_the_way", "The order is not in transit")));
     }
 
     private static Optional<Delivery.Begun> bagOnItsWay(Order order) {

@@ -31,12 +31,12 @@ final class Decisions {
     static ProblemException problem(OrderRefusal refusal) {
         String title = switch (refusal) {
             case ORDER_FINAL -> "The order has ended";
-            case NOT_A_PICKUP_ORDER -> "The order is brought and not fetched";
-            case NOT_BROUGHT -> "The order is fetched and not brought";
+            case NOT_A_PICKUP_ORDER -> "This is a delivery order, not a pickup order";
+            case NOT_BROUGHT -> "This is a pickup order, not a delivery order";
             case ON_ITS_WAY -> "The courier has the bag";
-            case NOT_ACCEPTED_YET -> "No store has the order yet";
-            case NOT_READY -> "The store has not packed it yet";
-            case TERMS_CHANGED -> "It costs more now";
+            case NOT_ACCEPTED_YET -> "No store has accepted the order yet";
+            case NOT_READY -> "The store has not packed the order yet";
+            case TERMS_CHANGED -> "The amount exceeds the agreed maximum";
         };
         return new ProblemException(Problem.conflict(WireValues.word(refusal), title));
     }

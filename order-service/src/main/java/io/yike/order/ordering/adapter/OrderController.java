@@ -286,7 +286,8 @@ class OrderController implements OrdersApi {
 
     private static ProblemException termsChanged(CancelQuote quote) {
         Problem problem = Problem.conflict(
-                "terms_changed", "It costs more now", new FieldProblem("feeAtMost", "terms_changed", null));
+                "terms_changed",
+                        "The amount exceeds the agreed maximum", new FieldProblem("feeAtMost", "terms_changed", null));
         return new ProblemException(
                 quote instanceof CancelQuote.Possible terms
                         ? problem.withDetail("The fee is " + terms.fee().amount() + " "
@@ -307,7 +308,7 @@ class OrderController implements OrdersApi {
         if (toDoor == (facilityId != null)) {
             throw Wire.refused(
                     toDoor ? "facility_not_possible" : "facility_required",
-                    toDoor ? "The door is at no facility" : "Which locker shall it be?",
+                    toDoor ? "Door delivery takes no facilityId" : "A locker choice requires facilityId",
                     "facilityId");
         }
         return idempotency.once(
@@ -320,9 +321,10 @@ class OrderController implements OrdersApi {
                         ResponseEntity.ok(views.view(orders.find(orderId).orElseThrow(), Sight.EVERYTHING));
                     case RecordLocker.Choosing.NotAsked _ ->
                         throw new ProblemException(
-                                Problem.conflict("locker_not_asked", "No locker is to be chosen, or no longer"));
+                                Problem.conflict("locker_not_asked", "No locker choice is pending"));
                     case RecordLocker.Choosing.NotOffered _ ->
-                        throw Wire.refused("locker_not_offered", "That locker was not among the others", "facilityId");
+                        throw Wire.refused(
+                                "locker_not_offered", "The locker is not one of the alternatives", "facilityId");
                 });
     }
 

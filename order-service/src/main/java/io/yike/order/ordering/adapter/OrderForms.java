@@ -101,7 +101,8 @@ final class OrderForms {
     /// 409: the buyer agreed to less.
     static ProblemException tooMuch(Money total) {
         return new ProblemException(Problem.conflict(
-                        "terms_changed", "It costs more now", new FieldProblem("totalAtMost", "terms_changed", null))
+                        "terms_changed", "The amount exceeds the agreed maximum", new FieldProblem(
+                                "totalAtMost", "terms_changed", null))
                 .withDetail("The total is " + total.amount() + " " + total.currency() + " in minor units"));
     }
 
@@ -112,25 +113,25 @@ final class OrderForms {
 
     private static String title(PlacingRefusal.Rule rule) {
         return switch (rule) {
-            case RECIPIENT_REQUIRED -> "A delivery needs somebody to receive it";
+            case RECIPIENT_REQUIRED -> "A delivery requires a recipient";
             case ADDRESS_REQUIRED -> "A delivery needs an address";
-            case LEAVE_AT_DOOR_NOT_POSSIBLE -> "It cannot be left at a door";
-            case LOCKER_NOT_POSSIBLE -> "It cannot be put into a locker";
-            case PAYMENT_METHOD_NOT_POSSIBLE -> "This order cannot be paid so";
+            case LEAVE_AT_DOOR_NOT_POSSIBLE -> "The order cannot be left at the door";
+            case LOCKER_NOT_POSSIBLE -> "The order cannot be delivered to a locker";
+            case PAYMENT_METHOD_NOT_POSSIBLE -> "The payment method is not allowed for this order";
             case PAYMENT_METHOD_NOT_OFFERED -> "This city has no online payment; pay at the door or at the store";
             case CURRENCY_MISMATCH -> "The order is paid in another currency";
-            case PAYMENT_TOKEN_REQUIRED -> "The provider needs a token";
-            case PAYMENT_TOKEN_NOT_POSSIBLE -> "A token is for the provider only";
+            case PAYMENT_TOKEN_REQUIRED -> "The payment provider requires a token";
+            case PAYMENT_TOKEN_NOT_POSSIBLE -> "A token is allowed only for payment through the provider";
             case QUOTE_UNKNOWN -> "No such quote";
             case QUOTE_EXPIRED -> "The quote has expired";
-            case QUOTE_NOT_SERVICEABLE -> "The quote says that it cannot be served";
-            case QUOTE_FOR_ANOTHER_BASKET -> "The quote is for something else";
+            case QUOTE_NOT_SERVICEABLE -> "The quoted basket is not serviceable";
+            case QUOTE_FOR_ANOTHER_BASKET -> "The quote does not match the order";
             case QUOTE_USED -> "The quote has been used";
             case TAKE_BACK_NOT_POSSIBLE ->
                 "Old ones are taken only where new ones are brought to a resident who is known";
             case TAKE_BACK_LINE_UNKNOWN -> "The order has no such line";
-            case TAKE_BACK_MORE_THAN_NEW -> "There are more old ones than new ones";
-            case TAKE_BACK_NEW_ONE_TOO_CHEAP -> "The new one costs too little to fetch an old one for it";
+            case TAKE_BACK_MORE_THAN_NEW -> "There are more old appliances than new ones";
+            case TAKE_BACK_NEW_ONE_TOO_CHEAP -> "The new appliance is below the minimum price for a take-back";
             case SANDBOX_NOT_POSSIBLE -> "This cannot be a test order";
         };
     }

@@ -116,7 +116,7 @@ class OrderViews {
                         case AS_STORE -> {
                             // No recipient, no address, no payment.
                         }
-                        case NOTHING -> throw new IllegalStateException("not for this reader");
+                        case NOTHING -> throw new IllegalStateException("the caller has no access to this order");
                     }
                     return view;
                 })

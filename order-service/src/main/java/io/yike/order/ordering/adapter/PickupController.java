@@ -122,7 +122,7 @@ class PickupController implements PickupApi {
             case CollectOrder.Collecting.WrongCode(int triesLeft) ->
                 throw new ProblemException(Problem.unprocessable(
                                 "wrong_code",
-                                "The code is not the one of this order",
+                                "The pickup code is wrong",
                                 new FieldProblem("code", "wrong_code", null))
                         .withDetail(triesLeft + " tries left"));
         };

@@ -138,7 +138,7 @@ class RefundController implements RefundsApi {
                     case Claiming.NothingPaid _ -> throw problem(RefundRefusal.NOTHING_TO_REFUND);
                     case Claiming.ClaimedBefore _ ->
                         throw new ProblemException(
-                                Problem.conflict("refund_claimed", "Another claim waits for an answer"));
+                                Problem.conflict("refund_claimed", "Another claim is awaiting a decision"));
                 });
     }
 
@@ -172,7 +172,7 @@ class RefundController implements RefundsApi {
                     case Deciding.Decided(var claim) -> ResponseEntity.ok(view(claim));
                     case Deciding.Forbidden(RefundRefusal refusal) -> throw problem(refusal);
                     case Deciding.DecidedBefore _ ->
-                        throw new ProblemException(Problem.conflict("claim_decided", "It has been decided"));
+                        throw new ProblemException(Problem.conflict("claim_decided", "The claim was already decided"));
                 });
     }
 
@@ -182,7 +182,7 @@ class RefundController implements RefundsApi {
         return switch (request.getDecision()) {
             case GRANTED -> {
                 if (fault == null) {
-                    throw Wire.refused("fault_required", "Whoever is at fault bears it", "fault");
+                    throw Wire.refused("fault_required", "A granted claim must name the party at fault", "fault");
                 }
                 yield () -> claimRefund.grant(
                         claimId,
@@ -192,7 +192,7 @@ class RefundController implements RefundsApi {
             }
             case DECLINED -> {
                 if (answer == null) {
-                    throw Wire.refused("answer_required", "The buyer hears why", "answer");
+                    throw Wire.refused("answer_required", "A declined claim must give the buyer a reason", "answer");
                 }
                 yield () -> claimRefund.decline(claimId, answer);
             }
@@ -211,12 +211,12 @@ class RefundController implements RefundsApi {
         String code = WireValues.word(refusal);
         return new ProblemException(
                 switch (refusal) {
-                    case NOTHING_TO_REFUND -> Problem.conflict(code, "Nothing is left of what was taken");
-                    case REFUND_IN_PROGRESS -> Problem.conflict(code, "Another refund has not taken effect yet");
+                    case NOTHING_TO_REFUND -> Problem.conflict(code, "There is nothing to refund");
+                    case REFUND_IN_PROGRESS -> Problem.conflict(code, "Another refund is still pending");
                     case REFUND_TOO_LARGE ->
                         Problem.unprocessable(
                                 code,
-                                "It is more than is left of what was taken",
+                                "The amount exceeds the refundable amount",
                                 new FieldProblem("amount.amount", code, null));
                     case CURRENCY_MISMATCH ->
                         Problem.unprocessable(

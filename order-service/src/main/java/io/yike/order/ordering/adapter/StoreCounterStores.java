@@ -53,7 +53,7 @@ class StoreCounterStores implements CounterStores {
                             stores.askServiceability(question(order, storeId)).getBody())
                     .flatMap(body -> answer(order, storeId, body));
         } catch (RuntimeException noAnswer) {
-            log.warn("store-service does not say what a counter's store took: {}", noAnswer.toString());
+            log.warn("Querying store-service for the goods of a counter order failed: {}", noAnswer.toString());
             return Optional.empty();
         }
     }

@@ -17,7 +17,7 @@ public record CancelTerms(int percentOfGoods, long atMost, Duration laterAtMost)
 
     public CancelTerms {
         if (percentOfGoods < 0 || percentOfGoods > 100 || atMost < 0) {
-            throw new IllegalArgumentException("a fee is a share of the goods");
+            throw new IllegalArgumentException("percentOfGoods must be 0 to 100 and atMost must not be negative");
         }
     }
 

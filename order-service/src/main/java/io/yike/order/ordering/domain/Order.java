@@ -300,7 +300,7 @@ public record Order(
                         new OrderState.Ready(accepted.acceptance(), readyAt),
                         now,
                         new OrderEvent.Ready(readyAt, Actor.store(storeId), storeId, readyAt));
-            case OrderState.Accepted _ -> new Decision.Ignored("another store has it");
+            case OrderState.Accepted _ -> new Decision.Ignored("another store has accepted the order");
             case OrderState.Ready _, OrderState.Ended _ -> late();
         };
     }
@@ -315,7 +315,7 @@ public record Order(
             case OrderState.Accepted _ -> new Decision.Forbidden(OrderRefusal.NOT_READY);
             case OrderState.Ready ready ->
                 completed(ready.acceptance(), store, payBy.isAtTheDoor() ? total() : null, at);
-            case OrderState.Completed _ -> new Decision.Ignored("collected before");
+            case OrderState.Completed _ -> new Decision.Ignored("already collected");
             case OrderState.Ended _ -> new Decision.Forbidden(OrderRefusal.ORDER_FINAL);
         };
     }
@@ -421,7 +421,7 @@ public record Order(
     public Decision cancel(
             CancelReason reason, Fault fault, Actor actor, CancelTerms terms, @Nullable Money feeAtMost, Instant at) {
         if (state instanceof OrderState.Cancelled) {
-            return new Decision.Ignored("cancelled before");
+            return new Decision.Ignored("already cancelled");
         }
         return switch (terms.quote(this, fault, at)) {
             case CancelQuote.NoLonger _ -> new Decision.Forbidden(OrderRefusal.ORDER_FINAL);
@@ -463,7 +463,7 @@ public record Order(
     }
 
     private Decision late() {
-        return new Decision.Ignored("it is " + state.status().name().toLowerCase(Locale.ROOT));
+        return new Decision.Ignored("the order is " + state.status().name().toLowerCase(Locale.ROOT));
     }
 
     private Decision.Changed changed(OrderState next, Instant at, OrderEvent event) {

@@ -51,7 +51,7 @@ final class PartialAccept {
             for (StoreAnswer.Line answer : answers) {
                 if (!permits(line.item(), answer)) {
                     return new Verdict.Forbidden(
-                            "line " + line.number() + " " + answer.outcome() + " against the order");
+                            "line " + line.number() + " " + answer.outcome() + " is not permitted by the order");
                 }
             }
             List<Filled> ofLine = answers.stream()
@@ -68,7 +68,7 @@ final class PartialAccept {
             return new Verdict.Forbidden("lines " + byNumber.keySet() + " were not ordered");
         }
         if (filled.stream().allMatch(line -> line.quantity() == 0)) {
-            return new Verdict.Forbidden("nothing is left");
+            return new Verdict.Forbidden("no items remain");
         }
         if (asksTooMuch(ordered, filled)) {
             return new Verdict.TooDear();

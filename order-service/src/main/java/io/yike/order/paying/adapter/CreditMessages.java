@@ -21,7 +21,7 @@ class CreditMessages {
                             WireValues.word(answer.outcome()),
                             WireValues.wordOrNull(answer.reason()))
                     ? EventOutcome.applied()
-                    : EventOutcome.ignored("nobody waits for this answer");
+                    : EventOutcome.ignored("no payment is waiting for this response");
         });
     }
 }

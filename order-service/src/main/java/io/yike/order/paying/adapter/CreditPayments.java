@@ -64,7 +64,7 @@ class CreditPayments implements PaymentProvider {
         UUID orderId = UUID.fromString(reference);
         Step hold = ask(orderId, "hold", orderId, amount, UUID.fromString(token));
         if (hold.outcome() == null) {
-            return new Authorisation.Unknown("recycling-service has not answered yet");
+            return new Authorisation.Unknown("recycling-service has not responded yet");
         }
         return hold.isDone()
                 ? new Authorisation.Authorised(token)
@@ -106,7 +106,7 @@ class CreditPayments implements PaymentProvider {
         }
         Step hold = asked.get();
         if (hold.outcome() == null) {
-            return new Standing.Unknown("recycling-service has not answered yet");
+            return new Standing.Unknown("recycling-service has not responded yet");
         }
         if (!hold.isDone()) {
             return new Standing.Refused(String.valueOf(hold.reason()));
@@ -125,7 +125,7 @@ class CreditPayments implements PaymentProvider {
 
     private static Movement moved(Step step) {
         if (step.outcome() == null) {
-            return new Movement.Unknown("recycling-service has not answered yet");
+            return new Movement.Unknown("recycling-service has not responded yet");
         }
         return step.isDone() ? new Movement.Done() : new Movement.Refused(String.valueOf(step.reason()));
     }
@@ -163,7 +163,8 @@ class CreditPayments implements PaymentProvider {
             }
             Step known = find(orderId, step, about).orElseThrow();
             if (!known.amount().equals(amount)) {
-                throw new IllegalStateException(step + " of order " + orderId + " was asked for with another amount");
+                throw new IllegalStateException(
+                        step + " of order " + orderId + " was requested with a different amount");
             }
             return known;
         }));

@@ -32,7 +32,7 @@ public record Payment(UUID orderId, PaymentMethod method, Money amount, PaymentS
     /// @throws IllegalStateException if it is not paid at the door, or is more than was agreed to
     public Payment collect(Money paid) {
         if (!method.isAtTheDoor() || paid.isGreaterThan(amount)) {
-            throw new IllegalStateException("this cannot have been paid at the door");
+            throw new IllegalStateException("this payment cannot be collected at the door");
         }
         return switch (state) {
             case PaymentState.Authorised(String id) -> collecting(id, paid);

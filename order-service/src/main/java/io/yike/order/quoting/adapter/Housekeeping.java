@@ -21,6 +21,6 @@ class Housekeeping {
         return Deadlines.every(
                 Duration.ofHours(1),
                 "forget-unused-quotes",
-                now -> log.debug("Forgot {} quotes", quotes.forgetUnused(now.minus(settings.keepsContacts()))));
+                now -> log.debug("Deleted {} unused quotes", quotes.forgetUnused(now.minus(settings.keepsContacts()))));
     }
 }

@@ -59,7 +59,7 @@ class StoreServiceability implements Serviceability {
         try {
             return answer(stores.askServiceability(question(wanted)).getBody());
         } catch (RuntimeException noAnswer) {
-            log.warn("store-service does not say whether a basket can be served: {}", noAnswer.toString());
+            log.warn("Requesting a basket's serviceability from store-service failed: {}", noAnswer.toString());
             return new Answer.Silent();
         }
     }

@@ -26,7 +26,7 @@ public record Basket(
     public Basket {
         lines = List.copyOf(lines);
         if ((kind == Kind.COUNTER) != (storeId != null)) {
-            throw new IllegalArgumentException("a counter order names its store, no other does");
+            throw new IllegalArgumentException("a store is required for counter orders and not allowed for others");
         }
     }
 
