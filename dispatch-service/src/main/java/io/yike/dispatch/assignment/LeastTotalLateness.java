@@ -15,28 +15,32 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/// Plans everything that is known for everybody on duty, and tells a courier of it only when they have to set out.
+/// Plans all known deliveries for all couriers on shift, and makes an offer only when the courier has to
+/// set out.
 ///
-/// The naive policy, nearest courier first, gives the courier between two bags to whichever is looked at first and
-/// leaves the other with one who comes too late. Here each courier has a route, what they carry first, and [Draft]
-/// makes all routes together as good as it can: as many deliveries as possible are brought, recipients wait as little
-/// as possible, and lateness counts more the longer it lasts.
+/// The naive policy, nearest courier first, gives a courier who is between two bags to the bag that is
+/// considered first, and leaves the other bag with a courier who arrives late. Here each courier has a
+/// route that starts with the current load, and [Draft] optimises all routes together: it serves as many
+/// deliveries as possible, minimises the recipients' waiting time, and penalises lateness more the longer
+/// it lasts.
 ///
-/// Nobody is tied to a bag before they have to go: until then a better courier may become free, and another bag of
-/// the same store may come along. So a plan is only in mind, apart from its offers, and each batch is free to change
-/// it.
+/// No courier is committed to a bag before having to leave: until then a better courier may become free, or
+/// another bag from the same store may appear. A plan is therefore tentative except for its offers, and
+/// each batch may change it.
 ///
-/// Of couriers who would all be in time, the one who stands farthest from where the next orders are expected goes:
-/// they are of the least use where they are. Whoever has nothing to do is told where to wait by [WaitingPlaces].
+/// Among couriers who would all be on time, the one farthest from the expected next orders is chosen,
+/// because that courier is the least useful at their current position. [WaitingPlaces] suggests where idle
+/// couriers should wait.
 ///
-/// A courier is asked one thing at a time. Of a trip with several bags the first is offered; the next batch offers
-/// the second as an addition.
+/// A courier receives one offer at a time. For a trip with several bags, the first is offered, and the next
+/// batch offers the second as an addition.
 ///
-/// @param longestWait how long before they have to set out a courier is asked
-/// @param farthest the longest way to a pickup, what is done before included
-/// @param pickupHandling from arriving at the store to leaving it; the bag is needed half-way
-/// @param dropoffHandling from arriving at the door to leaving it; the bag is handed over half-way
-/// @param patience a delivery that is late this long counts twice for each minute
+/// @param longestWait how long before the required departure a courier receives the offer
+/// @param farthest the longest travel to a pickup, including earlier stops
+/// @param pickupHandling the time from arriving at the store to leaving it; the bag is needed halfway
+///     through
+/// @param dropoffHandling the time from arriving at the door to leaving it; the handover is halfway through
+/// @param patience the lateness at which each further minute counts double
 public record LeastTotalLateness(
         Duration longestWait,
         Duration farthest,
@@ -72,8 +76,8 @@ public record LeastTotalLateness(
         return new Plan(offers, routes);
     }
 
-    /// What comes first of what is in mind, once the courier has to set out for it. The rest is not counted on: it is
-    /// not asked yet.
+    /// Offers the first planned delivery once the courier has to set out for it. The rest of the plan is
+    /// not relied on, because it has not been offered yet.
     private Optional<Match> offer(Board board, int courier, int[] route) {
         int first = Arrays.stream(route).filter(board::isOpen).findFirst().orElseThrow();
         List<Visit> visits = visits(
@@ -118,10 +122,12 @@ public record LeastTotalLateness(
         return others;
     }
 
-    /// @param setsOut when the courier has to leave the place before, for the bag not to wait
+    /// A timed visit to a stop.
+    ///
+    /// @param setsOut when the courier must leave the previous stop so that the bag does not wait
     private record Visit(int stop, long setsOut, long arrives, long done, long leaves) {}
 
-    /// Empty if there is no way from one to the next.
+    /// Empty if there is no route between two consecutive stops.
     private static List<Visit> visits(Board board, int courier, int[] stops) {
         Walk walk = new Walk(board, new long[board.deliveries.size()]);
         walk.start(courier);

@@ -17,7 +17,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Hears what becomes of an order. Runs in the transaction of the message.
+/// Applies order events to deliveries. Runs in the transaction of the consumed message.
 @Component
 public class TakeInOrder {
 
@@ -45,7 +45,8 @@ public class TakeInOrder {
         this.clock = clock;
     }
 
-    /// A store has accepted: a delivery begins. It says so again when it has taken something out.
+    /// Creates a delivery when a store accepts the order. The event is published again if the store removes
+    /// goods.
     public EventOutcome accepted(Errand errand, Instant readyAt) {
         if (deliveries.isKnown(errand.orderId())) {
             return change(errand.orderId(), (delivery, _) -> delivery.owesLess(errand.collect()));
@@ -57,7 +58,7 @@ public class TakeInOrder {
         return EventOutcome.applied();
     }
 
-    /// A store has accepted an order that the resident fetches.
+    /// Handles the acceptance of an order that the resident picks up.
     public EventOutcome acceptedForPickup(UUID orderId, Instant acceptedAt) {
         deliveries.addPickupOrder(orderId, acceptedAt);
         return EventOutcome.applied();
@@ -67,10 +68,11 @@ public class TakeInOrder {
         return change(orderId, (delivery, _) -> delivery.bagReady(readyAt));
     }
 
-    /// The order is cancelled, or returned: nothing is to be brought any more.
+    /// Handles a cancelled or returned order, which no longer needs a delivery.
     ///
-    /// @param wasAccepted whether a store had accepted it: if not, there is no delivery and will be none
-    /// @param letDownBy who answers for it, if somebody else than the buyer does, who pays nothing then; else null
+    /// @param wasAccepted whether a store had accepted the order; if not, no delivery exists or will be
+    ///     created
+    /// @param letDownBy the party at fault if it is not the buyer, who then pays nothing; otherwise null
     public EventOutcome ended(UUID orderId, CancelReason reason, boolean wasAccepted, @Nullable Fault letDownBy) {
         EventOutcome outcome = change(
                 orderId,
@@ -82,12 +84,12 @@ public class TakeInOrder {
                 : outcome;
     }
 
-    /// The order goes elsewhere.
+    /// Handles a change of the order's destination.
     public EventOutcome redirected(UUID orderId, long sequence, Coordinate place, @Nullable LockerCell cell) {
         return change(orderId, (delivery, _) -> delivery.redirect(sequence, place, cell));
     }
 
-    /// The locker says that the cell was opened to put the bag in.
+    /// Handles the locker's report that the cell was opened to deposit the bag.
     public EventOutcome cellOpened(UUID orderId, UUID holdId, Instant at) {
         return change(orderId, (delivery, _) -> delivery.atTheDoor().cellOpened(holdId, at));
     }

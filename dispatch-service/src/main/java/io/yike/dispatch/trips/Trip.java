@@ -12,14 +12,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a courier still does, step by step. Nothing of it is kept: the times to which each delivery was undertaken give
-/// the order, so whoever reads the same deliveries has the same trip, and one that ends takes its steps with it.
+/// A courier's remaining steps. A trip is not stored: its order follows from the planned times of the
+/// deliveries, so every reader of the same deliveries derives the same trip, and the steps of a finished
+/// delivery disappear with it.
 ///
-/// - Whoever stands at a door hands over there first.
-/// - A bag whose store is late does not hold up the others: longer than `patience` after it was expected and not ready
-///   yet, its steps come behind all others until it is.
-/// - A bag that goes back is brought back when the courier is at its store anyway, else at the end: recipients wait for
-///   the others.
+/// - A courier who is at a door hands over there first.
+/// - A bag whose store is late does not delay the others. If it is still not ready `patience` after its
+///   expected time, its steps move behind all others until it is ready.
+/// - A bag is returned when the courier is at its store anyway, or otherwise last, because recipients are
+///   waiting for the other bags.
 public record Trip(List<TripStep> steps) {
 
     private static final Comparator<TripStep> IN_ORDER = Comparator.comparing(
@@ -32,9 +33,9 @@ public record Trip(List<TripStep> steps) {
         steps = List.copyOf(steps);
     }
 
-    /// What is to be done, in the order of its times.
+    /// Builds the trip, with its steps in time order.
     ///
-    /// @param held what the courier is at, in any order
+    /// @param held the courier's current deliveries, in any order
     public static Trip of(Collection<Delivery> held, Instant now, Duration patience) {
         List<TripStep> steps = new ArrayList<>(
                 held.stream().flatMap(Trip::steps).sorted(IN_ORDER).toList());
@@ -90,7 +91,7 @@ public record Trip(List<TripStep> steps) {
                 && step.delivery().errand().storeId().equals(delivery.errand().storeId());
     }
 
-    /// Steps of one kind that follow one another at one place are one stop.
+    /// Groups consecutive steps of the same kind at the same place into one stop.
     public List<TripStop> stops() {
         List<TripStop> stops = new ArrayList<>();
         List<TripStep> here = new ArrayList<>();

@@ -6,9 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.stereotype.Component;
 
-/// Keeps this instance's index current: each second in any case, and at once after a change of its own, but no more
-/// than
-/// fifty times a second: what changes meanwhile is one look.
+/// Keeps this instance's index up to date. Polls every second, and immediately after a local change, but at
+/// most 50 times a second: changes in between are read in one poll.
 @Component
 class IndexFollower extends Loop {
 
@@ -25,7 +24,7 @@ class IndexFollower extends Loop {
         this.changes = changes;
     }
 
-    /// Returns when the index is there.
+    /// Blocks until the index is loaded.
     @Override
     public synchronized void start() {
         index.catchUp();
@@ -33,7 +32,7 @@ class IndexFollower extends Loop {
         changes.follow(this::wakeAfterCommit);
     }
 
-    /// Before requests and events are taken.
+    /// Starts before the service accepts requests and consumes events.
     @Override
     public int getPhase() {
         return 0;

@@ -21,28 +21,30 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Ranks the stores that are able to serve an order by the earliest promise, and says of each other one why it is not.
-/// Those that lack pieces which the buyer can do without come after those that have everything, and among them the one
-/// that lacks the fewest first: a nearer store with half of the basket serves nobody better.
+/// Ranks the stores that can serve an order by earliest promised time, and gives a reason for each store
+/// that cannot. Stores that lack optional units rank after stores that have everything, fewest missing
+/// units first, because a nearer store with half of the basket does not serve the buyer better.
 ///
-/// The straight line decides first which stores are worth asking the travel times for; those figures then
-/// decide. Stores are looked at from near to far, and no longer than one yet to come could promise as early as
-/// the last that is kept.
+/// Straight-line estimates select the stores for which travel times are requested; those travel times then
+/// decide. Stores are visited from near to far, until no remaining store could promise as early as the last
+/// candidate kept.
 public final class Ranking {
 
-    /// Most candidates that are kept with an order.
+    /// Maximum number of candidates stored with an order.
     public static final int MOST_CANDIDATES = 60;
 
-    /// Formulas of distance on the globe agree to far less.
+    /// Formulas for distance on the globe differ by far less than this.
     static final double TOLERANCE_METRES = 0.01;
 
-    /// Most stores that are named, where enough are able, since they are nearer than the best and cannot serve.
+    /// Maximum number of ineligible stores that are listed for being nearer than the best, if enough are
+    /// eligible.
     private static final int MOST_NEARER = 5;
 
-    /// An engine is asked about so many, the first by the straight line: hardly ever is another one the first by it.
+    /// The routing engine is queried for this many stores, the best by straight line. Its best store is
+    /// almost always among them.
     private static final int FEWEST_ASKED = 12;
 
-    /// Where no store reaches the place, those this near are named as having been out of reach.
+    /// If no store serves the location, stores within this distance are listed as out of reach.
     private static final double NEIGHBOURHOOD_METRES = 5_000;
 
     private static final StraightLineTravelTimes STRAIGHT_LINE = StraightLineTravelTimes.DEFAULTS;
@@ -55,7 +57,7 @@ public final class Ranking {
     private static final Comparator<Candidate> NEAREST_FIRST =
             Comparator.comparingInt(Candidate::distanceMetres).thenComparing(Candidate::storeId);
 
-    /// Of those that are passed over.
+    /// Orders the skipped stores.
     private static final Comparator<Candidate> CLOSEST_LAST = Comparator.comparing(
                     (Candidate candidate) -> Objects.requireNonNull(candidate.passedOver()))
             .thenComparing(NEAREST_FIRST.reversed());
@@ -68,23 +70,24 @@ public final class Ranking {
         this.travelTimes = travelTimes;
     }
 
-    /// Eligible stores first, the best in front; then those passed over, nearest first, as far as there is room. Where
-    /// nobody is eligible, the store that came closest to it is among them, however far it is.
+    /// Returns the eligible stores, best first, followed by as many skipped stores as fit, nearest first.
+    /// If no store is eligible, the result includes the store that came closest to qualifying, at any
+    /// distance.
     public List<Candidate> rank(Wanted wanted, StoreMap map) {
         return rank(wanted, map, MOST_CANDIDATES);
     }
 
-    /// The same with no more eligible stores than are asked for, which is quicker the fewer they are. Beside them stand
-    /// those that are nearer than the best and were passed over all the same.
+    /// Ranks with a limit on the number of eligible stores; a lower limit is faster. The result also lists
+    /// skipped stores that are nearer than the best.
     public List<Candidate> rank(Wanted wanted, StoreMap map, int eligible) {
         Search search = new Search(wanted, map, eligible);
         map.visit(wanted.destination(), search.glance, true, search);
         return search.decide();
     }
 
-    /// All stores that could serve an order of something now, the earliest promise first, by the straight line.
+    /// Returns all stores that could serve some order now, by earliest straight-line promise.
     ///
-    /// @param anything an order that needs nothing yet
+    /// @param anything an order without requirements
     public List<StoreMap.Nearby> able(Wanted anything, StoreMap map) {
         Search search = new Search(anything, map, Integer.MAX_VALUE);
         map.visit(anything.destination(), search.glance, true, search);
@@ -95,7 +98,7 @@ public final class Ranking {
                 .toList();
     }
 
-    /// One look for the stores that serve an order best.
+    /// One search for the stores that serve an order best.
     private final class Search extends StoreTree.Seeker {
 
         private final Wanted wanted;
@@ -106,9 +109,9 @@ public final class Ranking {
         private final long soonestCourier;
         private final double secondsPerMetre;
         private final Foremost hopeful;
-        /// A store that promises later is of no interest any more.
+        /// Stores that promise later than this can be pruned.
         private long latest = Long.MAX_VALUE;
-        /// Of those who might have served it, the one that came closest to it.
+        /// The ineligible store that came closest to qualifying.
         private @Nullable StraightLineEstimate miss;
 
         Search(Wanted wanted, StoreMap map, int eligible) {
@@ -132,7 +135,7 @@ public final class Ranking {
             return metres > reachMetres + TOLERANCE_METRES || soonest(metres, preparationSeconds) > latest;
         }
 
-        /// No store at that distance or farther, and no quicker, promises sooner.
+        /// A lower bound on the promise of any store that is at least this far away and prepares no faster.
         private long soonest(double metres, int preparationSeconds) {
             long way = (long) (Math.max(0, metres - TOLERANCE_METRES) * secondsPerMetre);
             return switch (wanted.fulfilment()) {
@@ -141,7 +144,7 @@ public final class Ranking {
             };
         }
 
-        /// No store beyond promises soon enough, however quick it is.
+        /// Beyond this distance no store can promise early enough, however fast it prepares.
         private double farthest() {
             return latest == Long.MAX_VALUE
                     ? Double.POSITIVE_INFINITY
@@ -196,7 +199,8 @@ public final class Ranking {
             return misses.sorted();
         }
 
-        /// Of all that reach the place, not only of the nearest: nobody serves the order, and somebody will ask why.
+        /// Searches all stores that reach the location, not only the nearest: no store serves the order, so
+        /// the reason will be needed.
         private @Nullable StraightLineEstimate nearestMiss() {
             NearestMiss nearest = new NearestMiss(wanted, miss);
             map.visit(wanted.destination(), glance, false, nearest);
@@ -204,7 +208,7 @@ public final class Ranking {
         }
     }
 
-    /// The nearest stores within reach that do not serve the order.
+    /// Collects the nearest stores within reach that cannot serve the order.
     private final class Misses extends StoreTree.Seeker {
 
         private final Wanted wanted;
@@ -217,9 +221,9 @@ public final class Ranking {
             this.within = closerThan;
         }
 
-        /// One of them.
+        /// A store that cannot serve the order.
         ///
-        /// @param sketch null if a glance was enough to see that
+        /// @param sketch null if the prefilter already excluded the store
         private record Miss(
                 Outlet outlet, double metres, @Nullable StraightLineEstimate sketch) implements Comparable<Miss> {
 
@@ -244,7 +248,7 @@ public final class Ranking {
                     || !StraightLineEstimate.isReached(wanted, outlet.store(), metres)) {
                 return;
             }
-            // Near ones are met first, so this is close to the end.
+            // Near stores are visited first, so the insertion point is close to the end.
             Miss miss = new Miss(outlet, metres, sketch);
             int place = nearestFirst.size();
             while (place > 0 && miss.compareTo(nearestFirst.get(place - 1)) < 0) {
@@ -259,7 +263,7 @@ public final class Ranking {
             }
         }
 
-        /// The nearest first. One that has become able meanwhile is not told of.
+        /// Nearest first. Omits a store that has become eligible in the meantime.
         List<StraightLineEstimate> sorted() {
             List<StraightLineEstimate> sketches = new ArrayList<>(nearestFirst.size());
             for (Miss miss : nearestFirst) {
@@ -273,21 +277,23 @@ public final class Ranking {
         }
     }
 
-    /// The store that came closest to serving the order, of those of which a glance says that they do not.
+    /// Finds the store that came closest to serving the order among those that the prefilter excludes.
     private final class NearestMiss extends StoreTree.Seeker {
 
         private final Wanted wanted;
         private @Nullable StraightLineEstimate found;
 
-        /// @param found the one of all others
+        /// Starts from the result for the other stores.
+        ///
+        /// @param found the closest miss among all other stores
         NearestMiss(Wanted wanted, @Nullable StraightLineEstimate found) {
             this.wanted = wanted;
             this.found = found;
             this.within = farthest();
         }
 
-        /// Of those that a glance rules out none comes closer than one that is too busy, unless it had the order
-        /// before.
+        /// No store that the prefilter excludes comes closer than one that is too busy, unless it had the
+        /// order before.
         private double farthest() {
             PassedOver reason = found == null || !wanted.asked().isEmpty() ? null : found.reason();
             if (found == null || reason == null || reason.compareTo(PassedOver.LOAD_CAP) < 0) {
@@ -316,7 +322,7 @@ public final class Ranking {
         }
     }
 
-    /// The one store alone, however far it is.
+    /// Evaluates a single store, at any distance.
     public Candidate judge(Wanted wanted, Outlet outlet) {
         StraightLineEstimate sketch = sketch(wanted, outlet);
         return sketch.reason() == null
@@ -324,20 +330,23 @@ public final class Ranking {
                 : sketch.passedOver(sketch.reason());
     }
 
-    /// The figures of the one store, able or not.
+    /// Returns the estimates for a single store, whether or not it is eligible.
     public Candidate figures(Wanted wanted, Outlet outlet) {
         StraightLineEstimate sketch = sketch(wanted, outlet);
         return sketch.figures(wanted, waysOf(wanted, List.of(sketch)).getFirst());
     }
 
-    /// The same by the straight line: a transaction has no time to ask an engine.
+    /// Returns straight-line estimates for a single store, because a transaction cannot wait for the
+    /// routing engine.
     public Candidate estimate(Wanted wanted, Outlet outlet) {
         StraightLineEstimate sketch = sketch(wanted, outlet);
         return sketch.figures(wanted, STRAIGHT_LINE.over(sketch.metres(), mode(wanted)));
     }
 
-    /// @param nearestMiss asked for if nobody is eligible; null if that one is not to be named
-    /// @param mostEligible of so many candidates
+    /// Builds the final list of candidates.
+    ///
+    /// @param nearestMiss called if no store is eligible; null if the nearest miss is not to be listed
+    /// @param mostEligible the maximum number of eligible candidates
     private List<Candidate> decide(
             Wanted wanted,
             List<StraightLineEstimate> hopeful,
@@ -359,7 +368,7 @@ public final class Ranking {
         eligible.sort(BEST_FIRST);
         passedOver.sort(NEAREST_FIRST);
         Map<UUID, Candidate> kept = new LinkedHashMap<>();
-        // A store that is just being moved may have been met twice.
+        // A store that is being moved may have been visited twice.
         for (Candidate candidate : eligible.subList(0, Math.min(mostEligible, eligible.size()))) {
             kept.putIfAbsent(candidate.storeId(), candidate);
         }
@@ -411,7 +420,7 @@ public final class Ranking {
         return figure(wanted, outlet, metres).seen(wanted);
     }
 
-    /// The figures alone; whether the store is able costs more to find out.
+    /// Computes only the estimates, because checking eligibility is more expensive.
     private StraightLineEstimate figure(Wanted wanted, Outlet outlet, double metres) {
         Profile profile = outlet.store().profile();
         long travel = STRAIGHT_LINE.over(metres, mode(wanted)).duration().toSeconds();
@@ -428,7 +437,7 @@ public final class Ranking {
                 Goods.UNSEEN);
     }
 
-    /// Whether the store may sell an item with these needs at that time.
+    /// Returns why the store may not sell an item with these requirements at that time, or null if it may.
     public static @Nullable PassedOver reasonAgainstSelling(
             @Nullable Capability capability, Restriction restriction, Store store, Instant at) {
         if (capability != null && !store.offersAt(capability, at)) {
@@ -448,7 +457,7 @@ public final class Ranking {
         return Objects.requireNonNull(candidate.promiseSeconds());
     }
 
-    /// The best sketches, as many as are kept.
+    /// Keeps a bounded number of the best straight-line estimates.
     private static final class Foremost {
 
         private final int most;
@@ -472,7 +481,8 @@ public final class Ranking {
             return lastOnTop.size() == most;
         }
 
-        /// The latest promise that can still be in front of the last one: any, unless that one has everything.
+        /// The latest promise that can still rank before the last entry. Unbounded unless that entry has
+        /// everything.
         long latest() {
             return isFull() && last().missingPieces() == 0 ? last().promiseSeconds() : Long.MAX_VALUE;
         }

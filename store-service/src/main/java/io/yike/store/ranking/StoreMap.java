@@ -18,15 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// All stores with their shelves, found by where they stand.
+/// A spatial index of all stores and their items.
 ///
-/// Readers never wait; one writer at a time. A store that is just being moved may be met at both places.
+/// Reads never block, and there is one writer at a time. A store that is being moved may be visited at both
+/// locations.
 public final class StoreMap {
 
-    /// What one more SKU takes, with its label.
+    /// Memory for one more SKU, including its label.
     private static final int BYTES_OF_ARTICLE = 100;
 
-    /// What one more item on a shelf takes beside.
+    /// Additional memory for one more item of a store.
     private static final int BYTES_OF_ITEM = 40;
 
     private final Map<UUID, Pin> pins = new ConcurrentHashMap<>();
@@ -35,24 +36,24 @@ public final class StoreMap {
     private final long mostBytes;
     private final AtomicLong items = new AtomicLong();
 
-    /// Of any size.
+    /// Creates a map without a memory limit.
     public StoreMap() {
         this(Long.MAX_VALUE);
     }
 
-    /// One whose shelves take no more memory than that. It leaves out the items that come later, so a service with too
-    /// many of them goes on with those that it has.
+    /// Creates a map whose items use at most this much memory. Further items are omitted, so a service with
+    /// too many items keeps running with those that it has.
     public StoreMap(long mostBytes) {
         this.mostBytes = mostBytes;
     }
 
-    /// For how many more items there is room.
+    /// Returns how many more items fit.
     public long room() {
         long taken = (long) BYTES_OF_ARTICLE * articles.size() + BYTES_OF_ITEM * items.get();
         return Math.max(0, (mostBytes - taken) / (BYTES_OF_ARTICLE + BYTES_OF_ITEM));
     }
 
-    /// Adds the store or takes over its change; its shelf stays.
+    /// Adds or updates the store and keeps its items.
     public synchronized void put(Store store, int openOrders) {
         Pin known = pins.get(store.id());
         if (known == null) {
@@ -69,12 +70,12 @@ public final class StoreMap {
         }
     }
 
-    /// Adds a store with all that is on its shelf.
+    /// Adds a store with all its items.
     public synchronized void put(Outlet outlet) {
         stand(outlet);
     }
 
-    /// Sets one item of a store, or takes it off the shelf.
+    /// Sets or removes one item of a store.
     public synchronized void put(UUID storeId, String sku, @Nullable ShelfItem item) {
         Pin pin = pins.get(storeId);
         if (pin == null) {
@@ -97,7 +98,7 @@ public final class StoreMap {
         }
     }
 
-    /// What a store must be able to do to sell these items, as any store says that has them.
+    /// Returns the capabilities needed to sell these items, as declared by any store that has them.
     public NavigableSet<Capability> capabilitiesFor(Collection<String> skus) {
         NavigableSet<Capability> needed = new TreeSet<>();
         for (String sku : skus) {
@@ -110,7 +111,7 @@ public final class StoreMap {
         return needed;
     }
 
-    /// Makes what was added so far as quick to find as it can be.
+    /// Optimises the index for searching the stores added so far.
     public synchronized void pack() {
         tree.pack();
     }
@@ -123,12 +124,12 @@ public final class StoreMap {
         return pins.size();
     }
 
-    /// Comes to the stores around a place, to near ones first.
+    /// Visits the stores around a location, near ones first.
     void visit(Coordinate place, @Nullable Prefilter glance, boolean able, StoreTree.Seeker seeker) {
         tree.visit(place, glance, able, seeker);
     }
 
-    /// What a store must have of what is wanted, in any case.
+    /// Returns a prefilter for the minimum that a store must have to serve the order.
     Prefilter glance(Wanted wanted) {
         int[] required = new int[wanted.needs().size()];
         int count = 0;
@@ -143,7 +144,7 @@ public final class StoreMap {
         return new Prefilter(Arrays.copyOf(required, count), known, wanted.window() == null ? wanted.now() : null);
     }
 
-    /// Those within the straight line, nearest first.
+    /// Returns the stores within the straight-line distance, nearest first.
     public List<Nearby> near(Coordinate place, double metres) {
         List<Nearby> found = new ArrayList<>();
         tree.visit(place, null, false, new StoreTree.Seeker() {
@@ -178,7 +179,7 @@ public final class StoreMap {
         pins.put(outlet.store().id(), pin);
     }
 
-    /// The tree knows where a store stands, how far it reaches, how quick it is and when it is open.
+    /// The tree indexes a store's location, reach, preparation time and opening hours.
     private static boolean staysAsFound(Profile before, Profile after) {
         return before.point().equals(after.point())
                 && before.reach().equals(after.reach())

@@ -43,8 +43,8 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
-/// Takes a store's answer to an offer: accept whole or in part, decline, or silence; and its word that the bag is
-/// ready. The same answer again is no second effect.
+/// Processes a store's response to an offer (full or partial acceptance, decline or timeout) and its report
+/// that the bag is ready. Repeating a response has no further effect.
 @Service
 @Transactional
 public class AnswerOffer {
@@ -86,11 +86,11 @@ public class AnswerOffer {
         this.clock = clock;
     }
 
-    /// Accepts an open offer, whole or in part; or takes out and replaces what turns out to be missing from an accepted
-    /// one, until it is packed.
+    /// Accepts an open offer in full or in part. For an accepted offer that is not yet packed, removes or
+    /// substitutes goods that turn out to be missing.
     ///
-    /// @param preparation as the store expects it; null for its usual one
-    /// @param changes of lines; those not named are packed as ordered
+    /// @param preparation the preparation time that the store expects; null for its default
+    /// @param changes the changed lines; other lines are packed as ordered
     public Answer accept(UUID offerId, @Nullable Duration preparation, List<LineChange> changes) {
         Instant now = clock.instant();
         Open open = lockOwn(offerId).orElse(null);
@@ -143,7 +143,7 @@ public class AnswerOffer {
         };
     }
 
-    /// The store's time is over; does nothing if it answered.
+    /// Expires the offer at its deadline. Does nothing if the store has responded.
     public void expire(UUID offerId, Instant now) {
         Open open = lock(offerId);
         if (open.offer().state() == Offer.State.OPEN && open.offer().isOver(now)) {
@@ -151,7 +151,8 @@ public class AnswerOffer {
         }
     }
 
-    /// The store paused or closed; does nothing if it answered, or is open again.
+    /// Withdraws the offer because the store paused or closed. Does nothing if the store has responded or
+    /// reopened.
     public void withdraw(UUID offerId, Instant now) {
         Open open = lock(offerId);
         Store store = stores.find(open.offer().storeId()).orElseThrow();
@@ -165,15 +166,15 @@ public class AnswerOffer {
         }
     }
 
-    /// Takes an open offer back because its goods are not there after all.
+    /// Withdraws an open offer because its goods turned out to be out of stock.
     void withdrawSoldOut(Routing routing, Offering offering, Instant now) {
         Offer offer = routings.findOffer(offering.offerId()).orElseThrow();
         takeBack(new Open(routing, offer), DeclineReason.ITEM_SOLD_OUT, now);
     }
 
-    /// The bag stands ready.
+    /// Marks the bag as ready.
     ///
-    /// @param happenedAt since when; null for now
+    /// @param happenedAt when it became ready; null for now
     public Answer markReady(UUID offerId, @Nullable Instant happenedAt) {
         Instant now = clock.instant();
         Open open = lockOwn(offerId).orElse(null);
@@ -228,7 +229,7 @@ public class AnswerOffer {
         return open.taken(accepted);
     }
 
-    /// The same changes again are no second effect, and neither are none at all.
+    /// Repeating the same changes, or sending none, has no effect.
     private Answer repack(Open open, List<LineChange> changes, Instant now) {
         List<PackedLine> before = open.offer().packedOrAsOffered();
         if (Packing.repeats(before, changes)) {
@@ -265,7 +266,7 @@ public class AnswerOffer {
                 open.routing().order().atStorePrices());
     }
 
-    /// Reserves what is packed instead of what was before; nothing takes effect where that is not there.
+    /// Replaces the previous reservation with the packed goods. Changes nothing if they are not in stock.
     private Answer.@Nullable NotTaken exchange(
             Open open, List<PackedLine> before, Packing.Packed packed, List<LineChange> changes, Instant now) {
         if (packed.pieces().equals(new Packing.Packed(before).pieces())) {
@@ -302,9 +303,8 @@ public class AnswerOffer {
         fallAway(open, Offer.State.WITHDRAWN, code(reason), RoutingFacts.offerDeclined(open.offer(), reason), now);
     }
 
-    /// The offer ends without an acceptance: its stock is free, and the next store is sought in a transaction of its
-    /// own, so
-    /// that no transaction holds items of two stores.
+    /// Ends the offer without an acceptance and releases its stock. The search for the next store runs in a
+    /// separate transaction, so that no transaction locks items of two stores.
     private Offer fallAway(Open open, Offer.State end, @Nullable String reason, Fact told, Instant now) {
         UUID orderId = open.routing().order().id();
         if (!(open.routing().state() instanceof Offering offering)
@@ -316,7 +316,7 @@ public class AnswerOffer {
         Routing seeking = open.routing().to(new Seeking(offering.routeUntil()));
         routings.save(seeking, ended, List.of(told), now);
         search.soon(seeking, now);
-        // Last, for the other orders that hold the same items wait for it.
+        // Done last, because other orders that hold the same items wait for these locks.
         stock.release(orderId, now);
         return ended;
     }
@@ -361,7 +361,7 @@ public class AnswerOffer {
         return routings.lockOffer(offerId).orElseThrow();
     }
 
-    /// Empty for another's; its till may ask for its offers before their change is signalled.
+    /// Empty for another store's offer. A POS may request its offers before their change is signalled.
     private Optional<Open> lockOwn(UUID offerId) {
         Optional<Open> own = routings.lockOffer(offerId)
                 .filter(open -> access.isOwn(store(open.offer().storeId())));
@@ -369,7 +369,7 @@ public class AnswerOffer {
         return own;
     }
 
-    /// As the index knows it, for tills answer all the time.
+    /// Reads the store from the index, because POS clients respond to offers constantly.
     private Store store(UUID storeId) {
         return index.map()
                 .find(storeId)

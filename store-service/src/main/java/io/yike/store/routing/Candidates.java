@@ -17,7 +17,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Which stores each order could go to, best first, and why it did not go to the others; as [Routings] wrote them.
+/// Reads the candidate stores of each order, best first, with the reasons for skipping them. [Routings]
+/// writes these rows.
 @Repository
 public class Candidates {
 

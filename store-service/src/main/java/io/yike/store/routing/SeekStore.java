@@ -49,13 +49,14 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Finds the next store for an order: ranks, reserves at the first that truly has the goods, and offers it the order.
-/// For a window that lies ahead, the stock is held and the offer comes later. Nobody left: the routing fails.
+/// Finds the next store for an order: ranks the stores, reserves at the first that actually has the goods,
+/// and offers it the order. For a future time window, the stock is held and the offer is made later. If no
+/// store is left, the routing fails.
 ///
-/// Ranking may ask a routing engine, so it comes before the transaction; what it was based on is looked at again under
-/// the lock. Locks are taken in one order everywhere: routing, store, items by SKU. Each store is tried in a
-/// transaction
-/// of its own, so that one that turns out unable is let go before the next one.
+/// Ranking may call a routing engine, so it runs before the transaction, and its inputs are checked again
+/// under the lock. Locks are always taken in the same order: routing, store, items by SKU. Each store is
+/// tried in a separate transaction, so that the locks of an ineligible store are released before the next
+/// store is tried.
 @Service
 public class SeekStore {
 
@@ -105,10 +106,10 @@ public class SeekStore {
         this.transaction = new TransactionTemplate(transactions);
     }
 
-    /// What the database said against stores that the index took for able.
+    /// The stores that the index considered eligible but the database rejected.
     ///
-    /// @param unable with the reason
-    /// @param sellingOut stores that had fewer pieces than the index said, and may still have the most
+    /// @param unable the rejected stores, with the reason
+    /// @param sellingOut stores that had fewer units than the index showed, but may still have the most
     private record Tried(Map<UUID, Candidate> unable, Set<UUID> sellingOut) {
 
         Candidate add(Candidate candidate, PassedOver reason) {
@@ -120,21 +121,22 @@ public class SeekStore {
         }
     }
 
-    /// What came of giving the order to one store.
+    /// The outcome of trying one store.
     private sealed interface Step {
 
         record Done() implements Step {}
 
-        /// The order is not what was ranked any more.
+        /// The order has changed since it was ranked.
         record Overtaken() implements Step {}
 
-        /// The store was able by the index, and is not by the database.
+        /// The store is eligible according to the index, but not according to the database.
         record Unable(PassedOver reason) implements Step {}
     }
 
-    /// Does nothing unless the order is seeking; so it may be called twice. Not to be called in a transaction.
+    /// Does nothing unless the order is seeking a store, so it is safe to call twice. Must not be called in
+    /// a transaction.
     ///
-    /// @param sought as it was when the search began
+    /// @param sought the routing as it was when the search began
     public void seek(Routing sought) {
         Tried tried = new Tried(new HashMap<>(), new HashSet<>());
         Optional<Routing> seeking = Optional.of(sought);
@@ -143,7 +145,7 @@ public class SeekStore {
         }
     }
 
-    /// False if the stores must be ranked anew.
+    /// Returns false if the stores must be ranked again.
     private boolean isSettled(Routing sought, List<Candidate> ranked, Tried tried) {
         List<Candidate> candidates = new ArrayList<>(ranked);
         int position = 0;
@@ -168,7 +170,7 @@ public class SeekStore {
         return position < candidates.size() && candidates.get(position).isEligible();
     }
 
-    /// Has an order sought again whose seeking was not heard of in time: the process may have died.
+    /// Restarts a search that did not finish in time, because its process may have crashed.
     @Transactional
     public void resume(UUID orderId) {
         Routing routing = routings.lock(orderId).orElse(null);
@@ -199,7 +201,8 @@ public class SeekStore {
         return rank(routing.order(), out.values(), reasons, clock.instant());
     }
 
-    /// Gives the order to the candidate at the position, or ends the search if that one is not able either.
+    /// Assigns the order to the candidate at the position, or ends the search if that candidate is not
+    /// eligible either.
     private Step settle(Routing sought, List<Candidate> candidates, int position) {
         UUID orderId = sought.order().id();
         Step step = transaction.execute(attempt -> {
@@ -229,9 +232,10 @@ public class SeekStore {
         return Objects.requireNonNull(step);
     }
 
-    /// Offers an order that was held for its window; if the store no longer can, the next one is sought.
+    /// Offers an order that was held for its time window. If the store can no longer serve it, searches for
+    /// the next store.
     ///
-    /// @return false if the store fell away
+    /// @return false if the store dropped out
     boolean offerHeld(Routing routing, Scheduled held, Instant now) {
         UUID orderId = routing.order().id();
         Store store = stores.lock(held.storeId()).orElseThrow();
@@ -256,8 +260,8 @@ public class SeekStore {
         throw new IllegalStateException("The store that holds order " + orderId + " was no candidate");
     }
 
-    /// The candidates of the order; those that are out keep their figures and their reason, and their place among
-    /// them, however many others there are.
+    /// Ranks the order's candidates. Stores that have dropped out keep their estimates, their reason and
+    /// their entry in the list, however many other stores there are.
     private List<Candidate> rank(
             RoutedOrder order, Collection<Candidate> out, Map<UUID, PassedOver> reasons, Instant now) {
         Wanted wanted = new Wanted(
@@ -286,14 +290,14 @@ public class SeekStore {
         return candidates;
     }
 
-    /// Why the store cannot have it after all; null if it has.
+    /// Returns why the store cannot take the order after all, or null if it took the order.
     private @Nullable PassedOver take(
             Routing routing, Seeking seeking, List<Candidate> candidates, int position, Instant now) {
         RoutedOrder order = routing.order();
         Candidate candidate = candidates.get(position);
         Instant offerAt = offerAt(order, candidate);
         boolean later = offerAt != null && offerAt.isAfter(now);
-        // Before the store is locked, for which the other orders wait that go to it at the same time.
+        // Done before locking the store, because concurrent orders for the same store wait for that lock.
         search.over(routing);
         RestrictionRules rules = restricted.rules();
         Optional<Store> locked = stores.lock(candidate.storeId());
@@ -334,7 +338,7 @@ public class SeekStore {
         };
     }
 
-    /// Whether the store has raised its prices since it was ranked, beyond what the buyer saw.
+    /// Returns whether the store has raised its prices, since it was ranked, above what the buyer saw.
     private static boolean isDearer(RoutedOrder order, Candidate candidate, Map<String, Item> shelf) {
         SortedMap<String, Need> needs = order.needs();
         long dearer = 0;
@@ -390,7 +394,9 @@ public class SeekStore {
         return List.copyOf(told);
     }
 
-    /// @param candidates as they are kept, the one at `position` as the one it is offered to
+    /// Offers the order to a store.
+    ///
+    /// @param candidates the candidates to store; the one at `position` receives the offer
     private void offer(
             Routing routing,
             Instant routeUntil,
@@ -442,7 +448,9 @@ public class SeekStore {
         deadlines.set(RoutingDeadlines.OFFER, offer.id().toString(), expiresAt);
     }
 
-    /// @param missing pieces by SKU; they are taken from lines that may be changed
+    /// Builds the lines of the offer.
+    ///
+    /// @param missing the missing units by SKU; they are deducted from lines that may be changed
     static List<OfferedLine> linesFor(RoutedOrder order, Map<String, Item> shelf, Map<String, Integer> missing) {
         Map<String, Integer> left = new HashMap<>(missing);
         List<OfferedLine> lines = new ArrayList<>();

@@ -32,9 +32,9 @@ import java.util.UUID;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Begins an order's way to a store: remembered when it is placed, started when its payment is authorised. A
-/// counter order has its store; its goods are taken from the stock there, and what is missing is recorded, not
-/// refused. Only a missing licence refuses it.
+/// Starts routing an order: the order is stored when it is placed, and routed when its payment is
+/// authorised. A counter order already has its store. Its goods are taken from that store's stock, and
+/// missing units are recorded instead of rejected. Only a missing licence rejects a counter order.
 @Service
 @Transactional
 public class StartRouting {
@@ -76,17 +76,17 @@ public class StartRouting {
         this.clock = clock;
     }
 
-    /// False if it is known already.
+    /// Returns false if the order is already stored.
     public boolean placed(RoutedOrder order) {
         return routings.add(order, clock.instant());
     }
 
-    /// What became of an authorisation.
+    /// The outcome of processing a payment authorisation.
     public enum Started {
         STARTED,
-        /// The order is not known yet.
+        /// The order has not been stored yet.
         TOO_EARLY,
-        /// It was started, or ended, before.
+        /// The routing has already started or ended.
         REPEATED
     }
 

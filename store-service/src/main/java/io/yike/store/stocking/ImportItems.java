@@ -26,13 +26,13 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Takes in prices and counts in bulk, in batches of one transaction each, in constant memory. A line that is refused
-/// hinders no other. An import that broke off is begun again with the same key, which is harmless: each line states how
-/// things are. A trial goes the same way and writes no item.
+/// Imports prices and stock counts in constant memory, with one transaction per batch. A rejected line does
+/// not affect other lines. An interrupted import is restarted with the same key, which is safe because each
+/// line states absolute values. A dry run follows the same path but writes no items.
 @Service
 public class ImportItems {
 
-    /// An import without a batch for so long is no longer under way.
+    /// An import that has written no batch for this long is no longer considered in progress.
     private static final Duration SILENT = Duration.ofMinutes(1);
     private static final Pattern DIGITS = Pattern.compile("[1-9][0-9]*");
 
@@ -64,12 +64,12 @@ public class ImportItems {
         this.transactions = new TransactionTemplate(transactions);
     }
 
-    /// What became of the request to import.
+    /// The outcome of a request to start an import.
     public sealed interface Beginning {
 
         record Begun(ItemImport started) implements Beginning {}
 
-        /// The key was used before for the same file, and that import ended.
+        /// The key was already used for the same file, and that import has finished.
         record Repeated(ItemImport finished) implements Beginning {}
 
         record InProgress() implements Beginning {}
@@ -77,14 +77,14 @@ public class ImportItems {
         record KeyReused() implements Beginning {}
     }
 
-    /// How many lines a file for the store may have.
+    /// Returns the maximum number of lines in a file for this store.
     public long mostLines(UUID storeId) {
         return index.mostItems(storeId);
     }
 
-    /// Begins an import, or finds what became of it.
+    /// Starts an import, or returns the outcome of an earlier request with the same key.
     ///
-    /// @param hash of the file and of all that was said with it
+    /// @param hash the hash of the file and of the request's parameters
     public Beginning begin(UUID storeId, boolean isTrial, String clientId, String key, String hash) {
         Instant now = clock.instant();
         ItemImport started = ItemImport.begun(ids.next(), storeId, isTrial, now);
@@ -115,19 +115,20 @@ public class ImportItems {
         return anew;
     }
 
-    /// How the reading ended.
+    /// The outcome of reading the file.
     public sealed interface Reading {
 
-        /// To the last line. If none of them took effect, the import has failed.
+        /// The file was read to the last line. If no line was applied, the import has failed.
         record Finished(ItemImport finished) implements Reading {}
 
-        /// The import was silent for so long that it was begun again meanwhile; only what came before took effect.
+        /// The import stalled for so long that another request restarted it. Only the earlier batches were
+        /// applied.
         record Superseded() implements Reading {}
     }
 
-    /// Reads to the end.
+    /// Reads and applies all lines.
     ///
-    /// @param hash what [#begin] was told
+    /// @param hash the hash that was passed to [#begin]
     public Reading read(ItemImport started, ImportLines lines, String hash) throws IOException {
         ItemImport progress = started;
         ExpectedChanges changes = new ExpectedChanges();
@@ -161,9 +162,9 @@ public class ImportItems {
         return imports.find(storeId, importId);
     }
 
-    /// Nothing of the batch takes effect, and empty, if the import was begun again since.
+    /// Applies one batch. Applies nothing and returns empty if the import has been restarted.
     ///
-    /// @param hash of the whole file with the last batch, else null
+    /// @param hash the hash of the whole file for the last batch, otherwise null
     private Optional<ItemImport> take(
             ItemImport progress,
             List<Line> batch,
@@ -213,7 +214,7 @@ public class ImportItems {
         return decisions;
     }
 
-    /// The others are errors.
+    /// Returns the valid lines; the others become errors.
     private List<Line.Good> readable(UUID storeId, List<Line> batch, List<LineError> errors) {
         List<Line.Good> readable = new ArrayList<>(batch.size());
         for (Line line : batch) {
@@ -248,10 +249,10 @@ public class ImportItems {
                 line.cells());
     }
 
-    /// Whether the prices are a hundred times more or less than those that the store has: then they are in the other
-    /// unit.
+    /// Returns whether the prices differ from the store's current prices by a factor of 100, which means
+    /// that they are in the other unit.
     ///
-    /// @param prices some of the file's, by SKU
+    /// @param prices a sample of the file's prices, by SKU
     public boolean areInOtherUnit(UUID storeId, Map<String, Long> prices) {
         List<Item> known = items.read(storeId, prices.keySet()).values().stream()
                 .filter(item -> item.price().amount() > 0)

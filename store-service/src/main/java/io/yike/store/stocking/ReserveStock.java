@@ -20,8 +20,9 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Takes pieces for an order, gives them back, or counts them as sold; each exactly once, since the
-/// reservation's row goes with the effect. Runs in the caller's transaction, which holds the order's routing.
+/// Reserves stock for an order, releases it, or records it as sold. Each happens exactly once, because the
+/// reservation row changes together with the stock. Runs in the caller's transaction, which locks the
+/// order's routing.
 @Service
 @Transactional(propagation = Propagation.MANDATORY)
 public class ReserveStock {
@@ -34,7 +35,7 @@ public class ReserveStock {
         this.reservations = reservations;
     }
 
-    /// What became of an attempt.
+    /// The outcome of a reservation attempt.
     public sealed interface Reservation {
 
         record Reserved(Map<String, Item> items) implements Reservation {}
@@ -44,8 +45,8 @@ public class ReserveStock {
         record SoldOut(String sku) implements Reservation {}
     }
 
-    /// All pieces, or none where one item has too few above the safety stock. Items of which none is asked for are only
-    /// read.
+    /// Reserves all units, or none if any item has too few above the safety stock. Items with a quantity of
+    /// zero are only read.
     public Reservation reserve(
             UUID orderId, UUID storeId, SortedMap<String, Integer> pieces, int safetyStock, Instant now) {
         SortedMap<String, Item> locked = items.lock(storeId, pieces.keySet());
@@ -67,8 +68,8 @@ public class ReserveStock {
         return new Reservation.Reserved(locked);
     }
 
-    /// All pieces, for goods that are in the buyer's hands: an item the store does not carry is made with the price the
-    /// buyer pays, and what is missing is recorded as shortage.
+    /// Reserves all units of goods that the buyer already has. An item that the store does not carry is
+    /// created at the price that the buyer pays, and missing units are recorded as a shortage.
     public Map<String, Item> reserveRegardless(
             UUID orderId, UUID storeId, SortedMap<String, Integer> pieces, Map<String, Money> prices, Instant now) {
         items.addMissing(
@@ -82,7 +83,8 @@ public class ReserveStock {
         return locked;
     }
 
-    /// Puts another basket in place of what the order holds at its store, as far as each further piece is there.
+    /// Replaces the order's reservation at its store with another basket, provided that each additional
+    /// unit is in stock.
     public Reservation exchange(UUID orderId, UUID storeId, SortedMap<String, Integer> pieces, Instant now) {
         Map<String, Integer> held = reservations
                 .take(orderId)
@@ -110,7 +112,7 @@ public class ReserveStock {
         return new Reservation.Reserved(locked);
     }
 
-    /// The order no longer needs what it holds.
+    /// Releases the order's reservation.
     public void release(UUID orderId, Instant now) {
         reservations.take(orderId).ifPresent(held -> {
             SortedMap<String, Item> locked =
@@ -119,10 +121,10 @@ public class ReserveStock {
         });
     }
 
-    /// What the order holds has left the store.
+    /// Records that the order's reserved goods have left the store.
     ///
-    /// @param kind of the movement, `sold` or `left_with_order`
-    /// @param at when; a count made before is corrected by it
+    /// @param kind the kind of stock movement, `sold` or `left_with_order`
+    /// @param at when the goods left; an earlier count is corrected by this movement
     public void sell(UUID orderId, String kind, Instant at, Instant now) {
         reservations.take(orderId).ifPresent(held -> {
             SortedMap<String, Item> locked =

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What order-service tells about orders, and booking-service about the cells that they go into.
+/// Consumes order events from order-service, and events about the orders' locker cells from
+/// booking-service.
 @Configuration(proxyBeanMethods = false)
 class OrderMessages {
 
@@ -91,7 +92,7 @@ class OrderMessages {
                         cell(event.data())));
     }
 
-    /// A parcel is none of ours.
+    /// This service does not handle parcels.
     @Bean
     EventHandler<CellOpened> onCellOpened() {
         return EventHandler.of(CellOpened.TYPE, CellOpened.class, CellOpened::holdId, event -> {

@@ -22,12 +22,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One bag on its way from a store to a door. Runs beside the preparation: the bag may be ready before or after a
-/// courier is assigned.
+/// The delivery of one bag from a store to a door. It runs in parallel with the preparation: the bag may be
+/// ready before or after a courier is assigned.
 ///
-/// Every command answers for every state. What a caller repeats is [Ignored]; what the state forbids is [NotPossible].
+/// Every command has a result in every state. A repeated command is [Ignored]; a command that the state
+/// forbids is [NotPossible].
 ///
-/// @param attempt how many times it was assigned
+/// @param attempt how many times the delivery was assigned
 /// @param createdAt when the store's acceptance arrived
 public record Delivery(
         UUID id,
@@ -39,7 +40,7 @@ public record Delivery(
         int attempt,
         Instant createdAt) {
 
-    /// The store has accepted the order.
+    /// Creates the delivery of an order that a store has accepted.
     public static Changed created(
             UUID id, Errand errand, Instant readyAt, String bagCode, String recipientCode, Instant now) {
         Delivery delivery = new Delivery(
@@ -54,7 +55,7 @@ public record Delivery(
         return new Changed(delivery, List.of(new DeliveryEvent.Created()));
     }
 
-    /// The store says the bag is ready; no state changes by it.
+    /// Records that the store marked the bag as ready. The state does not change.
     public Decision bagReady(Instant at) {
         if (state.isFinal()) {
             return new Ignored("the delivery has ended");
@@ -65,7 +66,7 @@ public record Delivery(
         return new Changed(with(new Bag(at, true)), List.of());
     }
 
-    /// A courier has accepted the offer.
+    /// Assigns the delivery to the courier who accepted the offer.
     public Decision assign(Carriage carriage, Instant now) {
         return switch (state) {
             case Pending _ ->
@@ -84,9 +85,9 @@ public record Delivery(
         };
     }
 
-    /// The same, undertaken by the same courier for other times; as it is if another is at it.
+    /// Returns this delivery with new planned times, or unchanged if it is assigned to another courier.
     ///
-    /// @param pickupEta null to leave it as it is
+    /// @param pickupEta null to keep the current value
     public Delivery retimed(UUID courierId, @Nullable Instant pickupEta, Instant dropoffEta) {
         if (!isAt(courierId)) {
             return this;
@@ -109,7 +110,7 @@ public record Delivery(
                 && underWay.carriage().courierId().equals(courierId);
     }
 
-    /// The courier gives it back before having the bag.
+    /// Unassigns a courier who withdraws before the pickup.
     public Decision withdraw(UUID courierId, Instant now) {
         if (state instanceof Fetching && isAt(courierId)) {
             return unassigned(courierId, DeliveryEvent.UnassignedReason.COURIER_WITHDREW, now);
@@ -119,14 +120,14 @@ public record Delivery(
                 : notPossible();
     }
 
-    /// Nothing was heard of the courier, who does not have the bag yet.
+    /// Handles a courier who stopped reporting before the pickup.
     public Decision courierSilent(UUID courierId, Instant now) {
         return state instanceof Fetching && isAt(courierId)
                 ? unassigned(courierId, DeliveryEvent.UnassignedReason.COURIER_SILENT, now)
                 : new Ignored("another courier, or the bag is on its way");
     }
 
-    /// The bag has been ready for long, and the courier who is to fetch it has not.
+    /// Handles a bag that has long been ready and that the assigned courier has not picked up.
     public Decision neverFetched(Instant now) {
         return state instanceof Fetching fetching
                 ? unassigned(fetching.carriage().courierId(), DeliveryEvent.UnassignedReason.PICKUP_OVERDUE, now)
@@ -148,11 +149,12 @@ public record Delivery(
         };
     }
 
-    /// The store hands the bag over against its code. Nobody needs to have said "ready" before: the bag is proof.
+    /// Picks up the bag if the bag code is correct. The store need not have marked it as ready: the pickup
+    /// proves that it is.
     public Decision pickUp(String code, Instant now) {
         return switch (state) {
             case Fetching fetching -> pickUp(fetching.carriage(), code, now);
-            // Another bag's code is a mistake at the counter, and no try to guess this one.
+            // Another bag's code is a mix-up at the counter, not an attempt to guess this code.
             case Bringing _ ->
                 bagCode.check(code) instanceof HandOverCode.Right
                         ? new Ignored("picked up already")
@@ -169,7 +171,7 @@ public record Delivery(
                         with(new PickedUp(carriage, now)), List.of(new DeliveryEvent.PickedUp(carriage.courierId()))));
     }
 
-    /// What is done if the code is right; a wrong one is counted.
+    /// Applies the action if the code is correct, and counts the attempt if it is wrong.
     Decision against(HandOverCode.Check check, Function<HandOverCode, Delivery> counting, Supplier<Changed> done) {
         return switch (check) {
             case HandOverCode.Right _ -> done.get();
@@ -179,10 +181,11 @@ public record Delivery(
         };
     }
 
-    /// The order goes elsewhere: to a locker cell, or from there to the door. Whoever stands at the door
-    /// already hands it over there.
+    /// Changes the destination to a locker cell, or from a cell back to the door. A courier who is already
+    /// at the door hands the bag over there.
     ///
-    /// @param sequence of the order's event: what is older than what is known changes nothing
+    /// @param sequence the sequence number of the order's event; an event older than the last applied one
+    ///     is ignored
     /// @param cell null for a door
     public Decision redirect(long sequence, Coordinate place, @Nullable LockerCell cell) {
         if (sequence <= errand.redirection()) {
@@ -191,7 +194,7 @@ public record Delivery(
         return switch (state) {
             case AtDropoff _ when errand.cell() == null && cell != null -> new Ignored("the courier is at the door");
             case AtDropoff there ->
-                // Nobody has seen the courier at the other place yet.
+                // The courier has not yet reported a position at the new destination.
                 new Changed(
                         with(errand.redirected(sequence, place, cell))
                                 .with(new AtDropoff(there.carriage(), there.at(), null)),
@@ -202,7 +205,8 @@ public record Delivery(
         };
     }
 
-    /// The order was cancelled or returned. With the bag on its way it is too late: it ends by the hand-over.
+    /// Cancels the delivery of a cancelled or returned order. Once the bag is in transit it is too late,
+    /// and the delivery ends with the handover.
     public Decision cancel(CancelReason reason, Instant now) {
         return switch (state) {
             case Pending _, Fetching _ ->
@@ -212,7 +216,8 @@ public record Delivery(
         };
     }
 
-    /// The store has taken something out of the bag that is paid for at the door: the recipient owes less, never more.
+    /// Lowers the amount due at the door after the store removed goods from the bag. The amount never
+    /// increases.
     public Decision owesLess(@Nullable Collection due) {
         Collection known = errand.collect();
         if (known == null || due == null || !known.amount().isGreaterThan(due.amount())) {
@@ -224,7 +229,7 @@ public record Delivery(
         };
     }
 
-    /// Still no courier some time after the bag was ready: an alert.
+    /// Raises an alert if no courier is assigned some time after the bag became ready.
     public Decision courierWanted() {
         return switch (state) {
             case Pending _ -> new Changed(this, List.of(new DeliveryEvent.CourierWanted()));
@@ -232,7 +237,7 @@ public record Delivery(
         };
     }
 
-    /// No courier was found in time.
+    /// Handles the timeout of the search for a courier.
     public Decision noCourier(Instant now) {
         return switch (state) {
             case Pending _ ->
@@ -255,12 +260,12 @@ public record Delivery(
         };
     }
 
-    /// What the courier does at the drop-off.
+    /// Returns the courier's commands at the drop-off.
     public AtTheDoor atTheDoor() {
         return new AtTheDoor(this);
     }
 
-    /// What becomes of a bag that is not handed over.
+    /// Returns the commands for a bag that is not handed over.
     public WayBack wayBack() {
         return new WayBack(this);
     }
@@ -289,7 +294,7 @@ public record Delivery(
         return new Delivery(id, errand, bag, bagCode, code, state, attempt, createdAt);
     }
 
-    /// Neither code may reach a log.
+    /// Omits both codes, which must never be logged.
     @Override
     public String toString() {
         return "Delivery[" + id + ", order " + errand.orderId() + ", " + state.status() + "]";

@@ -49,7 +49,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Offers over HTTP, for tills and consoles.
+/// The HTTP API for offers, used by POS clients and consoles.
 @RestController
 class OffersController implements OffersApi {
 
@@ -148,7 +148,8 @@ class OffersController implements OffersApi {
                 offerId, report == null ? null : instantOrNull("happenedAt", report.getHappenedAt())));
     }
 
-    /// Asks the index first, for tills ask all the time; whom it does not know, the database may.
+    /// Checks the index first, because POS clients poll constantly. Falls back to the database for a store
+    /// that is not in the index.
     private void requireOwn(UUID storeId) {
         if (index.map()
                 .find(storeId)
@@ -209,7 +210,7 @@ class OffersController implements OffersApi {
         return Problem.unprocessable(code, refusal.title(), new FieldProblem(field, code, refusal.title()));
     }
 
-    /// Of all that a till shows and that changes while it waits.
+    /// Covers everything that a POS displays and that can change during a long poll.
     private static String eTag(Page<OfferedOrder> page) {
         CRC32C sum = new CRC32C();
         for (OfferedOrder offered : page.items()) {

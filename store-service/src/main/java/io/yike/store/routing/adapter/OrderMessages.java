@@ -21,7 +21,8 @@ import io.yike.travel.Coordinate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What order-service tells, and what this service does about it. An event ahead of `order.placed.v1` waits for it.
+/// Maps the events of order-service to this service's handlers. An event that arrives before
+/// `order.placed.v1` is parked until that event arrives.
 @Configuration(proxyBeanMethods = false)
 class OrderMessages {
 

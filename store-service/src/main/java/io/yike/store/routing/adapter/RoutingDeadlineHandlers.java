@@ -14,7 +14,8 @@ import java.util.function.BiConsumer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What each deadline of a routing does when it is due. Each looks at the present state, so a late one does nothing.
+/// Handles the deadlines of a routing. Each handler checks the current state, so an outdated deadline has
+/// no effect.
 @Configuration(proxyBeanMethods = false)
 class RoutingDeadlineHandlers {
 

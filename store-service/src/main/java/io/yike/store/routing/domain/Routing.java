@@ -1,9 +1,9 @@
 package io.yike.store.routing.domain;
 
-/// An order on its way to a store.
+/// The progress of assigning an order to a store.
 ///
-/// @param attempts offers made
-/// @param sequence of the last event told about it
+/// @param attempts the number of offers made
+/// @param sequence the sequence number of the last event published about it
 public record Routing(RoutedOrder order, RoutingState state, int attempts, long sequence) {
 
     public static Routing of(RoutedOrder order) {

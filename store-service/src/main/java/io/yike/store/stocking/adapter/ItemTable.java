@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Items in a table as somebody saved it. The heading names the fields; whether prices are in major or minor units
-/// is detected from all of them, before the first line is read.
+/// Reads items from a table that a user saved. The header names the fields. The price unit (major or minor)
+/// is detected from all prices before the first line is read.
 final class ItemTable implements ImportLines {
 
     private static final int FIRST_PRICES = 1_000;
@@ -47,13 +47,13 @@ final class ItemTable implements ImportLines {
         this.firstPrices = prices.first();
     }
 
-    /// Opens it, and tells the unit of its prices.
+    /// Opens the table and detects the unit of its prices.
     ///
-    /// @throws Malformed if it is no table of items, or its prices could be in either unit
+    /// @throws Malformed if the file is not a table of items, or the price unit is ambiguous
     static ItemTable open(Path file, FileTerms terms) throws IOException {
         try {
             Prices prices;
-            // Closed before it is read again: an open workbook holds all of its texts.
+            // Closed before the second pass, because an open workbook keeps all its strings in memory.
             try (Table table = Table.open(file, ItemColumns.ALL, terms.options())) {
                 if (!terms.options().assignsColumns()) {
                     requireColumns(table.heading());
@@ -89,9 +89,9 @@ final class ItemTable implements ImportLines {
         return null;
     }
 
-    /// What a look at all prices tells.
+    /// The result of scanning all prices.
     ///
-    /// @param first in minor units, by SKU
+    /// @param first the first prices, in minor units, by SKU
     private record Prices(FileTerms terms, Map<String, Long> first) {}
 
     private static Prices prices(Table table, FileTerms terms) throws IOException {
@@ -128,7 +128,8 @@ final class ItemTable implements ImportLines {
                 first.put(code, figure.get());
             }
         }
-        // The contract's own column is in minor units unless its amounts show otherwise; people write major units.
+        // The contract's own column is in minor units unless its amounts show otherwise; users write major
+        // units.
         boolean isOurs = price.equalsIgnoreCase(heading.text(price));
         FileTerms told = terms.in(census.told(isOurs ? MoneyUnit.MINOR : null)
                 .orElseThrow(() -> new Malformed(
@@ -141,7 +142,8 @@ final class ItemTable implements ImportLines {
         return new Prices(told, minor);
     }
 
-    /// Some prices in minor units, by SKU; none where the sender or the heading says the unit.
+    /// Returns a sample of prices in minor units, by SKU; empty if the request or the header states the
+    /// unit.
     Map<String, Long> firstPrices() {
         return firstPrices;
     }
@@ -209,7 +211,7 @@ final class ItemTable implements ImportLines {
         return line;
     }
 
-    /// By the names of the contract.
+    /// Returns the row's values, keyed by the contract's field names.
     private Map<String, String> fields(TableRow row) {
         if (skuColumn.equals("sku") && (priceColumn == null || priceColumn.equals("price"))) {
             return row.fields();
