@@ -620,7 +620,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:not_on_the_way', title: The bag is not on its way, status: 409, code: not_on_the_way}
+              example: {type: 'urn:yike:problem:not_on_the_way', title: The bag is not in transit, status: 409, code: not_on_the_way}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/deliveries/{deliveryId}/cell:
@@ -1448,55 +1448,55 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first call with this key is in progress, status: 409, code: idempotency_key_in_progress}
+          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this idempotency key is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
       description: |-
         The idempotency key was used with a different request body (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another body, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}
     RegistrationRefused:
       description: |-
         `fleet_not_yours`: a fleet can register couriers only for itself; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:fleet_not_yours', title: A fleet registers couriers for itself only, status: 422, code: fleet_not_yours}
+          example: {type: 'urn:yike:problem:fleet_not_yours', title: A fleet can register couriers only for itself, status: 422, code: fleet_not_yours}
     ReissueConflict:
       description: |-
         `delivery_state`: the code is no longer needed; `idempotency_key_in_progress`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:delivery_state', title: Not possible in this state of the delivery, status: 409, code: delivery_state}
+          example: {type: 'urn:yike:problem:delivery_state', title: "The delivery's state does not allow this action", status: 409, code: delivery_state}
     ShiftConflict:
       description: |-
         `delivery_under_way`: the courier has a delivery in progress.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:delivery_under_way', title: The courier has a delivery under way, status: 409, code: delivery_under_way}
+          example: {type: 'urn:yike:problem:delivery_under_way', title: The courier has a delivery in progress, status: 409, code: delivery_under_way}
     Retired:
       description: |-
         `courier_retired`: the courier is retired.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:courier_retired', title: The courier has left, status: 409, code: courier_retired}
+          example: {type: 'urn:yike:problem:courier_retired', title: The courier is retired, status: 409, code: courier_retired}
     Stale:
       description: The resource has changed since it was read (`stale`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:stale', title: It was edited meanwhile, status: 412, code: stale}
+          example: {type: 'urn:yike:problem:stale', title: The resource has changed since it was read, status: 412, code: stale}
     HappenedAtInvalid:
       description: |-
         `happened_at_invalid`: the time is more than 24 hours ago, before the previous action, or in the future. A clock skew of two minutes is tolerated.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:happened_at_invalid', title: It cannot have happened then, status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
+          example: {type: 'urn:yike:problem:happened_at_invalid', title: The reported time is not valid, status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
     NotOnShift:
       description: |-
         `not_on_shift`: only couriers on shift can report positions.
@@ -1510,7 +1510,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:offer_expired', title: The offer has lapsed, status: 409, code: offer_expired}
+          example: {type: 'urn:yike:problem:offer_expired', title: The offer has expired, status: 409, code: offer_expired}
     CellConflict:
       description: |-
         `delivery_state`: the courier does not have the bag. `no_cell`: the delivery goes to a door, or the cell may no longer be opened. `cell_does_not_open`: the lock cannot be opened remotely or rejected the request; use the code.
@@ -1519,18 +1519,18 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             delivery_state:
-              value: {type: 'urn:yike:problem:delivery_state', title: Not possible in this state of the delivery, status: 409, code: delivery_state}
+              value: {type: 'urn:yike:problem:delivery_state', title: "The delivery's state does not allow this action", status: 409, code: delivery_state}
             no_cell:
-              value: {type: 'urn:yike:problem:no_cell', title: It does not go to a cell, status: 409, code: no_cell}
+              value: {type: 'urn:yike:problem:no_cell', title: The delivery does not go to a locker cell, status: 409, code: no_cell}
             cell_does_not_open:
-              value: {type: 'urn:yike:problem:cell_does_not_open', title: The cell does not open from afar, status: 409, code: cell_does_not_open}
+              value: {type: 'urn:yike:problem:cell_does_not_open', title: The cell cannot be opened remotely, status: 409, code: cell_does_not_open}
     DeliveryConflict:
       description: |-
         `delivery_state`: the delivery's state does not allow this action.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:delivery_state', title: Not possible in this state of the delivery, status: 409, code: delivery_state}
+          example: {type: 'urn:yike:problem:delivery_state', title: "The delivery's state does not allow this action", status: 409, code: delivery_state}
     CodeConflict:
       description: |-
         `delivery_state`: the delivery's state does not allow this action; `code_locked`: the code is locked after five wrong attempts and must be reissued.
@@ -1558,7 +1558,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:must_be_collected', title: The amount of the order must be collected, status: 422, code: must_be_collected}
+          example: {type: 'urn:yike:problem:must_be_collected', title: The amount due must be collected, status: 422, code: must_be_collected}
     FailureConflict:
       description: |-
         `delivery_state`: the delivery's state does not allow this action. `not_arrived`: the courier has not arrived at the drop-off. `too_early`: the waiting time for the recipient has not ended; `Retry-After` and `detail` give its end. `not_seen_at_door`: no reported position is at the door, and an incident was raised.
@@ -1569,20 +1569,20 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             delivery_state:
-              value: {type: 'urn:yike:problem:delivery_state', title: Not possible in this state of the delivery, status: 409, code: delivery_state}
+              value: {type: 'urn:yike:problem:delivery_state', title: "The delivery's state does not allow this action", status: 409, code: delivery_state}
             not_arrived:
               value: {type: 'urn:yike:problem:not_arrived', title: The courier has not arrived at the drop-off, status: 409, code: not_arrived}
             too_early:
               value: {type: 'urn:yike:problem:too_early', title: It is too early, status: 409, code: too_early, detail: 'Possible from 2026-11-23T10:21:00Z'}
             not_seen_at_door:
-              value: {type: 'urn:yike:problem:not_seen_at_door', title: Your positions do not show you at the door; an operator decides, status: 409, code: not_seen_at_door}
+              value: {type: 'urn:yike:problem:not_seen_at_door', title: No reported position is at the door; an operator will decide, status: 409, code: not_seen_at_door}
     FailureRefused:
       description: |-
         `leave_at_door_chosen`: the buyer chose to have the bag left at the door; `photo_or_call_required`: a photo uploaded or a call made since the arrival is required; `photo_unknown`; `happened_at_invalid`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:leave_at_door_chosen', title: Leave it at the door as was chosen when ordering, status: 422, code: leave_at_door_chosen}
+          example: {type: 'urn:yike:problem:leave_at_door_chosen', title: The buyer chose to have the bag left at the door, status: 422, code: leave_at_door_chosen}
     PhotoTooLarge:
       description: >-
         Larger than 5 MiB (`body_too_large`).
@@ -1600,14 +1600,14 @@ components:
             not_a_photo:
               value: {type: 'urn:yike:problem:not_a_photo', title: Neither JPEG nor PNG nor WebP, status: 422, code: not_a_photo}
             photo_broken:
-              value: {type: 'urn:yike:problem:photo_broken', title: The picture is not whole, status: 422, code: photo_broken}
+              value: {type: 'urn:yike:problem:photo_broken', title: The image is truncated or corrupt, status: 422, code: photo_broken}
     IncidentConflict:
       description: |-
         `incident_resolved`: the incident was resolved with a different decision; `delivery_state`: the delivery's state has changed.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:incident_resolved', title: The incident was decided already, status: 409, code: incident_resolved}
+          example: {type: 'urn:yike:problem:incident_resolved', title: The incident is already resolved, status: 409, code: incident_resolved}
   examples:
     Courier: {value: {courierId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2c01, name: Zhang Wei, phone: '+8613800000001', capacity: 2, onShift: true, openDeliveries: 0, registeredAt: '2026-11-23T08:00:00Z', shiftStartedAt: '2026-11-23T09:00:00Z', position: {point: {lat: 31.2304, lng: 121.4737, datum: wgs84}, at: '2026-11-23T10:00:00Z', ageSeconds: 4}}}
     OffShiftCourier: {value: {courierId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2c01, name: Zhang Wei, phone: '+8613800000001', capacity: 2, onShift: false, openDeliveries: 0, registeredAt: '2026-11-23T08:00:00Z'}}

@@ -240,7 +240,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:reason_required', title: A refusal needs its reason, status: 422, code: reason_required, fields: [{field: reason, code: reason_required}]}
+              example: {type: 'urn:yike:problem:reason_required', title: A rejection requires a reason, status: 422, code: reason_required, fields: [{field: reason, code: reason_required}]}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/licence-proposal:
@@ -282,7 +282,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:duplicate_entry', title: An entry is there twice, status: 422, code: duplicate_entry, fields: [{field: 'licences[1]', code: duplicate_entry}]}
+              example: {type: 'urn:yike:problem:duplicate_entry', title: An entry is listed twice, status: 422, code: duplicate_entry, fields: [{field: 'licences[1]', code: duplicate_entry}]}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/trusted-chains/{chainId}:
@@ -438,8 +438,8 @@ paths:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
-                until_not_ahead: {value: {type: 'urn:yike:problem:until_not_ahead', title: The return must lie ahead, status: 422, code: until_not_ahead, fields: [{field: until, code: until_not_ahead}]}}
-                until_without_reason: {value: {type: 'urn:yike:problem:until_without_reason', title: An open store returns from nothing, status: 422, code: until_without_reason, fields: [{field: until, code: until_without_reason}]}}
+                until_not_ahead: {value: {type: 'urn:yike:problem:until_not_ahead', title: The end time must be within the next 30 days, status: 422, code: until_not_ahead, fields: [{field: until, code: until_not_ahead}]}}
+                until_without_reason: {value: {type: 'urn:yike:problem:until_without_reason', title: The state open does not accept an end time, status: 422, code: until_without_reason, fields: [{field: until, code: until_without_reason}]}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/items:
@@ -648,9 +648,9 @@ paths:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
-                stock_negative: {value: {type: 'urn:yike:problem:stock_negative', title: More is taken than is there, status: 422, code: stock_negative, fields: [{field: delta, code: stock_negative}]}}
-                stock_too_large: {value: {type: 'urn:yike:problem:stock_too_large', title: More than an item can hold, status: 422, code: stock_too_large, fields: [{field: delta, code: stock_too_large}]}}
-                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another request, status: 422, code: idempotency_key_reused}}
+                stock_negative: {value: {type: 'urn:yike:problem:stock_negative', title: The adjustment removes more than is in stock, status: 422, code: stock_negative, fields: [{field: delta, code: stock_negative}]}}
+                stock_too_large: {value: {type: 'urn:yike:problem:stock_too_large', title: The stock would exceed the maximum, status: 422, code: stock_too_large, fields: [{field: delta, code: stock_too_large}]}}
+                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/items/{sku}/counts:
@@ -688,7 +688,7 @@ paths:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 count_outdated: {value: {type: 'urn:yike:problem:count_outdated', title: A later count is known, status: 409, code: count_outdated}}
-                idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first request is in progress, status: 409, code: idempotency_key_in_progress}}
+                idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this idempotency key is in progress, status: 409, code: idempotency_key_in_progress}}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
@@ -698,8 +698,8 @@ paths:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 counted_in_the_future: {value: {type: 'urn:yike:problem:counted_in_the_future', title: The count lies ahead, status: 422, code: counted_in_the_future, fields: [{field: countedAt, code: counted_in_the_future}]}}
-                count_too_old: {value: {type: 'urn:yike:problem:count_too_old', title: The count is too old to apply later sales to, status: 422, code: count_too_old, fields: [{field: countedAt, code: count_too_old}]}}
-                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another request, status: 422, code: idempotency_key_reused}}
+                count_too_old: {value: {type: 'urn:yike:problem:count_too_old', title: The count is too old to apply later sales, status: 422, code: count_too_old, fields: [{field: countedAt, code: count_too_old}]}}
+                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/items-export:
@@ -793,8 +793,8 @@ paths:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
-                nothing_imported: {value: {type: 'urn:yike:problem:nothing_imported', title: No line of the file took effect, status: 422, code: nothing_imported, fields: [{field: sku, code: was_number}]}}
-                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another request, status: 422, code: idempotency_key_reused}}
+                nothing_imported: {value: {type: 'urn:yike:problem:nothing_imported', title: No line of the file was imported, status: 422, code: nothing_imported, fields: [{field: sku, code: was_number}]}}
+                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/import-trials:
@@ -1001,10 +1001,10 @@ paths:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
-                offer_expired: {value: {type: 'urn:yike:problem:offer_expired', title: The time to answer is over, status: 409, code: offer_expired}}
+                offer_expired: {value: {type: 'urn:yike:problem:offer_expired', title: The offer has expired, status: 409, code: offer_expired}}
                 offer_declined: {value: {type: 'urn:yike:problem:offer_declined', title: The offer was declined, status: 409, code: offer_declined}}
                 offer_withdrawn: {value: {type: 'urn:yike:problem:offer_withdrawn', title: The offer was withdrawn, status: 409, code: offer_withdrawn}}
-                offer_ready: {value: {type: 'urn:yike:problem:offer_ready', title: The order is packed, status: 409, code: offer_ready}}
+                offer_ready: {value: {type: 'urn:yike:problem:offer_ready', title: The order is already packed, status: 409, code: offer_ready}}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
@@ -1014,14 +1014,14 @@ paths:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
-                change_not_permitted: {value: {type: 'urn:yike:problem:change_not_permitted', title: The buyer permits no change of this line, status: 422, code: change_not_permitted, detail: An offer that waits for an answer goes to the next store., fields: [{field: 'lines[0]', code: change_not_permitted}]}}
-                nothing_accepted: {value: {type: 'urn:yike:problem:nothing_accepted', title: Nothing is left of the order, status: 422, code: nothing_accepted}}
+                change_not_permitted: {value: {type: 'urn:yike:problem:change_not_permitted', title: The buyer does not allow changes to this line, status: 422, code: change_not_permitted, detail: 'If the offer was still open, the order goes to the next store.', fields: [{field: 'lines[0]', code: change_not_permitted}]}}
+                nothing_accepted: {value: {type: 'urn:yike:problem:nothing_accepted', title: At least one item must be accepted, status: 422, code: nothing_accepted}}
                 line_unknown: {value: {type: 'urn:yike:problem:line_unknown', title: The order has no such line, status: 422, code: line_unknown, fields: [{field: 'lines[0].line', code: line_unknown}]}}
-                more_than_ordered: {value: {type: 'urn:yike:problem:more_than_ordered', title: More than was ordered, status: 422, code: more_than_ordered, fields: [{field: 'lines[0].quantity', code: more_than_ordered}]}}
-                more_than_accepted: {value: {type: 'urn:yike:problem:more_than_accepted', title: More than the store accepted, status: 422, code: more_than_accepted, fields: [{field: 'lines[0].quantity', code: more_than_accepted}]}}
+                more_than_ordered: {value: {type: 'urn:yike:problem:more_than_ordered', title: The quantity exceeds the ordered quantity, status: 422, code: more_than_ordered, fields: [{field: 'lines[0].quantity', code: more_than_ordered}]}}
+                more_than_accepted: {value: {type: 'urn:yike:problem:more_than_accepted', title: The quantity exceeds the accepted quantity, status: 422, code: more_than_accepted, fields: [{field: 'lines[0].quantity', code: more_than_accepted}]}}
                 item_sold_out: {value: {type: 'urn:yike:problem:item_sold_out', title: The store has fewer pieces, status: 422, code: item_sold_out, fields: [{field: 'lines[0].quantity', code: item_sold_out}]}}
                 substitute_sold_out: {value: {type: 'urn:yike:problem:substitute_sold_out', title: The substitute is sold out, status: 422, code: substitute_sold_out, fields: [{field: 'lines[0].substitute', code: substitute_sold_out}]}}
-                substitute_too_expensive: {value: {type: 'urn:yike:problem:substitute_too_expensive', title: The substitute costs more than what it replaces, status: 422, code: substitute_too_expensive, fields: [{field: 'lines[0].substitute', code: substitute_too_expensive}]}}
+                substitute_too_expensive: {value: {type: 'urn:yike:problem:substitute_too_expensive', title: The substitute costs more than the item it replaces, status: 422, code: substitute_too_expensive, fields: [{field: 'lines[0].substitute', code: substitute_too_expensive}]}}
                 substitute_not_sellable: {value: {type: 'urn:yike:problem:substitute_not_sellable', title: The store cannot sell the substitute, status: 422, code: substitute_not_sellable, fields: [{field: 'lines[0].substitute.sku', code: substitute_not_sellable}]}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
@@ -1057,7 +1057,7 @@ paths:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 offer_accepted: {value: {type: 'urn:yike:problem:offer_accepted', title: The offer was accepted, status: 409, code: offer_accepted}}
-                offer_expired: {value: {type: 'urn:yike:problem:offer_expired', title: The time to answer is over, status: 409, code: offer_expired}}
+                offer_expired: {value: {type: 'urn:yike:problem:offer_expired', title: The offer has expired, status: 409, code: offer_expired}}
                 offer_withdrawn: {value: {type: 'urn:yike:problem:offer_withdrawn', title: The offer was withdrawn, status: 409, code: offer_withdrawn}}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
@@ -1354,13 +1354,13 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: The first request is in progress, status: 409, code: idempotency_key_in_progress}
+          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this idempotency key is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
       description: The idempotency key was used with a different request (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another request, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}
     StoreRefused:
       description: |-
         Rejected: `time_zone_unknown`, `hours_overlap`, `reach_invalid` (neither or both of radius and polygon, or a polygon that is not simple or is wider than 40 km), `duplicate_entry` (a capability, licence or date is listed twice), `chain_required` (the caller names another chain, or acts for several chains and names none), `idempotency_key_reused`.
@@ -1368,12 +1368,12 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
-            time_zone_unknown: {value: {type: 'urn:yike:problem:time_zone_unknown', title: No such time zone, status: 422, code: time_zone_unknown, fields: [{field: timeZone, code: time_zone_unknown}]}}
+            time_zone_unknown: {value: {type: 'urn:yike:problem:time_zone_unknown', title: The time zone is unknown, status: 422, code: time_zone_unknown, fields: [{field: timeZone, code: time_zone_unknown}]}}
             hours_overlap: {value: {type: 'urn:yike:problem:hours_overlap', title: Opening hours overlap, status: 422, code: hours_overlap, fields: [{field: 'hours.weekly[1]', code: hours_overlap}]}}
             reach_invalid: {value: {type: 'urn:yike:problem:reach_invalid', title: The reach is not a radius or a simple polygon, status: 422, code: reach_invalid, fields: [{field: reach, code: reach_invalid}]}}
-            duplicate_entry: {value: {type: 'urn:yike:problem:duplicate_entry', title: An entry is there twice, status: 422, code: duplicate_entry, fields: [{field: 'capabilities[1]', code: duplicate_entry}]}}
-            chain_required: {value: {type: 'urn:yike:problem:chain_required', title: Not a chain of the caller, status: 422, code: chain_required, fields: [{field: chainId, code: chain_required}]}}
-            idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The key was used with another request, status: 422, code: idempotency_key_reused}}
+            duplicate_entry: {value: {type: 'urn:yike:problem:duplicate_entry', title: An entry is listed twice, status: 422, code: duplicate_entry, fields: [{field: 'capabilities[1]', code: duplicate_entry}]}}
+            chain_required: {value: {type: 'urn:yike:problem:chain_required', title: The caller cannot assign the store to this chain, status: 422, code: chain_required, fields: [{field: chainId, code: chain_required}]}}
+            idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}}
     EditRefused:
       description: |-
         Rejected: `time_zone_unknown`, `hours_overlap`, `reach_invalid`, `duplicate_entry`, `chain_required` (only operators may change the chain), `operator_required` (a store cannot change its own place or licences).
@@ -1381,22 +1381,22 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
-            time_zone_unknown: {value: {type: 'urn:yike:problem:time_zone_unknown', title: No such time zone, status: 422, code: time_zone_unknown, fields: [{field: timeZone, code: time_zone_unknown}]}}
+            time_zone_unknown: {value: {type: 'urn:yike:problem:time_zone_unknown', title: The time zone is unknown, status: 422, code: time_zone_unknown, fields: [{field: timeZone, code: time_zone_unknown}]}}
             reach_invalid: {value: {type: 'urn:yike:problem:reach_invalid', title: The reach is not a radius or a simple polygon, status: 422, code: reach_invalid, fields: [{field: reach, code: reach_invalid}]}}
-            chain_required: {value: {type: 'urn:yike:problem:chain_required', title: The chain may be changed by operators only, status: 422, code: chain_required, fields: [{field: chainId, code: chain_required}]}}
+            chain_required: {value: {type: 'urn:yike:problem:chain_required', title: The caller cannot assign the store to this chain, status: 422, code: chain_required, fields: [{field: chainId, code: chain_required}]}}
             operator_required: {value: {type: 'urn:yike:problem:operator_required', title: An operator confirms this, status: 422, code: operator_required, fields: [{field: licences, code: operator_required}]}}
     Stale:
       description: The resource has changed since it was read (`stale`). Read it again.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:stale', title: It was edited meanwhile, status: 412, code: stale}
+          example: {type: 'urn:yike:problem:stale', title: The resource has changed since it was read, status: 412, code: stale}
     NotThen:
       description: The time in `happenedAt` is not valid for this action (`happened_at_invalid`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:happened_at_invalid', title: It cannot have happened then, status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
+          example: {type: 'urn:yike:problem:happened_at_invalid', title: The reported time is not valid, status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
     CountOutdated:
       description: A more recent count exists (`count_outdated`).
       content:
@@ -1409,9 +1409,9 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
-            currency_not_supported: {value: {type: 'urn:yike:problem:currency_not_supported', title: Not the currency of this city, status: 422, code: currency_not_supported, fields: [{field: price.currency, code: currency_not_supported}]}}
+            currency_not_supported: {value: {type: 'urn:yike:problem:currency_not_supported', title: The city uses another currency, status: 422, code: currency_not_supported, fields: [{field: price.currency, code: currency_not_supported}]}}
             counted_in_the_future: {value: {type: 'urn:yike:problem:counted_in_the_future', title: The count lies ahead, status: 422, code: counted_in_the_future, fields: [{field: countedAt, code: counted_in_the_future}]}}
-            count_too_old: {value: {type: 'urn:yike:problem:count_too_old', title: The count is too old to apply later sales to, status: 422, code: count_too_old, fields: [{field: countedAt, code: count_too_old}]}}
+            count_too_old: {value: {type: 'urn:yike:problem:count_too_old', title: The count is too old to apply later sales, status: 422, code: count_too_old, fields: [{field: countedAt, code: count_too_old}]}}
   schemas:
     Capability:
       type: string

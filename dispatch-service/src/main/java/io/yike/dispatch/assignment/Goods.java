@@ -10,7 +10,7 @@ public record Goods(int millilitres, int grams, boolean cold, int urgency) {
 
     public Goods {
         if (millilitres < 0 || grams < 0 || urgency < 1) {
-            throw new IllegalArgumentException("goods have a size and an urgency of 1 or more");
+            throw new IllegalArgumentException("The size and urgency of goods must be at least 1");
         }
     }
 }

@@ -18,7 +18,7 @@ class Housekeeping {
         return Deadlines.every(
                 Duration.ofHours(1),
                 "forget-former-couriers",
-                _ -> log.info("Forgot {} former couriers", forgetCouriers.forget()));
+                _ -> log.info("Erased the personal data of {} former couriers", forgetCouriers.forget()));
     }
 
     @Bean
@@ -26,6 +26,6 @@ class Housekeeping {
         return Deadlines.every(
                 Duration.ofHours(1),
                 "forget-old-doors",
-                _ -> log.info("Forgot the doors of {} deliveries", forgetDoors.forget()));
+                _ -> log.info("Erased the drop-off locations of {} deliveries", forgetDoors.forget()));
     }
 }

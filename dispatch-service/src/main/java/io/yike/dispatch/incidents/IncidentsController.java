@@ -80,10 +80,10 @@ class IncidentsController implements IncidentsApi {
         return switch (resolveIncident.resolve(incidentId, decision, fault, request.getNote())) {
             case ResolveIncident.IncidentAnswer.Resolved(var incident) -> ResponseEntity.ok(answer(incident));
             case ResolveIncident.IncidentAnswer.ResolvedOtherwise _ ->
-                throw new ProblemException(Problem.conflict("incident_resolved", "The incident was decided already"));
+                throw new ProblemException(Problem.conflict("incident_resolved", "The incident is already resolved"));
             case ResolveIncident.IncidentAnswer.NotPossible _ ->
                 throw new ProblemException(
-                        Problem.conflict("delivery_state", "Not possible in this state of the delivery"));
+                        Problem.conflict("delivery_state", "The delivery's state does not allow this action"));
             case ResolveIncident.IncidentAnswer.Unknown _ -> throw Access.notFound();
         };
     }

@@ -134,7 +134,7 @@ public class StoreIndex {
 
     private void warnIfFull() {
         if (map.room() == 0) {
-            log.warn("There is no memory for more items: further ones are not offered to anybody. Raise -Xmx.");
+            log.warn("The index is out of memory, so further items are not offered to buyers. Raise -Xmx.");
         }
     }
 

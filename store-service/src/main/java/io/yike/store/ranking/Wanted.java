@@ -40,7 +40,7 @@ public record Wanted(
 
         public Window {
             if (!start.isBefore(end)) {
-                throw new IllegalArgumentException("A window starts before it ends");
+                throw new IllegalArgumentException("A window must start before it ends");
             }
         }
     }

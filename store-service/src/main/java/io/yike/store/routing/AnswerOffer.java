@@ -361,7 +361,8 @@ public class AnswerOffer {
         return routings.lockOffer(offerId).orElseThrow();
     }
 
-    /// Empty for another store's offer. A POS may request its offers before their change is signalled.
+    /// Empty for another store's offer. Evicts the store's cached offers after the commit, because its POS
+    /// may request them before the change is signalled.
     private Optional<Open> lockOwn(UUID offerId) {
         Optional<Open> own = routings.lockOffer(offerId)
                 .filter(open -> access.isOwn(store(open.offer().storeId())));

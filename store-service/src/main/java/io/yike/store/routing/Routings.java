@@ -249,7 +249,8 @@ public class Routings {
             case "declined" -> PassedOver.DECLINED;
             case "expired" -> PassedOver.OFFER_EXPIRED;
             case "withdrawn" -> PassedOver.WITHDRAWN;
-            default -> throw new IllegalStateException("An offer that is " + offerState + " does not end the asking");
+            default -> throw new IllegalStateException(
+                    "An offer that is " + offerState + " gives no reason to skip its store");
         };
     }
 

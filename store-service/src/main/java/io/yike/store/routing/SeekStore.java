@@ -257,7 +257,7 @@ public class SeekStore {
                 return true;
             }
         }
-        throw new IllegalStateException("The store that holds order " + orderId + " was no candidate");
+        throw new IllegalStateException("The store that holds order " + orderId + " is not among its candidates");
     }
 
     /// Ranks the order's candidates. Stores that have dropped out keep their estimates, their reason and

@@ -97,7 +97,7 @@ class StoreSearch implements DisposableBean {
             underWay.remove(orderId);
         }
         if (failure != null) {
-            log.warn("Order {}: seeking a store is left to its deadline", orderId, failure);
+            log.warn("Order {}: the store search failed; retrying at its deadline", orderId, failure);
         }
     }
 

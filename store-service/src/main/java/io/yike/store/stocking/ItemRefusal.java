@@ -2,13 +2,13 @@ package io.yike.store.stocking;
 
 /// Why a setting, count or adjustment is refused.
 public enum ItemRefusal {
-    CURRENCY_NOT_SUPPORTED("price.currency", "Not the currency of this city"),
+    CURRENCY_NOT_SUPPORTED("price.currency", "The city uses another currency"),
     COUNTED_IN_THE_FUTURE("countedAt", "The count lies ahead"),
-    COUNT_TOO_OLD("countedAt", "The count is too old to apply later sales to"),
+    COUNT_TOO_OLD("countedAt", "The count is too old to apply later sales"),
     COUNT_OUTDATED("countedAt", "A later count is known"),
-    STOCK_NEGATIVE("delta", "More is taken than is there"),
-    STOCK_TOO_LARGE("delta", "More than an item can hold"),
-    HAPPENED_AT_INVALID("happenedAt", "It cannot have happened then"),
+    STOCK_NEGATIVE("delta", "The adjustment removes more than is in stock"),
+    STOCK_TOO_LARGE("delta", "The stock would exceed the maximum"),
+    HAPPENED_AT_INVALID("happenedAt", "The reported time is not valid"),
     ITEM_INCOMPLETE("sku", "A new item needs a name and a price"),
     NO_SUCH_ITEM("sku", "No such thing");
 

@@ -46,7 +46,7 @@ class SupplyPoll extends Loop {
             silent = false;
         } catch (RuntimeException unanswered) {
             if (!silent) {
-                log.warn("dispatch-service does not say where couriers are: {}", unanswered.getMessage());
+                log.warn("Polling dispatch-service for the courier supply failed: {}", unanswered.getMessage());
             }
             silent = true;
         }

@@ -52,7 +52,8 @@ public final class Wire {
 
     /// The `If-Match` of the request is out of date.
     public static ProblemException stale() {
-        return new ProblemException(new Problem(412, "stale", "It was edited meanwhile", null, List.of(), null));
+        return new ProblemException(
+                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
     }
 
     public static ProblemException refused(String field, String code, String title) {

@@ -140,7 +140,7 @@ class CouriersController implements CouriersApi {
         }
         throw new ProblemException(Problem.unprocessable(
                 "fleet_not_yours",
-                "A fleet registers couriers for itself only",
+                "A fleet can register couriers only for itself",
                 new FieldProblem("fleetId", "fleet_not_yours", null)));
     }
 
@@ -208,11 +208,12 @@ class CouriersController implements CouriersApi {
     }
 
     private static ProblemException stale() {
-        return new ProblemException(new Problem(412, "stale", "It was edited meanwhile", null, List.of(), null));
+        return new ProblemException(
+                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
     }
 
     private static ProblemException deliveryUnderWay() {
-        return new ProblemException(Problem.conflict("delivery_under_way", "The courier has a delivery under way"));
+        return new ProblemException(Problem.conflict("delivery_under_way", "The courier has a delivery in progress"));
     }
 
     @Override
@@ -223,7 +224,7 @@ class CouriersController implements CouriersApi {
         }
         Courier courier = startShift.start(access.own(courierId), end).orElseThrow(Access::notFound);
         if (courier.retired()) {
-            throw new ProblemException(Problem.conflict("courier_retired", "The courier has left"));
+            throw new ProblemException(Problem.conflict("courier_retired", "The courier is retired"));
         }
         return ResponseEntity.ok(answer(courier));
     }

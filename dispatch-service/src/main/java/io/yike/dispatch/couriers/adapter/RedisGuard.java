@@ -43,7 +43,7 @@ class RedisGuard {
         breaker.getEventPublisher().onStateTransition(change -> {
             State to = change.getStateTransition().getToState();
             log.warn(
-                    "Redis: the circuit breaker goes from {} to {}",
+                    "Redis circuit breaker changed from {} to {}",
                     change.getStateTransition().getFromState(),
                     to);
             if (to == State.OPEN) {
@@ -60,7 +60,7 @@ class RedisGuard {
             log.debug("Redis is left alone");
             return Optional.empty();
         } catch (DataAccessException away) {
-            log.warn("Redis is away, it goes on without: {}", away.getMessage());
+            log.warn("Redis is unavailable; continuing without it: {}", away.getMessage());
             return Optional.empty();
         }
     }

@@ -191,7 +191,8 @@ class DeliveriesController implements DeliveriesApi {
             case OPEN -> ResponseEntity.ok(opened(delivery, cell));
             case NOT_TO_BE_OPENED -> throw noCell();
             case DOES_NOT_OPEN ->
-                throw new ProblemException(Problem.conflict("cell_does_not_open", "The cell does not open from afar"));
+                throw new ProblemException(
+                        Problem.conflict("cell_does_not_open", "The cell cannot be opened remotely"));
             case NO_ANSWER -> throw new ProblemException(Problem.unavailable(RETRY));
         };
     }
@@ -217,7 +218,7 @@ class DeliveriesController implements DeliveriesApi {
     }
 
     private static ProblemException noCell() {
-        return new ProblemException(Problem.conflict("no_cell", "It does not go to a cell"));
+        return new ProblemException(Problem.conflict("no_cell", "The delivery does not go to a locker cell"));
     }
 
     private static void requireBag(Delivery delivery) {

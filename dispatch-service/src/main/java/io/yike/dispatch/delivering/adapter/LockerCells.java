@@ -42,7 +42,7 @@ class LockerCells {
                     ? Optional.empty()
                     : Optional.of(new Codes(answer.getCode(), answer.getOfflineCode()));
         } catch (HttpClientErrorException | ServiceUnavailable away) {
-            log.warn("booking-service did not say what opens the cell of hold {}: {}", holdId, away.toString());
+            log.warn("Fetching the cell codes of hold {} from booking-service failed: {}", holdId, away.toString());
             return Optional.empty();
         }
     }
@@ -55,10 +55,10 @@ class LockerCells {
             cells.openCell(holdId, new CellOpeningWishJson().byOfflineCode(byOfflineCode));
             return Opening.OPEN;
         } catch (HttpClientErrorException refused) {
-            log.info("booking-service does not open the cell of hold {}: {}", holdId, refused.toString());
+            log.info("booking-service refused to open the cell of hold {}: {}", holdId, refused.toString());
             return DO_NOT_OPEN.contains(code(refused)) ? Opening.DOES_NOT_OPEN : Opening.NOT_TO_BE_OPENED;
         } catch (ServiceUnavailable away) {
-            log.warn("booking-service did not open the cell of hold {}: {}", holdId, away.toString());
+            log.warn("Opening the cell of hold {} through booking-service failed: {}", holdId, away.toString());
             return Opening.NO_ANSWER;
         }
     }
@@ -70,7 +70,8 @@ class LockerCells {
                     .path("code")
                     .asString("");
         } catch (JacksonException noProblem) {
-            log.warn("booking-service refused without a problem: {}", noProblem.getOriginalMessage());
+            log.warn(
+                    "booking-service rejected the request without problem details: {}", noProblem.getOriginalMessage());
             return "";
         }
     }

@@ -35,7 +35,7 @@ class PositionsController implements PositionsApi {
     @Override
     public ResponseEntity<DeliveryPositionJson> getDeliveryPosition(UUID deliveryId) {
         if (!(access.followed(deliveryId).state() instanceof Bringing bringing)) {
-            throw new ProblemException(Problem.conflict("not_on_the_way", "The bag is not on its way"));
+            throw new ProblemException(Problem.conflict("not_on_the_way", "The bag is not in transit"));
         }
         Carriage carriage = bringing.carriage();
         DeliveryPositionJson answer = new DeliveryPositionJson(deliveryId, WireValues.time(carriage.dropoffEta()));

@@ -31,7 +31,7 @@ class Recipients {
             OrderRecipientJson answer = orders.getRecipient(orderId).getBody();
             return answer == null ? Optional.empty() : recipient(answer);
         } catch (HttpClientErrorException | ServiceUnavailable away) {
-            log.warn("order-service did not say who receives order {}: {}", orderId, away.toString());
+            log.warn("Fetching the recipient of order {} from order-service failed: {}", orderId, away.toString());
             return Optional.empty();
         }
     }

@@ -18,25 +18,25 @@ final class Refusals {
         String code = WireValues.word(refusal);
         return new ProblemException(
                 switch (refusal) {
-                    case DELIVERY_STATE -> Problem.conflict(code, "Not possible in this state of the delivery");
+                    case DELIVERY_STATE -> Problem.conflict(code, "The delivery's state does not allow this action");
                     case CODE_LOCKED -> Problem.conflict(code, "The code is locked");
                     case NOT_ARRIVED -> Problem.conflict(code, "The courier has not arrived at the drop-off");
                     case TOO_EARLY -> Problem.conflict(code, "It is too early");
                     case NOT_SEEN_AT_DOOR ->
-                        Problem.conflict(code, "Your positions do not show you at the door; an operator decides");
-                    case HAPPENED_AT_INVALID -> rule(code, "It cannot have happened then", "happenedAt");
+                        Problem.conflict(code, "No reported position is at the door; an operator will decide");
+                    case HAPPENED_AT_INVALID -> rule(code, "The reported time is not valid", "happenedAt");
                     case PHOTO_OR_CALL_REQUIRED ->
-                        rule(code, "A photo from the door is needed, or a call made there", "photoId");
+                        rule(code, "A photo or a call from the door is required", "photoId");
                     case WRONG_CODE -> rule(code, "The code is wrong", codeField);
                     case CELL_NOT_OPENED -> rule(code, "The cell was not opened", "proof");
                     case CODE_REQUIRED -> rule(code, "The code is missing", codeField);
                     case PHOTO_REQUIRED -> rule(code, "A photo is needed", "photoId");
-                    case PHOTO_UNKNOWN -> rule(code, "No such photo of this delivery", "photoId");
-                    case LEAVING_AT_DOOR_NOT_CHOSEN -> rule(code, "It may not be left at the door", "proof");
+                    case PHOTO_UNKNOWN -> rule(code, "The delivery has no such photo", "photoId");
+                    case LEAVING_AT_DOOR_NOT_CHOSEN -> rule(code, "The bag may not be left at the door", "proof");
                     case LEAVE_AT_DOOR_CHOSEN ->
-                        rule(code, "Leave it at the door as was chosen when ordering", "reason");
-                    case MUST_BE_COLLECTED -> rule(code, "The amount of the order must be collected", "collected");
-                    case NOTHING_TO_COLLECT -> rule(code, "Nothing is to be collected", "collected");
+                        rule(code, "The buyer chose to have the bag left at the door", "reason");
+                    case MUST_BE_COLLECTED -> rule(code, "The amount due must be collected", "collected");
+                    case NOTHING_TO_COLLECT -> rule(code, "No payment is due", "collected");
                 });
     }
 

@@ -140,8 +140,8 @@ class CourierOffersController implements CourierOffersApi {
                 switch (how) {
                     case ACCEPTED -> Problem.conflict("offer_accepted", "The offer was accepted");
                     case DECLINED -> Problem.conflict("offer_declined", "The offer was declined");
-                    case WITHDRAWN -> Problem.conflict("offer_withdrawn", "The offer was taken back");
-                    case EXPIRED, OPEN -> Problem.conflict("offer_expired", "The offer has lapsed");
+                    case WITHDRAWN -> Problem.conflict("offer_withdrawn", "The offer was withdrawn");
+                    case EXPIRED, OPEN -> Problem.conflict("offer_expired", "The offer has expired");
                 });
     }
 }

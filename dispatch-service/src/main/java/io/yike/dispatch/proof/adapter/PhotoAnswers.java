@@ -64,10 +64,10 @@ class PhotoAnswers {
             case UploadAnswer.Kept(var photo) ->
                 ResponseEntity.created(URI.create(photo.path())).body(of(photo));
             case UploadAnswer.NotAPhoto _ -> throw refused("not_a_photo", "Neither JPEG nor PNG nor WebP");
-            case UploadAnswer.Broken _ -> throw refused("photo_broken", "The picture is not whole");
+            case UploadAnswer.Broken _ -> throw refused("photo_broken", "The image is truncated or corrupt");
             case UploadAnswer.TooMany _ ->
                 throw new ProblemException(
-                        Problem.unprocessable("too_many_photos", "There are as many photos as are kept"));
+                        Problem.unprocessable("too_many_photos", "The photo limit is reached"));
             case UploadAnswer.NotUnderWay _ -> throw notUnderWay();
         };
     }
@@ -77,7 +77,8 @@ class PhotoAnswers {
     }
 
     static ProblemException notUnderWay() {
-        return new ProblemException(Problem.conflict("delivery_state", "Not possible in this state of the delivery"));
+        return new ProblemException(
+                Problem.conflict("delivery_state", "The delivery's state does not allow this action"));
     }
 
     PhotoJson of(Photo photo) {

@@ -20,7 +20,8 @@ class PhotoHousekeeping {
         return Deadlines.every(
                 Duration.ofHours(1),
                 "forget-unread-photos",
-                _ -> log.info("Forgot {} photos that nobody reads", forgetPhotos.forget()));
+                _ -> log.info(
+                        "Deleted {} photos that were not read within the retention period", forgetPhotos.forget()));
     }
 
     @Bean
@@ -28,7 +29,7 @@ class PhotoHousekeeping {
         return Deadlines.every(Duration.ofMinutes(1), "clean-old-photos", _ -> {
             int cleaned = cleanPhotos.clean();
             if (cleaned > 0) {
-                log.info("Took out of {} photos what phones wrote beside the picture", cleaned);
+                log.info("Removed metadata from {} photos", cleaned);
             }
         });
     }

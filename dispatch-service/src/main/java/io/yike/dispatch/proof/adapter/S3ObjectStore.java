@@ -161,7 +161,7 @@ final class S3ObjectStore implements ObjectStore, PhotoLinks, AutoCloseable {
                             .status()
                     == BucketVersioningStatus.ENABLED);
         } catch (SdkException silent) {
-            log.info("The object store does not say whether its bucket keeps versions: {}", silent.getMessage());
+            log.info("Reading the bucket's versioning status from the object store failed: {}", silent.getMessage());
             return Optional.empty();
         }
     }
@@ -179,7 +179,7 @@ final class S3ObjectStore implements ObjectStore, PhotoLinks, AutoCloseable {
         } catch (BulkheadFullException | CallNotPermittedException left) {
             throw new ServiceUnavailable(NAME, left);
         } catch (SdkException failed) {
-            log.error("The object store did not do what it was asked", failed);
+            log.error("The object store request failed", failed);
             throw new ServiceUnavailable(NAME, failed);
         }
     }

@@ -13,7 +13,7 @@ public record ObjectKey(String text) {
 
     public ObjectKey {
         if (text.length() > LONGEST || !FORM.matcher(text).matches()) {
-            throw new IllegalArgumentException("no key of an object: " + text);
+            throw new IllegalArgumentException("Invalid object key: " + text);
         }
     }
 

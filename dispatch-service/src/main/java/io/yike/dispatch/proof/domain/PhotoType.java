@@ -32,7 +32,7 @@ public enum PhotoType {
         return Arrays.stream(values())
                 .filter(type -> type.contentType.equals(contentType))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no photo type " + contentType));
+                .orElseThrow(() -> new IllegalArgumentException("Unknown photo type " + contentType));
     }
 
     private boolean begins(byte[] content) {

@@ -185,9 +185,9 @@ final class StoreWire {
                 return ZoneId.of(name);
             }
         } catch (DateTimeException unknown) {
-            throw refused("timeZone", "time_zone_unknown", "No such time zone");
+            throw refused("timeZone", "time_zone_unknown", "The time zone is unknown");
         }
-        throw refused("timeZone", "time_zone_unknown", "No such time zone");
+        throw refused("timeZone", "time_zone_unknown", "The time zone is unknown");
     }
 
     private static OpeningHours hours(HoursJson wire, String field) {
@@ -203,7 +203,7 @@ final class StoreWire {
                     .map(opening -> opening(opening.getOpens(), opening.getCloses(), field))
                     .toList();
             if (exceptions.put(named.get(i).getDate(), openings) != null) {
-                throw refused(field + ".exceptions[" + i + "]", "duplicate_entry", "An entry is there twice");
+                throw refused(field + ".exceptions[" + i + "]", "duplicate_entry", "An entry is listed twice");
             }
         }
         OpeningHours hours = new OpeningHours(weekly, exceptions);
@@ -216,7 +216,8 @@ final class StoreWire {
     private static Opening opening(String opens, String closes, String field) {
         int opensMinute = WireValues.minute(opens);
         if (opensMinute == Opening.MINUTES_PER_DAY) {
-            throw new ProblemException(Problem.malformed(field, "malformed", "24:00 ends a day and begins none"));
+            throw new ProblemException(
+                    Problem.malformed(field, "malformed", "An opening period cannot start at 24:00"));
         }
         return new Opening(opensMinute, WireValues.minute(closes));
     }
@@ -254,7 +255,7 @@ final class StoreWire {
             HoursJson own = wire.get(i).getHours();
             Optional<OpeningHours> hours = own == null ? Optional.empty() : Optional.of(hours(own, field + ".hours"));
             if (capabilities.put(capability(wire.get(i).getCapability()), hours) != null) {
-                throw refused(field, "duplicate_entry", "An entry is there twice");
+                throw refused(field, "duplicate_entry", "An entry is listed twice");
             }
         }
         return capabilities;
@@ -267,7 +268,7 @@ final class StoreWire {
             Profile.HeldLicence held =
                     new Profile.HeldLicence(wire.get(i).getNumber(), wire.get(i).getValidUntil());
             if (licences.put(licence, held) != null) {
-                throw refused("licences[" + i + "]", "duplicate_entry", "An entry is there twice");
+                throw refused("licences[" + i + "]", "duplicate_entry", "An entry is listed twice");
             }
         }
         return licences;

@@ -138,7 +138,7 @@ class StoresController implements StoresApi {
         Store before = access.own(storeId);
         boolean refuses = storeReview.getDecision() == StoreReviewJson.DecisionEnum.REFUSE;
         if (refuses && storeReview.getReason() == null) {
-            throw refused("reason", "reason_required", "A refusal needs its reason");
+            throw refused("reason", "reason_required", "A rejection requires a reason");
         }
         if (!EntityTag.matches(ifMatch, before.version())) {
             throw stale();
@@ -188,11 +188,11 @@ class StoresController implements StoresApi {
         OffsetDateTime until = availabilityChange.getUntil();
         Instant now = clock.instant();
         if (until != null && state == State.OPEN) {
-            throw refused("until", "until_without_reason", "An open store returns from nothing");
+            throw refused("until", "until_without_reason", "The state open does not accept an end time");
         }
         if (until != null
                 && (!until.toInstant().isAfter(now) || until.toInstant().isAfter(now.plus(LONGEST_ABSENCE)))) {
-            throw refused("until", "until_not_ahead", "The return must lie ahead");
+            throw refused("until", "until_not_ahead", "The end time must be within the next 30 days");
         }
         Store changed = changeAvailability.change(storeId, state, until == null ? null : until.toInstant());
         return ResponseEntity.ok(StoreWire.availability(changed, clock.instant()));
@@ -212,7 +212,7 @@ class StoresController implements StoresApi {
             Integer limit) {
         if ((lat == null) != (lng == null)) {
             throw new ProblemException(
-                    Problem.malformed(lat == null ? "lat" : "lng", "required", "lat and lng come together"));
+                    Problem.malformed(lat == null ? "lat" : "lng", "required", "lat and lng must be given together"));
         }
         Filter filter = new Filter(
                 capability == null ? null : StoreWire.capability(capability),
@@ -220,10 +220,12 @@ class StoresController implements StoresApi {
                 chainId);
         if (lat != null && lng != null) {
             if (cursor != null) {
-                throw new ProblemException(Problem.malformed("cursor", "not_allowed", "Nearby stores are one page"));
+                throw new ProblemException(
+                        Problem.malformed("cursor", "not_allowed", "A search by point has only one page"));
             }
             if (waiting) {
-                throw new ProblemException(Problem.malformed("waiting", "not_allowed", "Not with a point"));
+                throw new ProblemException(
+                        Problem.malformed("waiting", "not_allowed", "Not allowed in a search by point"));
             }
             return ResponseEntity.ok(nearby(Wire.datum(datum).toWgs84(lat, lng), radiusMetres, filter, limit));
         }
@@ -302,6 +304,6 @@ class StoresController implements StoresApi {
     }
 
     private static ProblemException chainRequired() {
-        return refused("chainId", "chain_required", "Not a chain of the caller");
+        return refused("chainId", "chain_required", "The caller cannot assign the store to this chain");
     }
 }

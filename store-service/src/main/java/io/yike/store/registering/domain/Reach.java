@@ -41,7 +41,7 @@ public sealed interface Reach {
         public Polygon {
             corners = List.copyOf(corners);
             if (corners.size() < 3) {
-                throw new IllegalArgumentException("A polygon has at least three corners");
+                throw new IllegalArgumentException("A polygon needs at least three vertices");
             }
         }
 

@@ -193,7 +193,7 @@ class OffersController implements OffersApi {
                 Problem.unprocessable(code, refusal.title(), new FieldProblem("happenedAt", code, refusal.title()));
             case CHANGE_NOT_PERMITTED ->
                 unprocessable(refusal, code, change)
-                        .withDetail("An offer that waits for an answer goes to the next store.");
+                        .withDetail("If the offer was still open, the order goes to the next store.");
             case NOTHING_ACCEPTED,
                     LINE_UNKNOWN,
                     MORE_THAN_ORDERED,

@@ -5,22 +5,22 @@ import org.jspecify.annotations.Nullable;
 /// Why a store's answer to an offer is refused.
 public enum AnswerRefusal {
     NO_SUCH_OFFER("No such thing", null),
-    OFFER_EXPIRED("The time to answer is over", null),
+    OFFER_EXPIRED("The offer has expired", null),
     OFFER_DECLINED("The offer was declined", null),
     OFFER_ACCEPTED("The offer was accepted", null),
     OFFER_WITHDRAWN("The offer was withdrawn", null),
     OFFER_NOT_ACCEPTED("The offer was not accepted", null),
-    OFFER_READY("The order is packed", null),
-    HAPPENED_AT_INVALID("It cannot have happened then", null),
+    OFFER_READY("The order is already packed", null),
+    HAPPENED_AT_INVALID("The reported time is not valid", null),
     /// Has the effect of a decline, unless the store accepted before.
-    CHANGE_NOT_PERMITTED("The buyer permits no change of this line", ""),
-    NOTHING_ACCEPTED("Nothing is left of the order", ""),
+    CHANGE_NOT_PERMITTED("The buyer does not allow changes to this line", ""),
+    NOTHING_ACCEPTED("At least one item must be accepted", ""),
     LINE_UNKNOWN("The order has no such line", ".line"),
-    MORE_THAN_ORDERED("More than was ordered", ".quantity"),
-    MORE_THAN_ACCEPTED("More than the store accepted", ".quantity"),
+    MORE_THAN_ORDERED("The quantity exceeds the ordered quantity", ".quantity"),
+    MORE_THAN_ACCEPTED("The quantity exceeds the accepted quantity", ".quantity"),
     ITEM_SOLD_OUT("The store has fewer pieces", ".quantity"),
     SUBSTITUTE_SOLD_OUT("The substitute is sold out", ".substitute"),
-    SUBSTITUTE_TOO_EXPENSIVE("The substitute costs more than what it replaces", ".substitute"),
+    SUBSTITUTE_TOO_EXPENSIVE("The substitute costs more than the item it replaces", ".substitute"),
     SUBSTITUTE_NOT_SELLABLE("The store cannot sell the substitute", ".substitute.sku");
 
     private final String title;

@@ -33,10 +33,10 @@ public record RoutedOrder(
     public RoutedOrder {
         lines = List.copyOf(lines);
         if (lines.isEmpty()) {
-            throw new IllegalArgumentException("An order has lines");
+            throw new IllegalArgumentException("An order must have at least one line");
         }
         if (counterStoreId == null && destination == null) {
-            throw new IllegalArgumentException("A routed order has a destination");
+            throw new IllegalArgumentException("A routed order must have a destination");
         }
     }
 

@@ -159,7 +159,7 @@ class ImportsController {
             throw new ImportLines.Malformed(
                     "price",
                     "price_unit_unclear",
-                    "The store has these items at a hundred times the price, or a hundredth");
+                    "The store's current prices for these items differ by a factor of 100");
         }
         return table;
     }
@@ -179,7 +179,7 @@ class ImportsController {
                     .map(error -> problem(error, language))
                     .toList();
             throw new ProblemException(new Problem(
-                    422, "nothing_imported", "No line of the file took effect", place.toString(), first, null));
+                    422, "nothing_imported", "No line of the file was imported", place.toString(), first, null));
         }
         return ResponseEntity.created(place)
                 .body(ImportWire.json(ended, imports.errors(ended.id(), 0, ImportWire.ERRORS_SHOWN), language));
@@ -212,11 +212,12 @@ class ImportsController {
 
     private static ProblemException inProgress() {
         return new ProblemException(
-                Problem.conflict("idempotency_key_in_progress", "Another request with this key is in progress"));
+                Problem.conflict("idempotency_key_in_progress", "A request with this idempotency key is in progress"));
     }
 
     private static ProblemException keyReused() {
         return new ProblemException(
-                Problem.unprocessable("idempotency_key_reused", "The key was used with another request"));
+                Problem.unprocessable(
+                        "idempotency_key_reused", "The idempotency key was used with a different request"));
     }
 }

@@ -72,7 +72,7 @@ final class ItemTable implements ImportLines {
             throw new Malformed("sku", "column_missing", "The column is missing");
         }
         if (heading.places().size() == 1) {
-            throw new Malformed("price", "column_missing", "There is nothing but SKUs");
+            throw new Malformed("price", "column_missing", "The file has no column other than the SKU");
         }
     }
 
@@ -103,7 +103,7 @@ final class ItemTable implements ImportLines {
         Optional<String> sign = CurrencySigns.inHeading(heading.text(price));
         if (sign.isPresent() && !CurrencySigns.allows(sign.get(), terms.currency())) {
             throw new Malformed(
-                    "price", "currency_not_supported", "The heading names another currency than " + terms.currency());
+                    "price", "currency_not_supported", "The header names a currency other than " + terms.currency());
         }
         if (terms.currencyDigits() == 0) {
             return new Prices(terms.in(MoneyUnit.MAJOR), Map.of());

@@ -95,7 +95,7 @@ final class NdjsonLines implements ImportLines {
             }
             if (field.getValue().isContainer()
                     || (field.getValue().isBoolean() && !field.getKey().equals("onSale"))) {
-                return unreadable(field.getKey(), "malformed", "must be a text or number");
+                return unreadable(field.getKey(), "malformed", "must be a string or a number");
             }
             String value = field.getValue().isNull() ? "" : field.getValue().asString();
             if (!value.isEmpty()) {

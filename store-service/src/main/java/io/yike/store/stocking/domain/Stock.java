@@ -22,7 +22,7 @@ public record Stock(int onHand, int reserved, int shortage) {
                 || shortage > onHand
                 || (shortage > 0 && onHand != reserved)) {
             throw new IllegalArgumentException(
-                    "No such stock: on hand " + onHand + ", reserved " + reserved + ", shortage " + shortage);
+                    "Invalid stock: on hand " + onHand + ", reserved " + reserved + ", shortage " + shortage);
         }
     }
 
