@@ -1,0 +1,35 @@
+/// European Portuguese. The keys are those of zh.js.
+import { many } from '../../shared/words/pt.js';
+
+export const isComplete = true;
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  tabs: { home: 'Início', orders: 'Compras', codes: 'Códigos', me: 'Perfil' },
+  tomorrow: 'Amanhã',
+  minutesLong: count => `${count} min`,
+  hoursLong: count => `${count.toLocaleString('pt-PT')} h`,
+  daysLong: count => many(count, 'dia', 'dias'),
+  walk: minutes => `${minutes} min a pé`,
+  older: 'Anteriores',
+  lost: 'Sem ligação. A mostrar os últimos dados.',
+  nearMe: 'Perto de mim',
+  whereAreYou: 'Permita a localização para ordenar por distância',
+  noPlace: 'Sem localização: ordenado por nome.',
+
+  door: 'Mapa com a sua porta',
+  tapToMove: 'Não é aqui? Toque na sua porta no mapa.',
+  tapHome: 'Toque na sua porta no mapa.',
+  takeMiddle: 'O centro do mapa',
+
+  listen: 'Ler em voz alta',
+  silence: 'Parar de ler',
+
+  photo: 'Tirar foto',
+  photoNumber: number => `Foto ${number}`,
+  removePhoto: number => `Remover foto ${number}`,
+  sendingPhoto: 'A enviar a foto',
+
+  actingFor: name => `Em nome de ${name}`,
+  another: 'Mudar',
+};
