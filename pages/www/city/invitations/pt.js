@@ -1,0 +1,21 @@
+/// European Portuguese. The keys are those of zh.js.
+export const isComplete = true;
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  inviteByLink: 'Convidar por link',
+  invitation: 'Convite',
+  link: 'Link',
+  linkMeans: 'Envie este link a uma só pessoa. É de uso único e só é mostrado agora.',
+  validUntil: time => `Válido até ${time}.`,
+  done: 'Concluir',
+  openInvitations: 'Convites pendentes',
+  invited: role => `Convite: ${role}`,
+  revoke: 'Revogar',
+  revoked: 'O link deixou de funcionar',
+  newLogins: 'Novas contas',
+  operatorLink: 'Link para operador',
+  agentLink: 'Link para assistente',
+  residentLink: 'Link para morador',
+  createResident: 'Criar conta de morador',
+};

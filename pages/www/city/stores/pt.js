@@ -1,0 +1,32 @@
+/// European Portuguese. The keys are those of zh.js.
+export const isComplete = true;
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  newStore: 'Esta loja aguarda confirmação',
+  changedStore: 'Uma alteração aguarda confirmação',
+  wasRefused: 'Esta loja foi recusada',
+  reviewMeans: 'Verifique a morada e confira cada licença com o original ou o registo oficial.',
+  proposedPlace: (address, lat, lng) => `Morada proposta: ${address} (${lat}, ${lng})`,
+  confirm: 'Confirmar',
+  confirmed: 'Confirmada',
+  refuse: 'Recusar',
+  refused: 'Recusada',
+  reason: 'Motivo',
+  reasonMeans: 'Visível para a loja',
+  hours: 'Horário',
+  stock: 'Artigos e stock',
+
+  trusted: 'Cadeia de confiança',
+  notTrusted: 'Cada loja requer confirmação',
+  trustMeans: 'As lojas de uma cadeia de confiança, incluindo as pendentes, dispensam confirmação individual. As licenças não.',
+  trust: 'Confiar nesta cadeia',
+  distrust: 'Deixar de confiar',
+
+  title: 'Categorias que exigem licença',
+  intro: 'Uma loja só pode vender artigos destas categorias se tiver a licença. As alterações aplicam-se de imediato a todos os artigos.',
+  syntax: 'Uma categoria por linha. Maiúsculas, acentos e o s do plural são ignorados. Um * no início ou no fim representa mais palavras: vinho* abrange «Vinho tinto», mas não «Copos de vinho».',
+  exceptions: 'Exceções',
+  exceptionsMean: 'Não exigem licença, mesmo que correspondam a uma linha acima',
+  badLine: (list, line) => `${list}: «${line}» tem de ter uma palavra, até 62 caracteres, e * só no início ou no fim.`,
+};
