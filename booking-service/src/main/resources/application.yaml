@@ -4,7 +4,7 @@ spring:
   config:
     import: classpath:yike-kit.yaml
 ---
-# A document of its own, so that it prevails over what is imported.
+# A separate document, so that it overrides the imported file.
 server:
   port: ${YIKE_PORT:8085}
 
@@ -62,7 +62,7 @@ yike:
     poll-every: 500ms
     lease: 30s
     at-once: 8
-  # `none`, or without a key: no lock is at a provider. In production `http` needs a key.
+  # `none`, or without a key: there is no lock provider. In production `http` needs a key.
   locks:
     kind: ${YIKE_LOCK_PROVIDER:http}
     url: ${YIKE_LOCK_PROVIDER_URL:http://127.0.0.1:8091}

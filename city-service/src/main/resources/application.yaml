@@ -4,13 +4,13 @@ spring:
   config:
     import: classpath:yike-kit.yaml
 ---
-# A document of its own, so that it prevails over what is imported.
+# A separate document, so that it overrides the imported file.
 server:
   port: ${YIKE_PORT:8088}
 
 yike:
   events:
-    # A facility may be turned away from before it has told where it is.
+    # A refused booking may arrive before the event that gives its facility's location.
     park-for: 1h
     consumes:
       - store.demand_unmet.v1
@@ -28,5 +28,5 @@ yike:
       "[/v1/population-imports]": 32MB
       "[/v1/space-imports]": 32MB
   city:
-    # A file with streets, an OpenStreetMap extract (.osm.pbf) or lines (.geojson), or a folder with one of them.
+    # An OpenStreetMap extract (.osm.pbf), a file of lines (.geojson), or a folder with one of them.
     streets: ${YIKE_CITY_STREETS:${YIKE_STREETS:}}

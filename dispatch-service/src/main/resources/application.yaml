@@ -15,7 +15,7 @@ spring:
       repositories:
         enabled: false
 ---
-# A document of its own, so that it overrides the imported file.
+# A separate document, so that it overrides the imported file.
 spring:
   flyway:
     locations: classpath:db/kit,classpath:db/tariff,classpath:db/migration
@@ -55,9 +55,9 @@ yike:
     currency: ${yike.city.currency}
     # How long a courier waits at a door before the recipient counts as unreachable.
     unreachable-after: ${YIKE_UNREACHABLE_AFTER:5m}
-    # Where a delivery went, its photos and the notes of its incidents, after it ended; personal data.
+    # Retention period of a delivery's address, photos and incident notes after it ends.
     keeps-doors: 90d
-    # Who a courier was, after something was last heard of them; personal data.
+    # Retention period of a courier's personal data after their last activity.
     keeps-couriers: 730d
     positions:
       fresh-for: 2m
@@ -87,7 +87,7 @@ yike:
       longest-detour: 8m
       near: 3m
       waits-for-bag: 5m
-    # What fits in with the couriers who say what they get about on, and how fast they are.
+    # Capacity and relative speed of couriers who have declared their vehicle.
     vehicles:
       on-foot: {litres: 40, kilograms: 10, speed: 1}
       bicycle: {litres: 50, kilograms: 15, speed: 0.8}

@@ -18,10 +18,10 @@ spring:
     circuitbreaker:
       bulkhead:
         resilience4j:
-          # Its default of 25 calls at a time turns away long polls and event streams, which only wait.
+          # Its default limit of 25 concurrent calls would reject long polls and event streams.
           enabled: false
       resilience4j:
-        # The time limit is the route's: until the answer begins.
+        # Each route has its own timeout, which ends when the response begins.
         disable-time-limiter: true
     loadbalancer:
       cache:
@@ -33,7 +33,7 @@ spring:
             connect-timeout: 1000
             pool:
               type: elastic
-              # Below the services' own limit, so that it is us who closes an idle connection.
+              # Below the services' idle timeout, so that the gateway closes an idle connection first.
               max-idle-time: 10s
 
 server:
@@ -41,8 +41,8 @@ server:
   shutdown: graceful
   max-http-request-header-size: 16KB
   netty:
-    # Longer than the 60 s after which load balancers let go of an idle connection: whoever closes first may cut off a
-    # request that was just sent.
+    # Longer than the 60 s idle timeout of common load balancers. If the gateway closed a connection first, it could
+    # cut off a request that was just sent.
     idle-timeout: 75s
 
 management:
@@ -63,7 +63,7 @@ management:
       enabled: false
   observations:
     enable:
-      # One observation per filter of Spring Security doubles what a request costs, and tells nobody anything.
+      # One observation per filter of Spring Security doubles the cost of a request and adds no useful data.
       spring.security: false
   otlp:
     metrics:
@@ -76,11 +76,11 @@ management:
 
 logging:
   level:
-    # It logs a stack trace for each request while Redis is away; the gateway says that once.
+    # It logs a stack trace for each request while Redis is unavailable; the gateway logs the outage once.
     org.springframework.cloud.gateway.filter.ratelimit.RedisRateLimiter: "OFF"
-    # The same for each connection to a service that breaks; the request that needed it is logged as one that failed.
+    # It logs a stack trace for each broken connection to a service; the failed request is logged anyway.
     reactor.netty.http.client.HttpClientConnect: error
-    # At each start, of an annotation of Spring Cloud that names an optional class, and of settings that are validated.
+    # Harmless start-up warnings about an optional class in a Spring Cloud annotation and about validated settings.
     org.springframework.core.annotation.MergedAnnotation: error
     org.hibernate.validator.internal.metadata.aggregated.CascadingMetaDataBuilder: error
 

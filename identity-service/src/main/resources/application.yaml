@@ -9,11 +9,11 @@ spring:
 
 server:
   port: ${YIKE_PORT:8081}
-  # Behind the gateway: remote address and scheme are what it says.
+  # The client's address and scheme come from the gateway's forwarded headers.
   forward-headers-strategy: framework
   servlet:
     session:
-      # Of whoever only looks at the login page; a login lasts as long as refresh tokens.
+      # For visitors who have not logged in. A login lasts as long as a refresh token.
       timeout: 30m
       cookie:
         name: YIKE_LOGIN

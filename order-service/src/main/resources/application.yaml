@@ -4,7 +4,7 @@ spring:
   config:
     import: classpath:yike-kit.yaml
 ---
-# A document of its own, so that it prevails over what is imported.
+# A separate document, so that it overrides the imported file.
 spring:
   flyway:
     locations: classpath:db/kit,classpath:db/payments,classpath:db/tariff,classpath:db/migration
@@ -52,7 +52,7 @@ yike:
       - resident.forgotten_by_identity.v1
       - resident.forgotten_by_recycling.v1
       - resident.forgotten_by_webhook.v1
-  # Beside those that the kit knows: who is asked what it has of a resident.
+  # In addition to those in yike-kit.yaml: the services that are called for a resident's data.
   services:
     uris:
       booking-service: ${YIKE_BOOKING_SERVICE_URIS:http://127.0.0.1:8085}
@@ -72,7 +72,7 @@ yike:
     look-every: 300ms
     heartbeat-every: 15s
     at-once-per-caller: 200
-  # Ids of platforms that are there for tests, or `any`: each platform may test beside its real orders. Nobody tests without it.
+  # Ids of test platforms, or `any` to let every platform place test orders. Empty: no test orders.
   sandbox:
     platforms: ${YIKE_SANDBOX_PLATFORMS:}
     every: 3s
@@ -80,7 +80,7 @@ yike:
     zone: ${yike.city.zone}
     currency: ${yike.city.currency}
     quote-holds: 10m
-    # Of whoever received or paid; personal data.
+    # Retention period of the recipient's and payer's personal data.
     keeps-contacts: 30d
     basket:
       largest-total: 10000000

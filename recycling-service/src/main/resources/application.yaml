@@ -4,7 +4,7 @@ spring:
   config:
     import: classpath:yike-kit.yaml
 ---
-# A document of its own, so that it prevails over what is imported.
+# A separate document, so that it overrides the imported file.
 spring:
   flyway:
     locations: classpath:db/kit,classpath:db/payments,classpath:db/migration
@@ -45,7 +45,7 @@ yike:
   recycling:
     zone: ${yike.city.zone}
     currency: ${yike.city.currency}
-    # Without it, the rate of those who take part is not told.
+    # Without it, the participation rate is not reported.
     households: ${YIKE_RECYCLING_HOUSEHOLDS:}
     telemetry:
       stale-after: 30m

@@ -4,13 +4,13 @@ spring:
   config:
     import: classpath:yike-kit.yaml
 ---
-# A document of its own, so that it prevails over what is imported.
+# A separate document, so that it overrides the imported file.
 server:
   port: ${YIKE_PORT:8087}
 
 yike:
   events:
-    # An event waits for those that say whom it concerns. Nothing hangs on it, so it may wait for an outage to end.
+    # An event waits for the events that identify its recipients. Nothing depends on it, so it can outwait an outage.
     park-for: 6h
     consumes:
       - order.placed.v1
@@ -111,7 +111,7 @@ yike:
       first-pause: 5s
       longest-pause: 24h
       jitter-percent: 20
-      # A weekend, and less than disable-after: what is sent last still finds the endpoint as it was.
+      # Covers a weekend. It is below disable-after, so the endpoint is still enabled for the last attempt.
       give-up-after: 72h
       longest-retry-after: 24h
       disable-after: 4d

@@ -7,20 +7,21 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// The defaults stand in application.yaml.
+/// The service's settings, `yike.booking.*`. The defaults are in application.yaml.
 ///
-/// @param holdFor how long a booking may wait for its confirmation
-/// @param offerFor how long somebody in line may think about an offer
-/// @param codeBefore how long before its time a booking's access code opens
-/// @param handOutBefore how long before its time a booking may be handed out
-/// @param overdueFor how long a unit that is out beyond its time is counted on not to be back
-/// @param nextFree how many next free times a refusal names
-/// @param nextFreeWithin how far they are looked for
-/// @param currency of all prices
-/// @param depositFor how long after a booking its keeper may keep a part of the deposit; then it is let go
-/// @param keepsHandOvers how long what was noted and photographed at a hand-over is kept
-/// @param wrongCodes after so many, whoever guesses is locked out
-/// @param wrongCodesWithin for so long, and counted over so long
+/// @param holdFor How long a held booking waits for its confirmation.
+/// @param offerFor How long a resident on the waiting list has to accept an offer.
+/// @param codeBefore How long before a booking starts its access code works.
+/// @param handOutBefore How long before a booking starts its item may be handed out.
+/// @param overdueFor How far ahead an overdue unit is treated as unavailable.
+/// @param nextFree Number of free times suggested when a booking is refused.
+/// @param nextFreeWithin How far ahead those free times are searched.
+/// @param currency ISO 4217 currency of all prices.
+/// @param depositFor How long after a booking its keeper may claim part of the deposit. Then the deposit is
+///     released.
+/// @param keepsHandOvers Retention period of the notes and photos of a hand-over.
+/// @param wrongCodes Number of wrong access codes that causes a lockout.
+/// @param wrongCodesWithin Period over which wrong access codes are counted, and length of the lockout.
 @Validated
 @ConfigurationProperties("yike.booking")
 public record BookingSettings(

@@ -3,9 +3,10 @@ package io.yike.city;
 import java.time.ZoneId;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/// What a city sets at the start; everything else stands in its rulebook.
+/// The service's start-up settings. All other rules are in the city's rulebook.
 ///
-/// @param zone of all days and hours
-/// @param streets a file of streets, or a folder with one; empty where there is none
+/// @param zone The city's IANA time zone, for all days and hours.
+/// @param streets Path of the street network: an `.osm.pbf` extract, a `.geojson` file of lines, or a
+///     folder with one of them. Empty: none.
 @ConfigurationProperties("yike.city")
 public record CitySettings(ZoneId zone, String streets) {}

@@ -17,14 +17,24 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.util.unit.DataSize;
 import org.springframework.validation.annotation.Validated;
 
-/// The rules' figures for this city. The defaults stand in application.yaml.
+/// The service's settings, `yike.dispatch.*`. The defaults are in application.yaml.
 ///
-/// @param zone of the city: the days of earnings are counted in it
-/// @param currency couriers are paid in it
-/// @param unreachableAfter how long a courier waits at a door before its recipient counts as unreachable
-/// @param keepsDoors how long after a delivery's end it is known where exactly it went, with photos and notes
-/// @param vehicles what couriers can carry, and how fast they are, by what they get about on
-/// @param keepsCouriers how long after something was last heard of a courier it is known who they were
+/// @param zone Time zone of the days of couriers' earnings.
+/// @param currency ISO 4217 currency of couriers' pay.
+/// @param unreachableAfter How long a courier waits at the door before the recipient counts as unreachable.
+/// @param keepsDoors Retention period of a delivery's exact address, photos and notes after it ends.
+/// @param keepsCouriers Retention period of a courier's personal data after their last activity.
+/// @param positions Limits on couriers' positions.
+/// @param offers Offers to couriers.
+/// @param waits Timeouts of a delivery's steps.
+/// @param assignment Assignment of deliveries to couriers.
+/// @param bundling Limits on several deliveries in one trip.
+/// @param vehicles Capacity (`litres`, `kilograms`) and `speed` by vehicle kind. The speed is a factor on
+///     the usual speed of walking, riding an e-bike or driving.
+/// @param supply The courier supply feed.
+/// @param pay Couriers' pay until an operator saves a tariff.
+/// @param photos Limits on photos.
+/// @param objects The object store for photos.
 @Validated
 @ConfigurationProperties("yike.dispatch")
 public record DispatchSettings(
@@ -44,29 +54,34 @@ public record DispatchSettings(
         @Valid @NotNull Photos photos,
         @Valid @NotNull Objects objects) {
 
-    /// How far positions are believed.
+    /// Limits on couriers' positions.
     ///
-    /// @param freshFor an older position is none
-    /// @param aheadAtMost how far a courier's clock may run ahead
+    /// @param freshFor Maximum age of a courier's position. An older one is ignored.
+    /// @param aheadAtMost How far a courier's clock may run ahead.
     public record Positions(
             @NotNull Duration freshFor, @NotNull Duration aheadAtMost) {}
 
     /// Offers to couriers.
     ///
-    /// @param askAgainAfter how long a courier is not asked again for a delivery that they declined, let lapse or
-    /// gave up
+    /// @param answerWithin How long a courier has to accept or decline an offer.
+    /// @param askAgainAfter Delay before a delivery is offered again to a courier who declined it, let it
+    ///     expire or gave it up.
     public record Offers(
             @NotNull Duration answerWithin, @NotNull Duration askAgainAfter) {}
 
-    /// How long each step may take before it is ended.
+    /// Timeouts of a delivery's steps.
     ///
-    /// @param silentBeforePickup nothing is heard of a courier who does not have the bag yet: others are asked
-    /// @param silentWithBag nothing is heard of a courier who has the bag: an incident
-    /// @param courierWanted after ready, an alert
-    /// @param noCourier after ready, the end
-    /// @param neverReady after the expected time, the end when the store has never said "ready" and nobody has come
-    /// @param overdue after the promise, or after it turned back, a bag that is still out is an incident; after
-    /// it was ready, a bag that its courier has not fetched is another's
+    /// @param silentBeforePickup Time without contact with a courier before pickup, after which the
+    ///     delivery is offered to others.
+    /// @param silentWithBag Time without contact with a courier who has the bag, after which an incident is
+    ///     raised.
+    /// @param courierWanted Time without a courier after the order is ready, after which an alert is
+    ///     raised.
+    /// @param noCourier Time without a courier after the order is ready, after which the delivery ends.
+    /// @param neverReady Time after the expected ready time at which a delivery ends if the order is not
+    ///     ready and no courier has arrived.
+    /// @param overdue Time after the promise, or after turning back, at which a bag that is still out
+    ///     raises an incident. A ready bag that is not picked up for this long is reassigned.
     public record Waits(
             @NotNull Duration silentBeforePickup,
             @NotNull Duration silentWithBag,
@@ -75,11 +90,16 @@ public record DispatchSettings(
             @NotNull Duration neverReady,
             @NotNull Duration overdue) {}
 
-    /// The batches of the assignment.
+    /// Assignment of deliveries to couriers, in batches.
     ///
-    /// @param every how often a batch is planned
-    /// @param horizon how long before it is ready a delivery is looked at
-    /// @param batch how many deliveries at most, the earliest promises first
+    /// @param every Interval between assignment batches.
+    /// @param horizon How long before it is ready a delivery enters the batches.
+    /// @param batch Maximum number of deliveries in a batch. The earliest promises come first.
+    /// @param longestWait How long before a courier must set out the offer is made.
+    /// @param farthest Maximum time for a courier to reach a pickup, including earlier stops.
+    /// @param pickupHandling Assumed time from arriving at a store to leaving it.
+    /// @param dropoffHandling Assumed time from arriving at a door to leaving it.
+    /// @param patience Lateness at which each minute of a delivery's delay counts twice in planning.
     public record Assignment(
             @NotNull Duration every,
             @NotNull Duration horizon,
@@ -92,8 +112,15 @@ public record DispatchSettings(
 
     /// Several deliveries in one trip; see [io.yike.dispatch.assignment.Bundling].
     ///
-    /// @param most how many deliveries a courier has at a time, if their capacity is not less; 1: no bundles
-    /// @param waitsForBag a bag that is late longer than this comes behind all else that its courier has to do
+    /// @param most Maximum number of deliveries that a courier has at a time, if their capacity allows. 1
+    ///     disables bundling.
+    /// @param tolerance How much later than promised a delivery may arrive because another is added to its
+    ///     trip.
+    /// @param longestDetour Maximum delay that bundling may add to any delivery of a trip.
+    /// @param near Maximum travel time between two stores whose waiting deliveries share a trip. Zero: one
+    ///     store per trip.
+    /// @param waitsForBag A bag that is ready later than expected by more than this moves to the end of its
+    ///     courier's trip.
     public record Bundling(
             @Min(1) @Max(5) int most,
             @NotNull Duration tolerance,
@@ -103,29 +130,37 @@ public record DispatchSettings(
 
     /// One kind of vehicle.
     ///
-    /// @param speed as a share of what is usual for walking, riding an electric bicycle, or driving
+    /// @param litres Capacity in litres.
+    /// @param kilograms Capacity in kilograms.
+    /// @param speed Factor on the usual speed of walking, riding an e-bike or driving.
     public record Carrier(
             @Min(1) int litres,
             @Min(1) int kilograms,
             @Positive double speed) {}
 
-    /// The supply feed.
+    /// The courier supply feed.
     ///
-    /// @param reachMetres couriers farther away do not count for an area
-    /// @param keptFor how long an answer is given again
+    /// @param reachMetres Distance within which couriers count towards an area's supply, in metres.
+    /// @param keptFor How long a response of the supply feed is cached.
     public record Supply(@Min(1) long reachMetres, @NotNull Duration keptFor) {}
 
-    /// What a delivery earns, in minor units by the straight line.
+    /// A courier's pay for one delivery, by straight-line distance.
+    ///
+    /// @param base A courier's pay for the base distance, in minor units.
+    /// @param baseMetres Straight-line distance that the base pay covers, in metres.
+    /// @param perKilometre A courier's pay for each further kilometre, in minor units.
     public record Pay(
             @PositiveOrZero long base,
             @PositiveOrZero long baseMetres,
             @PositiveOrZero long perKilometre) {}
 
-    /// Photos of deliveries, and those for things of other services.
+    /// Photos of deliveries, and photos stored for other services.
     ///
-    /// @param mostPerDay how many of the latter from one caller
-    /// @param keptUnread how long the latter are kept after somebody read them
-    /// @param linkLives how long a link to a photo can be followed
+    /// @param mostPerDelivery Maximum number of photos of one delivery.
+    /// @param mostPerDay Maximum number of photos per caller and day that belong to no delivery.
+    /// @param keptUnread Retention period of a photo that belongs to no delivery, after it was last read.
+    /// @param largest Maximum size of a photo.
+    /// @param linkLives Lifetime of a link to a photo.
     public record Photos(
             @Min(1) @Max(100) int mostPerDelivery,
             @Min(1) int mostPerDay,
@@ -133,9 +168,12 @@ public record DispatchSettings(
             @NotNull DataSize largest,
             @NotNull Duration linkLives) {}
 
-    /// Where files are kept.
+    /// The object store for photos.
     ///
-    /// @param folder shared by all instances; for [Kept#FOLDER]
+    /// @param store Where photos are stored: `folder` or `s3`.
+    /// @param folder Folder for photos with the store `folder`. All instances must share it. `yike serve`
+    ///     uses `objects` in the data folder.
+    /// @param s3 The bucket for the store `s3`.
     public record Objects(
             @NotNull Kept store,
             @NotNull Path folder,
@@ -148,14 +186,21 @@ public record DispatchSettings(
         }
     }
 
-    /// A bucket of any server that speaks the S3 API.
+    /// A bucket on any server with the S3 API.
     ///
-    /// @param endpoint of the server; empty for Amazon's own of the region
-    /// @param publicEndpoint under which links lead to the server itself; empty: they lead through the platform
-    /// @param pathStyle whether the bucket stands in the path, not in the host name
-    /// @param timeLimit of one file written or read, a second try included
-    /// @param concurrentCalls further ones are answered "unavailable" at once
-    /// @param restWhenBroken how long the server is left alone after half of its answers failed
+    /// @param endpoint URL of the S3 server. Empty: Amazon S3 in the region.
+    /// @param publicEndpoint URL of the S3 server in links to photos. Empty: links go through the platform.
+    /// @param region Region of the bucket.
+    /// @param bucket Name of the bucket. Required with the store `s3`.
+    /// @param accessKey Access key id. Required with the store `s3`.
+    /// @param secretKey Secret access key. Required with the store `s3`.
+    /// @param pathStyle Whether the bucket is in the URL's path instead of its host name. Use `false` for
+    ///     Alibaba Cloud OSS and Tencent Cloud COS.
+    /// @param timeLimit Timeout for writing or reading one file, including one retry.
+    /// @param concurrentCalls Maximum number of concurrent calls to the S3 server. Further calls fail
+    ///     immediately as unavailable.
+    /// @param restWhenBroken How long the circuit breaker stays open after half of the calls to the S3
+    ///     server failed.
     public record S3(
             @NotNull String endpoint,
             @NotNull String publicEndpoint,

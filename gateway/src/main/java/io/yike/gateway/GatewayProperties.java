@@ -14,21 +14,25 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 import org.springframework.validation.annotation.Validated;
 
-/// What can be set, `yike.gateway.*`, with its defaults.
+/// The gateway's settings, `yike.gateway.*`.
 ///
-/// @param services addresses of each service's instances, by its name
-/// @param issuer the `iss` of tokens
-/// @param audience the `aud` of tokens
-/// @param jwkSetUri where the issuer publishes its keys; read when the first token comes
-/// @param askForKeysEvery at most so often, whatever keys tokens name that are not known
-/// @param askForEndedTokensEvery how soon a token counts no longer whose subject was forgotten or disabled
-/// @param retryAfter what a client is told when a service is not available
-/// @param avoidRefusing how long an instance that refused a connection is passed over
-/// @param trustedProxies networks of proxies before us, whose word is taken for where a request comes from
-/// @param allowedOrigins of pages from elsewhere that may use the API: `https://console.example.com`
-/// @param limits of time and size
-/// @param rate limits per client
-/// @param breaker when a service is left alone for a while
+/// @param services Base URLs of each service's instances, comma-separated, by service name.
+/// @param issuer Required `iss` claim of access tokens.
+/// @param audience Value that the `aud` claim of access tokens must contain.
+/// @param jwkSetUri URL of the issuer's public keys. They are fetched when the first token arrives.
+/// @param askForKeysEvery Minimum interval between fetches of the issuer's keys when tokens name unknown
+///     keys.
+/// @param askForEndedTokensEvery Poll interval for revoked tokens, such as those of erased or disabled
+///     users.
+/// @param retryAfter Value of `Retry-After` when a service is unavailable.
+/// @param avoidRefusing How long an instance is skipped after it refused a connection.
+/// @param trustedProxies Networks of reverse proxies whose `X-Forwarded-*` headers are accepted, such as
+///     `10.0.0.0/8`.
+/// @param allowedOrigins Origins of other web apps that may call the API (CORS), such as
+///     `https://console.example.com`.
+/// @param limits Timeouts and size limits.
+/// @param rate Rate limits.
+/// @param breaker The circuit breaker of each route.
 @Validated
 @ConfigurationProperties("yike.gateway")
 public record GatewayProperties(
@@ -46,15 +50,15 @@ public record GatewayProperties(
         @Valid @NotNull @DefaultValue Rate rate,
         @Valid @NotNull @DefaultValue Breaker breaker) {
 
-    /// Limits of time and size.
+    /// Timeouts and size limits.
     ///
-    /// @param time until a service's answer begins
-    /// @param waitingTime the same where a client asked to wait for news (long polling)
-    /// @param uploadTime the same for bulk imports and photos, which the client's line slows down
-    /// @param body of a request, where nothing else is said
-    /// @param photo of a photo's upload
-    /// @param readings of a batch of a device's readings
-    /// @param bulk of a bulk import
+    /// @param time Timeout until a service's response begins.
+    /// @param waitingTime Timeout until the response to a long poll begins.
+    /// @param uploadTime Timeout until the response to a bulk import or photo upload begins.
+    /// @param body Maximum size of a request body on routes without a limit of their own.
+    /// @param photo Maximum size of a photo upload.
+    /// @param readings Maximum size of a batch of device readings.
+    /// @param bulk Maximum size of a bulk import.
     public record Limits(
             @NotNull @DefaultValue("10s") Duration time,
             @NotNull @DefaultValue("40s") Duration waitingTime,
@@ -64,14 +68,15 @@ public record GatewayProperties(
             @NotNull @DefaultValue("2MB") DataSize readings,
             @NotNull @DefaultValue("64MB") DataSize bulk) {}
 
-    /// Token buckets in Redis.
+    /// Rate limits, kept as token buckets in Redis.
     ///
-    /// @param perSecond requests of one client (the token's `client_id`), or of one person who uses it
-    /// @param burst how many of them at once
-    /// @param anonymousPerSecond requests without a valid token from one remote address
-    /// @param anonymousBurst how many of them at once
-    /// @param failOpen whether requests pass while Redis is away; otherwise they are answered 503
-    /// @param redisRest how long Redis is left alone after it failed
+    /// @param perSecond Requests per second for one client (the token's `client_id`), or for one user of a
+    ///     client.
+    /// @param burst Requests in one burst for one client or user.
+    /// @param anonymousPerSecond Requests per second without a valid token from one IP address.
+    /// @param anonymousBurst Requests in one burst without a valid token from one IP address.
+    /// @param failOpen Whether requests pass while Redis is unavailable. If `false`, they fail with 503.
+    /// @param redisRest How long the rate limiter stops calling Redis after a failure.
     public record Rate(
             @Min(1) @DefaultValue("200") int perSecond,
             @Min(1) @DefaultValue("400") long burst,
@@ -80,7 +85,12 @@ public record GatewayProperties(
             @DefaultValue("true") boolean failOpen,
             @NotNull @DefaultValue("1s") Duration redisRest) {}
 
-    /// Of the last `calls` calls of a route, `failurePercent` or more failed: no further ones for `open`.
+    /// The circuit breaker of each route.
+    ///
+    /// @param calls Number of a route's latest calls that the circuit breaker evaluates.
+    /// @param failurePercent Percentage of failed calls at which the circuit breaker opens.
+    /// @param open How long an open circuit breaker rejects calls.
+    /// @param trials Number of trial calls while the circuit breaker is half-open.
     public record Breaker(
             @Min(2) @DefaultValue("20") int calls,
             @Min(1) @DefaultValue("50") int failurePercent,

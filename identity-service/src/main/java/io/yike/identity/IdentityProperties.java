@@ -15,26 +15,27 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// What can be set, `yike.identity.*`, with its defaults.
+/// The service's settings, `yike.identity.*`.
 ///
-/// @param issuer the `iss` of tokens: the gateway's public URL
-/// @param publicUrl where browsers reach the gateway; invitation links start with it
-/// @param audience the `aud` of access tokens
-/// @param accessTokenLife how long a token says what it says, whatever changes meanwhile
-/// @param refreshTokenLife of a user's login through a client that keeps a secret; each use gives a new one
-/// @param authorizationCodeLife between the login page and the token request
-/// @param signingKeyLife a key signs this long, then the next
-/// @param signingKeyNotice a new key is published this long before it signs, so that every verifier has it
-/// @param keepsDisabledUsers how long it is known who a disabled user was
-/// @param invitationLife how long an invitation link works
-/// @param keepsApplications how long an application is kept after its last change
-/// @param helpPhone the help phone until an operator sets one
-/// @param smtp the mail server for verification codes
-/// @param login limits on attempts to log in
-/// @param codes that people are sent
-/// @param operatorSecret of the client `operator`; empty: the client is left as it is
-/// @param serviceSecret of the clients that the services are; empty: they are left as they are
-/// @param pages the client by which the platform's own pages log people in
+/// @param issuer The `iss` claim of issued tokens: the gateway's public URL.
+/// @param publicUrl URL at which browsers reach the gateway. Invitation links start with it.
+/// @param audience The `aud` claim of issued access tokens.
+/// @param accessTokenLife Lifetime of an access token. Its claims do not change during that time.
+/// @param refreshTokenLife Lifetime of a user's refresh token at a confidential client. Each use issues a
+///     new one.
+/// @param authorizationCodeLife Lifetime of an authorization code, between login and the token request.
+/// @param signingKeyLife How long a key signs tokens before it is rotated.
+/// @param signingKeyNotice How long a new key is published before it signs, so that every verifier has it.
+/// @param keepsDisabledUsers Retention period of a disabled user's personal data.
+/// @param invitationLife Lifetime of an invitation link.
+/// @param keepsApplications Retention period of an application after its last change.
+/// @param helpPhone Help phone number for residents, unless an operator has saved one. Empty: none.
+/// @param smtp The mail server for verification codes.
+/// @param login Limits on failed logins.
+/// @param codes Verification codes.
+/// @param operatorSecret Secret of the bootstrap client `operator`. Empty: the client is left unchanged.
+/// @param serviceSecret Secret of the services' own clients. Empty: they are left unchanged.
+/// @param pages The client that logs users in to the web apps.
 @Validated
 @ConfigurationProperties("yike.identity")
 public record IdentityProperties(
@@ -80,12 +81,13 @@ public record IdentityProperties(
 
     /// The mail server.
     ///
-    /// @param host empty: email is not sent by SMTP
-    /// @param port default: 587 for `starttls`, 465 for `tls`, 25 for `none`
-    /// @param user empty: no authentication
-    /// @param from the sender's address, optionally with a name; default: `user`
-    /// @param security `starttls` (the default), `tls` or `none`
-    /// @param timeout for connecting, and for each read and write
+    /// @param host Host of the mail server. Empty: email is not sent by SMTP.
+    /// @param port Port of the mail server. Unset: 587 for `starttls`, 465 for `tls`, 25 for `none`.
+    /// @param user User name at the mail server. Empty: no authentication.
+    /// @param password Password of that user.
+    /// @param from The sender's address, optionally with a name. Empty: the user name.
+    /// @param security `starttls`, `tls` or `none`. Empty: `starttls`.
+    /// @param timeout Timeout for connecting to the mail server, and for each read and write.
     public record Smtp(
             @NotNull @DefaultValue("") String host,
             @Min(1) @Max(65535) @Nullable Integer port,
@@ -105,8 +107,9 @@ public record IdentityProperties(
 
     /// The client `pages`.
     ///
-    /// @param secret empty: the client is left as it is
-    /// @param redirectUris where people come back to when they have logged in
+    /// @param secret Secret of the client `pages`, which logs users in to the web apps. Empty: the client
+    ///     is left unchanged.
+    /// @param redirectUris Redirect URIs of the client `pages`.
     public record Pages(
             @NotNull @DefaultValue("") String secret,
 
@@ -129,11 +132,12 @@ public record IdentityProperties(
         }
     }
 
-    /// Limits on wrong passwords.
+    /// Limits on failed logins.
     ///
-    /// @param attemptsPerUser wrong passwords for one name within the window before further ones are not looked at
-    /// @param attemptsPerAddress the same for one remote address, whatever the names
-    /// @param window counted from the first wrong one
+    /// @param attemptsPerUser Failed logins for one user name within the window before it is locked out.
+    /// @param attemptsPerAddress Failed logins from one IP address within the window before it is locked
+    ///     out.
+    /// @param window Period over which failed logins are counted, from the first failure.
     public record Login(
             @Min(1) @DefaultValue("5") int attemptsPerUser,
             @Min(1) @DefaultValue("50") int attemptsPerAddress,
@@ -141,13 +145,16 @@ public record IdentityProperties(
             @NotNull @DurationMin(seconds = 1) @DefaultValue("15m")
             Duration window) {}
 
-    /// Codes that prove whose a phone or mailbox is.
+    /// Verification codes for phone numbers and email addresses.
     ///
-    /// @param senderUrl the HTTP sender; it serves phones, and email unless SMTP is configured
-    /// @param senderKey what the sender knows us by
-    /// @param life of a code
-    /// @param perContactAndDay how many codes one contact gets
-    /// @param perAddressAndHour how many codes may be asked for from one remote address
+    /// @param senderUrl URL of the HTTP service that sends verification codes by SMS, and by email unless
+    ///     SMTP is configured.
+    /// @param senderKey Key with which Yike authenticates to that service.
+    /// @param life Lifetime of a verification code.
+    /// @param perContactAndDay Maximum number of verification codes per phone number or email address and
+    ///     day.
+    /// @param perAddressAndHour Maximum number of verification codes requested from one IP address per
+    ///     hour.
     public record Codes(
             @NotNull @DefaultValue("") String senderUrl,
             @NotNull @DefaultValue("") String senderKey,

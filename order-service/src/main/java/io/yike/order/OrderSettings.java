@@ -16,13 +16,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// The rules' figures for this city. The defaults stand in application.yaml.
+/// The service's settings, `yike.order.*`. The defaults are in application.yaml.
 ///
-/// @param zone of the city: nights, and the days of statements, are counted in it
-/// @param currency the city's; all prices and fees are in it
-/// @param keepsContacts how long after an order's end it is known who received it
-/// @param terms the city's tariff until an operator saves one
-/// @param platformTerms by the platform's id
+/// @param zone Time zone of night fees and of the days of statements.
+/// @param currency ISO 4217 currency of all prices and fees.
+/// @param basket Limits of a basket.
+/// @param quoteHolds How long a quote is valid.
+/// @param keepsContacts Retention period of the recipient's and payer's personal data after an order ends.
+/// @param waits Timeouts of an order's steps.
+/// @param terms The city's tariff until an operator saves one.
+/// @param platformTerms Tariffs of single platforms, by platform id. Each has the keys of
+///     `yike.order.terms`.
 @Validated
 @ConfigurationProperties("yike.order")
 public record OrderSettings(
@@ -39,12 +43,14 @@ public record OrderSettings(
         platformTerms = Map.copyOf(platformTerms);
     }
 
-    /// What a basket may be.
+    /// Limits of a basket.
     ///
-    /// @param largestTotal of goods, minor units
-    /// @param furthestWindow how far ahead a window may end
-    /// @param shortestWindow how much of a window must lie ahead at least
-    /// @param takeBackFrom old appliances are fetched for new ones that cost so much each, minor units
+    /// @param largestTotal Maximum total of an order's goods, in minor units.
+    /// @param furthestWindow How far in the future a delivery window may end.
+    /// @param shortestWindow Minimum part of a delivery window that must still lie in the future.
+    /// @param longestWindow Maximum length of a delivery window.
+    /// @param takeBackFrom Minimum unit price of an item for which an old appliance is taken back, in minor
+    ///     units.
     public record Basket(
             @Min(1) long largestTotal,
             @NotNull Duration furthestWindow,
@@ -52,21 +58,23 @@ public record OrderSettings(
             @NotNull Duration longestWindow,
             @DefaultValue("10000") @PositiveOrZero long takeBackFrom) {}
 
-    /// How long each step may take before it is ended.
+    /// Timeouts of an order's steps.
     ///
-    /// @param authorisation of a payment
-    /// @param lateAuthorisation how long after that one may still turn up, to be let go again
-    /// @param routing looking for a store, in all
-    /// @param routingGrace what store-service is given beyond that to say so itself
-    /// @param counterStore a counter's store says what it took
-    /// @param packing beyond the time the store itself expected
-    /// @param locker booking-service says whether there is a cell
-    /// @param lockerChoice the buyer chooses another locker
-    /// @param lockerDrop beyond the promise, a cell is kept
-    /// @param courier after ready, dispatch-service's own limit of 20 minutes and some grace
-    /// @param pickup the resident fetches it
-    /// @param firstReminder this long before [#pickup] is over
-    /// @param lastReminder this long before [#pickup] is over
+    /// @param authorisation Timeout for authorising a payment.
+    /// @param lateAuthorisation How long after that timeout a late authorisation is still detected and
+    ///     released.
+    /// @param routing Total timeout for finding a store.
+    /// @param routingGrace Extra time for store-service to report that it found no store.
+    /// @param counterStore Timeout for the stock reservation of a counter order.
+    /// @param packing Timeout for packing, counted from the time that the store expected.
+    /// @param locker Timeout for booking-service to grant or refuse a locker cell.
+    /// @param lockerChoice How long the buyer has to choose another locker.
+    /// @param lockerDrop How long after the promised time a locker cell stays reserved.
+    /// @param courier Timeout for finding a courier once the order is ready. Keep it above
+    ///     `yike.dispatch.waits.no-courier`.
+    /// @param pickup How long the resident has to collect a pickup order.
+    /// @param firstReminder How long before the pickup timeout the first reminder is sent.
+    /// @param lastReminder How long before the pickup timeout the last reminder is sent.
     public record Waits(
             @NotNull Duration authorisation,
             @NotNull Duration lateAuthorisation,
@@ -82,10 +90,22 @@ public record OrderSettings(
             @NotNull Duration firstReminder,
             @NotNull Duration lastReminder) {}
 
-    /// Amounts in minor units.
+    /// A tariff.
+    ///
+    /// @param fee The delivery fee.
+    /// @param cancelling The cancellation fee.
     public record Terms(
             @Valid @NotNull Fee fee, @Valid @NotNull Cancelling cancelling) {}
 
+    /// The delivery fee.
+    ///
+    /// @param base Delivery fee for the base distance, in minor units.
+    /// @param baseMetres Distance that the base fee covers, in metres.
+    /// @param perKilometre Delivery fee for each further kilometre, in minor units.
+    /// @param nightFrom Local time at which the night fee begins.
+    /// @param nightUntil Local time at which the night fee ends.
+    /// @param nightPercent Night fee as a percentage of the day fee. 100 means no surcharge.
+    /// @param freeAbove Total of goods above which delivery is free, in minor units.
     public record Fee(
             @PositiveOrZero long base,
             @PositiveOrZero long baseMetres,
@@ -95,10 +115,13 @@ public record OrderSettings(
             @Min(0) @Max(1000) int nightPercent,
             @PositiveOrZero long freeAbove) {}
 
-    /// What calling off costs.
+    /// The cancellation fee.
     ///
-    /// @param laterAtMost so much later than was shown may a store promise an order; beyond that it is called off
-    ///     for nothing
+    /// @param percentOfGoods Fee for cancelling while the store prepares the order, as a percentage of the
+    ///     goods' total.
+    /// @param atMost Maximum of that fee, in minor units.
+    /// @param laterAtMost How much later than quoted a store may promise an order. Beyond that,
+    ///     cancellation is free.
     public record Cancelling(
             @Min(0) @Max(100) int percentOfGoods,
             @PositiveOrZero long atMost,

@@ -10,11 +10,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// Who may place test orders. Nobody may unless the operator says so.
+/// Which platforms may place test orders. By default, none may.
 ///
-/// @param platforms ids of platforms that are there for tests: whatever they order is a test. `any` lets each platform
-///     place test orders beside its real ones
-/// @param every the pause between two steps of a test order
+/// @param platforms Ids of test platforms, whose orders are all test orders. `any` lets every platform
+///     place test orders beside its real ones. Empty: no test orders.
+/// @param every Delay between two steps of a test order.
 @Validated
 @ConfigurationProperties("yike.sandbox")
 public record SandboxSettings(

@@ -13,11 +13,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// The rules' figures for this city. The defaults stand in application.yaml.
+/// The service's settings, `yike.recycling.*`. The defaults are in application.yaml.
 ///
-/// @param zone of the city: opening hours, and the hours of the week that a forecast goes by
-/// @param currency residents are credited in it
-/// @param households that the city has, for the rate of those who take part; null while nobody has said
+/// @param zone Time zone of opening hours and of the forecasts' hours of the week.
+/// @param currency ISO 4217 currency of residents' credit.
+/// @param households Number of households in the city. Unset: the participation rate is not reported.
+/// @param telemetry Limits on device readings.
+/// @param alarms Alarm thresholds.
+/// @param dropOffs Drop-offs at bins.
+/// @param collecting Collection jobs and routes.
+/// @param fraud Limits beyond which a weigh-in needs a review.
+/// @param pickups Bulky pickups.
 @Validated
 @ConfigurationProperties("yike.recycling")
 public record RecyclingSettings(
@@ -31,13 +37,14 @@ public record RecyclingSettings(
         @NotNull FraudLimits fraud,
         @Valid @NotNull Pickups pickups) {
 
-    /// How far readings are believed.
+    /// Limits on device readings.
     ///
-    /// @param staleAfter an older reading says nothing of now
-    /// @param clockOffAtLeast a device's clock that is off by more is put right
-    /// @param aheadAtMost a reading that is still farther in the future is refused
-    /// @param oldest an older reading is refused
-    /// @param keepFor readings are forgotten after it
+    /// @param staleAfter Age at which a reading no longer counts as the bin's current state.
+    /// @param clockOffAtLeast Offset of a device's clock above which the times of its readings are
+    ///     corrected.
+    /// @param aheadAtMost A reading that is further in the future than this after correction is refused.
+    /// @param oldest A reading older than this is refused.
+    /// @param keepFor Retention period of readings.
     public record Telemetry(
             @NotNull Duration staleAfter,
             @NotNull Duration clockOffAtLeast,
@@ -45,25 +52,30 @@ public record RecyclingSettings(
             @NotNull Duration oldest,
             @NotNull Duration keepFor) {}
 
-    /// From when on a reading is an alarm.
+    /// Alarm thresholds.
+    ///
+    /// @param fireCelsius Temperature at which a fire alarm is raised, in degrees Celsius.
+    /// @param tiltDegrees Tilt at which a tilt alarm is raised, in degrees.
     public record Alarms(
             @Min(30) @Max(300) double fireCelsius,
             @Min(5) @Max(180) double tiltDegrees) {}
 
     /// Collection jobs and routes.
     ///
-    /// @param every how often full bins are looked for
-    /// @param filling from so much percent on a forecast is worth making
-    /// @param full percent
-    /// @param lookAhead a bin that will be full within it is soon full
-    /// @param perStop work at every stop
-    /// @param perBin besides, for each bin
-    /// @param perLine besides, for each line of a pickup
-    /// @param unloading work at the plant
-    /// @param retryAfter a job that was tried in vain
-    /// @param lateBy a crew that has not started its shift so long after its start gets no route
-    /// @param reconsiderAfter what could not be planned is tried again
-    /// @param planFor how long the search for a large plan goes on
+    /// @param every Poll interval for full bins.
+    /// @param filling Fill level from which a bin gets a forecast, in percent.
+    /// @param full Fill level at which a bin counts as full, in percent.
+    /// @param lookAhead A bin that is forecast to be full within this time counts as soon full.
+    /// @param forecastEvery Interval between forecasts for one bin.
+    /// @param perStop Assumed working time at every stop.
+    /// @param perBin Additional working time for each bin.
+    /// @param perLine Additional working time for each line of a pickup.
+    /// @param unloading Assumed working time at the plant.
+    /// @param retryAfter Delay before a job that a crew could not complete is planned again.
+    /// @param lateBy A crew that has not started its shift this long after the scheduled start gets no
+    ///     route.
+    /// @param reconsiderAfter Delay before a job that could not be planned is tried again.
+    /// @param planFor Time limit of the search for a large plan.
     public record Collecting(
             @NotNull Duration every,
             @Min(1) @Max(100) double filling,
@@ -79,17 +91,18 @@ public record RecyclingSettings(
             @NotNull Duration reconsiderAfter,
             @NotNull Duration planFor) {}
 
-    /// Pickups.
+    /// Bulky pickups.
     ///
-    /// @param hold how long a slot is kept for somebody who has not confirmed
-    /// @param lead a slot that begins sooner is not given any more
-    /// @param farthestSlot no slot is opened farther ahead
-    /// @param mostItems in one pickup
-    /// @param mostUnderWay pickups of a resident that have not ended
-    /// @param carryPerFloor without a lift, in minor units
-    /// @param assisted where the resident cannot help, in minor units
-    /// @param remindBefore the slot
-    /// @param keepsAddresses after the end
+    /// @param hold How long a slot is held for an unconfirmed pickup.
+    /// @param lead Minimum time between booking a slot and its start.
+    /// @param farthestSlot How far in the future a slot may be opened.
+    /// @param mostItems Maximum number of items in one pickup.
+    /// @param mostUnderWay Maximum number of open pickups per resident.
+    /// @param carryPerFloor Charge for carrying down one floor without a lift, in minor units.
+    /// @param assisted Charge for a pickup at which the resident cannot help, in minor units.
+    /// @param remindBefore How long before the slot the reminder is sent.
+    /// @param keepsAddresses Retention period of a pickup's address after it ends.
+    /// @param rules Deadlines and fees of a pickup.
     public record Pickups(
             @NotNull Duration hold,
             @NotNull Duration lead,
@@ -102,9 +115,12 @@ public record RecyclingSettings(
             @NotNull Duration keepsAddresses,
             @NotNull PickupRules rules) {}
 
-    /// Drop-offs.
+    /// Drop-offs at bins.
     ///
-    /// @param wrongCodes so many within [#lockedFor] lock the bin for as long
+    /// @param codeLives Lifetime of a drop-off code.
+    /// @param openFor How long a drop-off stays open after its code is entered.
+    /// @param wrongCodes Number of wrong drop-off codes that locks a bin.
+    /// @param lockedFor Period over which wrong drop-off codes are counted, and length of the lockout.
     public record DropOffs(
             @NotNull Duration codeLives,
             @NotNull Duration openFor,

@@ -8,17 +8,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// The service's rules that a city may set.
+/// The service's settings, `yike.store.*`.
 ///
-/// @param currency of all prices, ISO 4217
-/// @param answerWithin how long an offer waits for the store's answer
-/// @param longestPromise a store that needs longer for an order as soon as possible is passed over
-/// @param windowLead an order for a window is offered that much before preparation must begin
-/// @param courierWhenSilent expected arrival of a courier where dispatch-service says nothing
-/// @param supplyValidFor how old the supply feed's word may be
-/// @param countValidFor how old a count may be
-/// @param importBatch lines that take effect in one transaction
-/// @param importBytes largest import
+/// @param currency ISO 4217 currency of all prices.
+/// @param answerWithin How long a store has to accept or decline an offer.
+/// @param longestPromise A store that needs longer than this for an as-soon-as-possible order is skipped.
+/// @param windowLead How long before preparation must begin an order for a time window is offered.
+/// @param courierWhenSilent Assumed time until a courier arrives when dispatch-service gives no estimate.
+/// @param supplyValidFor Maximum age of courier supply data from dispatch-service.
+/// @param countValidFor Maximum age of a stock count.
+/// @param importBatch Number of import lines applied in one transaction.
+/// @param importBytes Maximum size of an import, in bytes.
 @Validated
 @ConfigurationProperties("yike.store")
 public record StoreSettings(

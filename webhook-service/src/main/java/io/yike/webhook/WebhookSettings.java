@@ -11,13 +11,18 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.util.unit.DataSize;
 import org.springframework.validation.annotation.Validated;
 
-/// The defaults stand in application.yaml.
+/// The service's settings, `yike.webhook.*`. The defaults are in application.yaml.
 ///
-/// @param publicUrl where the gateway is reached from outside
-/// @param keepFor how long events, deliveries and attempts are kept
-/// @param placeEvery how often events that came in elsewhere are looked for; one that came in here is published at once
-/// @param endpointsPerParty how many a party may have
-/// @param secretsPerEndpoint how many may be valid at a time
+/// @param publicUrl The gateway's public URL.
+/// @param keepFor Retention period of events, deliveries and attempts.
+/// @param placeEvery Poll interval for events that other instances consumed. An event that this instance
+///     consumes is published immediately.
+/// @param endpointsPerParty Maximum number of endpoints per party.
+/// @param secretsPerEndpoint Maximum number of valid signing secrets per endpoint.
+/// @param targets Permitted endpoint URLs.
+/// @param sending Limits on calls to endpoints.
+/// @param retrying Retries of failed deliveries.
+/// @param resending Limits on resend requests.
 @Validated
 @ConfigurationProperties("yike.webhook")
 public record WebhookSettings(
@@ -31,10 +36,10 @@ public record WebhookSettings(
         @Valid @NotNull Retrying retrying,
         @Valid @NotNull Resending resending) {
 
-    /// What an endpoint may be.
+    /// Permitted endpoint URLs.
     ///
-    /// @param http whether plain http is spoken
-    /// @param allowedNetworks private networks that may be called nevertheless, `10.1.0.0/16`
+    /// @param http Whether endpoints may use plain HTTP.
+    /// @param allowedNetworks Private networks in which endpoints are permitted, such as `10.1.0.0/16`.
     public record Targets(boolean http, @NotNull List<String> allowedNetworks) {
 
         public Targets {
@@ -44,19 +49,21 @@ public record WebhookSettings(
         }
     }
 
-    /// How endpoints are called.
+    /// Limits on calls to endpoints.
     ///
-    /// @param atOnce calls of this instance
-    /// @param atOncePerEndpoint calls of all instances together
-    /// @param databaseAtOnce how many of them read or write at a time; fewer than there are connections
-    /// @param carefulAfter after so many failures in a row, an endpoint is called once at a time
-    /// @param pollEvery how often what is due is looked for; what falls due here is sent at once
-    /// @param lease how long an instance has a delivery for itself; longer than a call can last
-    /// @param resolveWithin time limit for the name's address
-    /// @param connectWithin time limit for the connection, to each of its addresses
-    /// @param silentFor longest silence on the connection
-    /// @param allWithin time limit for the whole call
-    /// @param largestAnswer how much of an answer is read before the connection is given up
+    /// @param atOnce Maximum number of concurrent calls per instance.
+    /// @param atOncePerEndpoint Maximum number of concurrent calls to one endpoint, across all instances.
+    /// @param databaseAtOnce Maximum number of calls that use the database concurrently. Keep it below the
+    ///     connection pool's size.
+    /// @param carefulAfter Number of consecutive failures after which an endpoint gets one call at a time.
+    /// @param pollEvery Poll interval for due deliveries. A delivery that becomes due on this instance is
+    ///     sent immediately.
+    /// @param lease How long an instance holds a delivery exclusively. It must exceed the longest call.
+    /// @param resolveWithin Timeout of the DNS lookup.
+    /// @param connectWithin Connect timeout for each of the endpoint's addresses.
+    /// @param silentFor Read timeout: the longest time without data on the connection.
+    /// @param allWithin Timeout of the whole call.
+    /// @param largestAnswer Maximum size of a response that is read before the connection is closed.
     public record Sending(
             @Min(1) int atOnce,
             @Min(1) int atOncePerEndpoint,
@@ -70,14 +77,14 @@ public record WebhookSettings(
             @NotNull Duration allWithin,
             @NotNull DataSize largestAnswer) {}
 
-    /// When failures are tried again, and when it is over.
+    /// Retries of failed deliveries.
     ///
-    /// @param firstPause after the first failure; the others grow with it
-    /// @param longestPause no pause is longer
-    /// @param jitterPercent how much a pause varies, up and down
-    /// @param giveUpAfter how long a delivery is tried
-    /// @param longestRetryAfter more is not believed
-    /// @param disableAfter an endpoint that only fails for so long is disabled
+    /// @param firstPause Delay after the first failure. Later delays grow in proportion to it.
+    /// @param longestPause Maximum delay between two attempts.
+    /// @param jitterPercent Random variation of each delay in either direction, in percent.
+    /// @param giveUpAfter How long a delivery is retried.
+    /// @param longestRetryAfter Maximum delay accepted from an endpoint's `Retry-After` header.
+    /// @param disableAfter An endpoint that only fails for this long is disabled.
     public record Retrying(
             @NotNull Duration firstPause,
             @NotNull Duration longestPause,
@@ -86,11 +93,11 @@ public record WebhookSettings(
             @NotNull Duration longestRetryAfter,
             @NotNull Duration disableAfter) {}
 
-    /// What is sent again on demand.
+    /// Limits on resend requests.
     ///
-    /// @param perSecond to one endpoint
-    /// @param atOnce events of one request
-    /// @param backlog how long all that is queued may take
+    /// @param perSecond Events resent per second to one endpoint.
+    /// @param atOnce Maximum number of events in one resend request.
+    /// @param backlog Maximum time that the queued resends may take. A request beyond it is refused.
     public record Resending(
             @Min(1) int perSecond,
             @Min(1) int atOnce,

@@ -4,7 +4,9 @@ import jakarta.validation.constraints.NotNull;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// @param key what access codes are sealed with; in no table and no log
+/// Settings of access codes.
+///
+/// @param key Key that encrypts access codes. It is never written to the database or a log.
 @Validated
 @ConfigurationProperties("yike.booking.access-codes")
 record AccessCodeSettings(@NotNull String key) {

@@ -7,11 +7,17 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// @param key bearer key of the provider's API; blank where there is none
-/// @param timeLimit for one call
-/// @param pollEvery how often due steps are looked for
-/// @param doubt how long a code that was on its way to a lock may still arrive there
-/// @param lease how long a process has a step for itself; longer than a call can last
+/// The door lock provider, and the pace of calls to it.
+///
+/// @param kind `http` for a lock provider's HTTP API, or `none`. With the profile `production`, `http`
+///     needs a key.
+/// @param url Base URL of the lock provider.
+/// @param key Bearer key for the lock provider. Empty: there is no provider.
+/// @param timeLimit Timeout of one call to the lock provider.
+/// @param pollEvery Poll interval for due lock steps.
+/// @param lease How long an instance holds a lock step exclusively. It must exceed the longest call.
+/// @param doubt How long after an unconfirmed call a code may still reach the lock.
+/// @param atOnce Number of lock steps that run concurrently.
 @Validated
 @ConfigurationProperties("yike.locks")
 record LockSettings(

@@ -6,16 +6,16 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// The defaults stand in application.yaml.
+/// Settings of locker cells. The defaults are in application.yaml.
 ///
-/// @param dropWithin how long a cell waits for a parcel
-/// @param longestDrop how long it waits for a bag at most, whatever was wanted
-/// @param collectWithin how long something waits to be collected
-/// @param remindEvery how often it is told that something still lies there
-/// @param opensAgainWithin how long a code opens the same door again, which may have fallen shut too early
-/// @param readWithin codes that somebody has read so lately open while others are locked out
-/// @param reachMetres how far a locker may be from the recipient's door
-/// @param alternatives how many other lockers a refusal names
+/// @param dropWithin How long a cell stays reserved for a parcel.
+/// @param longestDrop Maximum time that a cell stays reserved for an order's bag, whatever was requested.
+/// @param collectWithin How long the recipient has to collect a cell's contents.
+/// @param remindEvery Interval between reminders about uncollected contents.
+/// @param opensAgainWithin How long a code reopens the same door, in case it closed too early.
+/// @param readWithin A code that its holder viewed within this time still opens its cell during a lockout.
+/// @param reachMetres Maximum distance between a locker and the recipient's door, in metres.
+/// @param alternatives Number of other lockers suggested when a reservation is refused.
 @Validated
 @ConfigurationProperties("yike.booking.cells")
 record CellSettings(

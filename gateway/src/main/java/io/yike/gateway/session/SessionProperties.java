@@ -11,19 +11,19 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// How people log in to the pages, `yike.gateway.session.*`.
+/// Settings of browser sessions, `yike.gateway.session.*`.
 ///
-/// @param clientId the client that logs them in
-/// @param clientSecret its secret; empty: nobody can log in
-/// @param publicUrl where browsers reach us
-/// @param issuerUrl where browsers reach the issuer; absent: as they reach us
-/// @param tokenUri where the issuer gives tokens; absent: at identity-service
-/// @param life of a session that nobody uses
-/// @param renewBefore how long before its end a token is replaced
-/// @param cardToken with which residents' pages pay, where the payment provider is a sandbox; empty: they pay at the
-/// door
-/// @param helpPhone for residents, unless an operator has saved one at identity-service; empty: none
-/// @param zone overrides `yike.city.zone` at the gateway
+/// @param clientId OAuth client that logs users in to the web apps.
+/// @param clientSecret Secret of that client. Empty: login to the web apps is disabled.
+/// @param publicUrl URL at which browsers reach the gateway. With `https`, the session cookie is `Secure`.
+/// @param issuerUrl URL at which browsers reach the issuer. Unset: the public URL.
+/// @param tokenUri The issuer's token endpoint. Unset: that of identity-service.
+/// @param life Idle timeout of a session.
+/// @param renewBefore How long before its expiry an access token is refreshed.
+/// @param cardToken Card token with which the resident app pays at a sandbox payment provider. For the demo
+///     only. Empty: residents pay at the door.
+/// @param helpPhone Help phone number for residents, unless an operator has saved one. Empty: none.
+/// @param zone Time zone that overrides `yike.city.zone` at the gateway.
 @Validated
 @ConfigurationProperties("yike.gateway.session")
 public record SessionProperties(

@@ -6,9 +6,11 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// @param lookEvery how often the database is asked for news of the orders that are watched here
-/// @param heartbeatEvery how long a stream is quiet at most
-/// @param atOncePerCaller how many streams of one caller an instance serves
+/// Settings of the event streams that track orders.
+///
+/// @param lookEvery Poll interval of the database for changes to the orders that this instance streams.
+/// @param heartbeatEvery Heartbeat interval of an idle stream.
+/// @param atOncePerCaller Maximum number of concurrent streams per caller and instance.
 @Validated
 @ConfigurationProperties("yike.streams")
 record StreamSettings(

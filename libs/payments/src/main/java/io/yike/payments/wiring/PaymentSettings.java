@@ -16,11 +16,16 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// Through whom payments are made, and how often their steps are looked for.
+/// The payment provider, and the pace of calls to it.
 ///
-/// @param pollEvery how often due steps are looked for; a step written here is taken at once
-/// @param lease how long a process has a step for itself; longer than a provider's call can last
-/// @param atOnce how many steps are taken side by side
+/// @param kind `http` for a provider's HTTP API, or `none` for no online payments. With the profile
+///     `production`, `http` needs a key.
+/// @param provider The provider's URL and key.
+/// @param pollEvery Poll interval for due payment steps. A step that this instance creates runs
+///     immediately.
+/// @param lease How long an instance holds a payment step exclusively. It must exceed the longest call to
+///     the provider.
+/// @param atOnce Number of payment steps that run concurrently.
 @Validated
 @ConfigurationProperties("yike.payments")
 public record PaymentSettings(
@@ -43,10 +48,10 @@ public record PaymentSettings(
         return kind == Kind.HTTP && !provider.key().isBlank();
     }
 
-    /// Where the provider is.
+    /// The provider's URL and key.
     ///
-    /// @param url may be empty where there is no provider
-    /// @param key bearer key; blank where there is no provider
+    /// @param url Base URL of the payment provider. It may be empty if there is no provider.
+    /// @param key Bearer key for the payment provider. Empty: online payments are not offered.
     public record Provider(@Nullable URI url, @NotNull String key) {
 
         @Override

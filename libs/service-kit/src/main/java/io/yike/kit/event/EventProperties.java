@@ -7,25 +7,27 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.io.Resource;
 
-/// How events are told and taken in.
+/// Settings for publishing and consuming events.
 ///
-/// @param exchange the topic exchange, also the first part of every queue's name
-/// @param quorum whether queues are quorum queues (RabbitMQ in a cluster)
-/// @param consumes the types this service takes in; each has one [EventHandler]
-/// @param subscriptions which service takes in which types, for all services
-/// @param relay whether this process publishes what stands in the outbox
-/// @param batch how many events are published before their confirms are awaited
-/// @param poll how long the relay, and whoever looks at parked events, sleep at most while nothing wakes them
-/// @param confirmWithin time limit for the broker's answer to a whole batch
-/// @param consumers how many batches of events are taken in side by side
-/// @param takeAtOnce how many events are taken in by one transaction at most
-/// @param attempts how often a failing handler is tried before its event becomes a dead letter
-/// @param retryAfter pause after the first failure; doubles with each further one
-/// @param parkFor how long an event that came too early waits for its predecessor
-/// @param retryParkedEvery how often a parked event is tried while nothing is applied under its key
-/// @param keepInboxFor how long the ids of events are remembered, and dead letters after a decision; must outlast
-///     every redelivery
-/// @param keepPublishedFor how long published events are kept for a restore; null for the default
+/// @param exchange Name of the topic exchange, and prefix of every queue's name.
+/// @param quorum Whether queues are quorum queues. Use `true` on a RabbitMQ cluster.
+/// @param consumes Event types that the service consumes. Each needs a handler in the code, so do not
+///     change it.
+/// @param subscriptions Location of the file that lists the event types of every consumer.
+/// @param relay Whether this instance publishes the events of the outbox.
+/// @param batch Number of events published before the relay waits for the broker's confirmations.
+/// @param poll Longest idle time between polls of the outbox and of parked events.
+/// @param confirmWithin Timeout for the broker's confirmation of a whole batch.
+/// @param consumers Number of event batches consumed concurrently.
+/// @param takeAtOnce Maximum number of events consumed in one transaction.
+/// @param attempts Number of attempts of a failing handler before its event becomes a dead letter.
+/// @param retryAfter Delay after a handler's first failure. It doubles with each further failure.
+/// @param parkFor How long an event that arrived out of order waits for its predecessor.
+/// @param retryParkedEvery Retry interval of a parked event while no other event with its key is applied.
+/// @param keepInboxFor Retention period of consumed event ids and of resolved dead letters. It must outlast
+///     every redelivery.
+/// @param keepPublishedFor Retention period of published events, for a restore; at most half of
+///     `keep-inbox-for`. Unset: one day, or that half if it is shorter.
 @ConfigurationProperties("yike.events")
 record EventProperties(
         @DefaultValue("yike.events") String exchange,

@@ -5,10 +5,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
-/// Limits of requests.
+/// Size limits of requests.
 ///
-/// @param bodyLimit of every route that has no limit of its own
-/// @param bodyLimits by path pattern, e.g. `"[/v1/stores/*/items:import]": 64MB`
+/// @param bodyLimit Maximum size of a request body on routes without a limit of their own.
+/// @param bodyLimits Maximum size of a request body by path pattern. The pattern is written in square
+///     brackets.
 @ConfigurationProperties("yike.http")
 record HttpProperties(
         @DefaultValue("64KB") DataSize bodyLimit,

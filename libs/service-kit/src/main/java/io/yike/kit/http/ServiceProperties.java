@@ -7,11 +7,14 @@ import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// How this service reaches others.
+/// Settings for calls to other services.
 ///
-/// @param tokenUri where it gets its own token; empty: it calls without one
-/// @param clientSecret of the client that is named as the service
-/// @param uris instances by service name
+/// @param tokenUri Token endpoint for the service's own access token. Empty: it calls other services
+///     without a token.
+/// @param clientSecret Secret of the OAuth client that has the service's name.
+/// @param uris Base URLs of other services' instances, comma-separated, by service name.
+/// @param connectWithin Connect timeout for calls to other services.
+/// @param readWithin Read timeout for calls to other services.
 @ConfigurationProperties("yike.services")
 record ServiceProperties(
         @DefaultValue("") String tokenUri,

@@ -5,12 +5,12 @@ import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Whose tokens are taken.
+/// Settings for validating access tokens.
 ///
-/// @param issuer the `iss` of tokens
-/// @param jwkSetUri where the issuer's keys are; fetched when the first token comes
-/// @param audience must be among the `aud` of tokens
-/// @param publicPaths path patterns that need no token
+/// @param issuer Required `iss` claim of access tokens.
+/// @param jwkSetUri URL of the issuer's public keys. They are fetched when the first token arrives.
+/// @param audience Value that the `aud` claim of access tokens must contain.
+/// @param publicPaths Path patterns that need no token.
 @ConfigurationProperties("yike.security")
 record SecurityProperties(
         String issuer,

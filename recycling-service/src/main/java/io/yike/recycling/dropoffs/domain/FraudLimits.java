@@ -4,11 +4,12 @@ import io.yike.recycling.points.domain.Material;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Beyond these an operator looks at a weigh-in before it is credited.
+/// Limits beyond which an operator reviews a weigh-in before it is credited.
 ///
-/// @param heaviest grams of one weigh-in
-/// @param mostPerDay weigh-ins of a resident within 24 hours
-/// @param mostGramsPerDay of a resident within 24 hours
+/// @param heaviest Weight above which a weigh-in is held for review, in grams.
+/// @param mostPerDay Number of a resident's weigh-ins within 24 hours above which they are held for review.
+/// @param mostGramsPerDay Total weight of a resident's weigh-ins within 24 hours above which they are held
+///     for review, in grams.
 public record FraudLimits(long heaviest, int mostPerDay, long mostGramsPerDay) {
 
     public FraudLimits {

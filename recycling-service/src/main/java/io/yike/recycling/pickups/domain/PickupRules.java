@@ -2,14 +2,14 @@ package io.yike.recycling.pickups.domain;
 
 import java.time.Duration;
 
-/// What may be done until when.
+/// Deadlines and fees of a pickup.
 ///
-/// @param amendBefore changes are taken until so long before the slot
-/// @param freeBefore a cancellation costs nothing until so long before the slot
-/// @param lateFeePercent of the price, from then until the slot begins
-/// @param earlyBy a crew may come so long before the slot; nobody has to be at home yet
-/// @param reportFor so long after the slot it can be reported that nobody came
-/// @param fetchWithin so long after the slot, or the report, it is given up
+/// @param amendBefore A pickup can be changed until this long before its slot.
+/// @param freeBefore Cancellation is free until this long before the slot.
+/// @param lateFeePercent Fee for a later cancellation before the slot begins, as a percentage of the price.
+/// @param earlyBy How long before the slot a crew may arrive. The resident need not be at home yet.
+/// @param reportFor How long after the slot the resident can report that no crew came.
+/// @param fetchWithin How long after the slot, or after that report, an uncollected pickup is given up.
 public record PickupRules(
         Duration amendBefore,
         Duration freeBefore,

@@ -8,14 +8,14 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// How fleet bridges are heard.
+/// Settings for consuming device readings from fleet bridges.
 ///
-/// @param secret what the keys of devices are derived from
-/// @param exchange bridges write to it and do nothing else; the queue has the same name
-/// @param atOnce messages taken in together, at most
-/// @param gather how long is waited for more of them
-/// @param consumers side by side
-/// @param longestMessage in bytes
+/// @param secret Secret from which the keys of devices are derived.
+/// @param exchange Name of the exchange to which bridges publish, and of its queue.
+/// @param atOnce Maximum number of bridge messages consumed in one batch.
+/// @param gather How long a consumer waits for more messages to fill a batch.
+/// @param consumers Number of concurrent consumers of bridge messages.
+/// @param longestMessage Maximum size of a bridge message, in bytes.
 @Validated
 @ConfigurationProperties("yike.recycling.bridge")
 record BridgeSettings(
