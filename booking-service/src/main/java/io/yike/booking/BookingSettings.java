@@ -15,7 +15,7 @@ import org.springframework.validation.annotation.Validated;
 /// @param handOutBefore How long before a booking starts its item may be handed out.
 /// @param overdueFor How far ahead an overdue unit is treated as unavailable.
 /// @param nextFree Number of free times suggested when a booking is refused.
-/// @param nextFreeWithin How far ahead those free times are searched.
+/// @param nextFreeWithin How far ahead free times are searched when a booking is refused.
 /// @param currency ISO 4217 currency of all prices.
 /// @param depositFor How long after a booking its keeper may claim part of the deposit. Then the deposit is
 ///     released.

@@ -119,8 +119,8 @@ public record DispatchSettings(
     /// @param longestDetour Maximum delay that bundling may add to any delivery of a trip.
     /// @param near Maximum travel time between two stores whose waiting deliveries share a trip. Zero: one
     ///     store per trip.
-    /// @param waitsForBag A bag that is ready later than expected by more than this moves to the end of its
-    ///     courier's trip.
+    /// @param waitsForBag A bag that the store delays by more than this moves to the end of its courier's
+    ///     trip.
     public record Bundling(
             @Min(1) @Max(5) int most,
             @NotNull Duration tolerance,

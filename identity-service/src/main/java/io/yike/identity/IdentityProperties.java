@@ -84,7 +84,7 @@ public record IdentityProperties(
     /// @param host Host of the mail server. Empty: email is not sent by SMTP.
     /// @param port Port of the mail server. Unset: 587 for `starttls`, 465 for `tls`, 25 for `none`.
     /// @param user User name at the mail server. Empty: no authentication.
-    /// @param password Password of that user.
+    /// @param password Password at the mail server.
     /// @param from The sender's address, optionally with a name. Empty: the user name.
     /// @param security `starttls`, `tls` or `none`. Empty: `starttls`.
     /// @param timeout Timeout for connecting to the mail server, and for each read and write.
@@ -149,7 +149,7 @@ public record IdentityProperties(
     ///
     /// @param senderUrl URL of the HTTP service that sends verification codes by SMS, and by email unless
     ///     SMTP is configured.
-    /// @param senderKey Key with which Yike authenticates to that service.
+    /// @param senderKey Key for the HTTP service that sends verification codes.
     /// @param life Lifetime of a verification code.
     /// @param perContactAndDay Maximum number of verification codes per phone number or email address and
     ///     day.

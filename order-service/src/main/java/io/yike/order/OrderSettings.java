@@ -61,8 +61,8 @@ public record OrderSettings(
     /// Timeouts of an order's steps.
     ///
     /// @param authorisation Timeout for authorising a payment.
-    /// @param lateAuthorisation How long after that timeout a late authorisation is still detected and
-    ///     released.
+    /// @param lateAuthorisation How long after the authorisation timeout a late authorisation is still
+    ///     detected and released.
     /// @param routing Total timeout for finding a store.
     /// @param routingGrace Extra time for store-service to report that it found no store.
     /// @param counterStore Timeout for the stock reservation of a counter order.
@@ -119,9 +119,9 @@ public record OrderSettings(
     ///
     /// @param percentOfGoods Fee for cancelling while the store prepares the order, as a percentage of the
     ///     goods' total.
-    /// @param atMost Maximum of that fee, in minor units.
-    /// @param laterAtMost How much later than quoted a store may promise an order. Beyond that,
-    ///     cancellation is free.
+    /// @param atMost Maximum fee for cancelling while the store prepares the order, in minor units.
+    /// @param laterAtMost How much later than first promised an order may be. Beyond that, cancellation is
+    ///     free.
     public record Cancelling(
             @Min(0) @Max(100) int percentOfGoods,
             @PositiveOrZero long atMost,

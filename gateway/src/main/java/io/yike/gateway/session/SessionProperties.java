@@ -14,7 +14,8 @@ import org.springframework.validation.annotation.Validated;
 /// Settings of browser sessions, `yike.gateway.session.*`.
 ///
 /// @param clientId OAuth client that logs users in to the web apps.
-/// @param clientSecret Secret of that client. Empty: login to the web apps is disabled.
+/// @param clientSecret Secret of the client that logs users in to the web apps. Empty: login to the web
+///     apps is disabled.
 /// @param publicUrl URL at which browsers reach the gateway. With `https`, the session cookie is `Secure`.
 /// @param issuerUrl URL at which browsers reach the issuer. Unset: the public URL.
 /// @param tokenUri The issuer's token endpoint. Unset: that of identity-service.

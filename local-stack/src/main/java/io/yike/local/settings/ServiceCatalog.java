@@ -32,11 +32,12 @@ import tools.jackson.databind.json.JsonMapper;
 /// The properties and environment variables that one service reads. Spring ignores a misspelt property, so
 /// `yike serve` checks against this catalogue first.
 ///
-/// It is read from the service's own class path: its settings records, its YAML files, and the metadata that
-/// Spring's libraries ship.
+/// It is read from the service's own class path: its settings records, its `@Value` placeholders, its YAML
+/// files, and the metadata that Spring's libraries ship.
 public final class ServiceCatalog {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(YIKE_[A-Z0-9_]+)");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(yike\\.[a-z0-9.-]+):([^}]*)}");
     private static final List<String> YAML_FILES = List.of("yike-kit.yaml", "application.yaml");
     private static final String ANNOTATION = "ConfigurationProperties";
 
@@ -44,6 +45,7 @@ public final class ServiceCatalog {
     private final Set<String> names = new HashSet<>();
     private final Set<String> maps = new HashSet<>();
     private final Map<String, String> configured = new TreeMap<>();
+    private final Map<String, String> placeholders = new TreeMap<>();
 
     private ServiceCatalog() {}
 
@@ -101,6 +103,13 @@ public final class ServiceCatalog {
         return Collections.unmodifiableSortedMap(own);
     }
 
+    /// The values of its YAML files and the defaults of its `@Value` placeholders, by property name.
+    public SortedMap<String, String> defaults() {
+        var defaults = new TreeMap<>(placeholders);
+        defaults.putAll(configured);
+        return defaults;
+    }
+
     /// The name without case and separators: Spring binds `a.bC`, `a.b-c` and `A_B_C` alike.
     public static String plain(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
@@ -156,7 +165,9 @@ public final class ServiceCatalog {
             classes = files.filter(file -> file.toString().endsWith(".class")).toList();
         }
         for (Path file : classes) {
-            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("/" + ANNOTATION + ";")) {
+            String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+            addPlaceholders(content);
+            if (content.contains("/" + ANNOTATION + ";")) {
                 String name = root.relativize(file).toString().replaceFirst("\\.class$", "");
                 Class<?> type = Class.forName(name.replace('/', '.'), false, loader);
                 Optional<String> prefix = valueOf(type.getAnnotations(), ANNOTATION);
@@ -164,6 +175,16 @@ public final class ServiceCatalog {
                     addRecord(prefix.get(), type);
                 }
             }
+        }
+    }
+
+    /// A property whose default is in a `@Value` annotation need not be in a record or a YAML file.
+    private void addPlaceholders(String classFile) {
+        var found = PLACEHOLDER.matcher(classFile);
+        while (found.find()) {
+            String name = String.valueOf(found.group(1));
+            names.add(plain(name));
+            placeholders.put(name, String.valueOf(found.group(2)));
         }
     }
 

@@ -9,7 +9,8 @@ import java.time.Duration;
 /// @param lateFeePercent Fee for a later cancellation before the slot begins, as a percentage of the price.
 /// @param earlyBy How long before the slot a crew may arrive. The resident need not be at home yet.
 /// @param reportFor How long after the slot the resident can report that no crew came.
-/// @param fetchWithin How long after the slot, or after that report, an uncollected pickup is given up.
+/// @param fetchWithin How long after the slot, or after a report that no crew came, an uncollected pickup
+///     is given up.
 public record PickupRules(
         Duration amendBefore,
         Duration freeBefore,
