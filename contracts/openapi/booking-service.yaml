@@ -2082,7 +2082,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             zone_unknown:
-              value: {type: 'urn:yike:problem:zone_unknown', title: "There is no such time zone", status: 422, code: zone_unknown, fields: [{field: 'zone', code: zone_unknown}]}
+              value: {type: 'urn:yike:problem:zone_unknown', title: The time zone does not exist, status: 422, code: zone_unknown, fields: [{field: 'zone', code: zone_unknown}]}
             hours_invalid:
               value: {type: 'urn:yike:problem:hours_invalid', title: The opening hours are not valid, status: 422, code: hours_invalid, fields: [{field: 'hours.weekly[0]', code: hours_invalid}]}
     KeyInProgress:
@@ -2108,9 +2108,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             parent_unknown:
-              value: {type: 'urn:yike:problem:parent_unknown', title: "There is no such room here", status: 422, code: parent_unknown, fields: [{field: 'parentId', code: parent_unknown}]}
+              value: {type: 'urn:yike:problem:parent_unknown', title: The parent room does not exist in this facility, status: 422, code: parent_unknown, fields: [{field: 'parentId', code: parent_unknown}]}
             parent_not_a_room:
-              value: {type: 'urn:yike:problem:parent_not_a_room', title: "Only rooms have parts", status: 422, code: parent_not_a_room, fields: [{field: 'parentId', code: parent_not_a_room}]}
+              value: {type: 'urn:yike:problem:parent_not_a_room', title: Only rooms can have parts, status: 422, code: parent_not_a_room, fields: [{field: 'parentId', code: parent_not_a_room}]}
             rules_invalid:
               value: {type: 'urn:yike:problem:rules_invalid', title: "The rules contradict each other", status: 422, code: rules_invalid, fields: [{field: 'rules.maxMinutes', code: rules_invalid}]}
             blackout_invalid:
@@ -2152,7 +2152,7 @@ components:
             unit_needed:
               value: {type: 'urn:yike:problem:unit_needed', title: "Bookings need this unit", status: 409, code: unit_needed, fields: [{field: 'retired', code: unit_needed}]}
             unit_is_out:
-              value: {type: 'urn:yike:problem:unit_is_out', title: "Somebody has it", status: 409, code: unit_is_out, fields: [{field: 'retired', code: unit_is_out}]}
+              value: {type: 'urn:yike:problem:unit_is_out', title: The unit is handed out, status: 409, code: unit_is_out, fields: [{field: 'retired', code: unit_is_out}]}
     RangeRefused:
       description: |-
         `range_empty`: the range ends before it starts. `range_too_large`: the range exceeds 100 days (14 for a search, 400 for an export).
@@ -2194,7 +2194,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             end_before_start:
-              value: {type: 'urn:yike:problem:end_before_start', title: The blackout ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
+              value: {type: 'urn:yike:problem:end_before_start', title: The time range ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
             resource_retired:
               value: {type: 'urn:yike:problem:resource_retired', title: The resource is retired, status: 422, code: resource_retired, fields: [{field: 'lines[0].resourceId', code: resource_retired}]}
             too_short:
@@ -2208,9 +2208,9 @@ components:
             too_far_ahead:
               value: {type: 'urn:yike:problem:too_far_ahead', title: The booking starts too far ahead, status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
             closed:
-              value: {type: 'urn:yike:problem:closed', title: "Closed at that time", status: 422, code: closed, fields: [{field: 'start', code: closed}]}
+              value: {type: 'urn:yike:problem:closed', title: The facility is closed at that time, status: 422, code: closed, fields: [{field: 'start', code: closed}]}
             blacked_out:
-              value: {type: 'urn:yike:problem:blacked_out', title: "Not to be had at that time", status: 422, code: blacked_out, fields: [{field: 'start', code: blacked_out}]}
+              value: {type: 'urn:yike:problem:blacked_out', title: The resource is blocked at that time, status: 422, code: blacked_out, fields: [{field: 'start', code: blacked_out}]}
             weekly_limit_reached:
               value: {type: 'urn:yike:problem:weekly_limit_reached', title: The weekly booking limit is reached, status: 422, code: weekly_limit_reached, fields: [{field: start, code: weekly_limit_reached}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             cooling_down:
@@ -2227,7 +2227,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             end_before_start:
-              value: {type: 'urn:yike:problem:end_before_start', title: The blackout ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
+              value: {type: 'urn:yike:problem:end_before_start', title: The time range ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
             too_short:
               value: {type: 'urn:yike:problem:too_short', title: The booking is too short, status: 422, code: too_short, fields: [{field: 'end', code: too_short}]}
             too_long:
@@ -2239,9 +2239,9 @@ components:
             too_far_ahead:
               value: {type: 'urn:yike:problem:too_far_ahead', title: The booking starts too far ahead, status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
             closed:
-              value: {type: 'urn:yike:problem:closed', title: "Closed at that time", status: 422, code: closed, fields: [{field: 'start', code: closed}]}
+              value: {type: 'urn:yike:problem:closed', title: The facility is closed at that time, status: 422, code: closed, fields: [{field: 'start', code: closed}]}
             blacked_out:
-              value: {type: 'urn:yike:problem:blacked_out', title: "Not to be had at that time", status: 422, code: blacked_out, fields: [{field: 'start', code: blacked_out}]}
+              value: {type: 'urn:yike:problem:blacked_out', title: The resource is blocked at that time, status: 422, code: blacked_out, fields: [{field: 'start', code: blacked_out}]}
             weekly_limit_reached:
               value: {type: 'urn:yike:problem:weekly_limit_reached', title: The weekly booking limit is reached, status: 422, code: weekly_limit_reached, fields: [{field: start, code: weekly_limit_reached}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             cooling_down:
@@ -2249,15 +2249,15 @@ components:
             kept_for_a_group:
               value: {type: 'urn:yike:problem:kept_for_a_group', title: The rest of that day is reserved for a group, status: 422, code: kept_for_a_group, fields: [{field: start, code: kept_for_a_group}, {field: start, code: lifts_at, message: '2026-11-29T16:00:00Z'}]}
             resource_unknown:
-              value: {type: 'urn:yike:problem:resource_unknown', title: "There is no such thing here", status: 422, code: resource_unknown, fields: [{field: 'lines[0].resourceId', code: resource_unknown}]}
+              value: {type: 'urn:yike:problem:resource_unknown', title: The resource does not exist here, status: 422, code: resource_unknown, fields: [{field: 'lines[0].resourceId', code: resource_unknown}]}
             resource_twice:
               value: {type: 'urn:yike:problem:resource_twice', title: The resource is listed twice, status: 422, code: resource_twice, fields: [{field: 'lines[1].resourceId', code: resource_twice}]}
             resource_retired:
               value: {type: 'urn:yike:problem:resource_retired', title: The resource is retired, status: 422, code: resource_retired, fields: [{field: 'lines[0].resourceId', code: resource_retired}]}
             quantity_too_large:
-              value: {type: 'urn:yike:problem:quantity_too_large', title: "There are not so many", status: 422, code: quantity_too_large, fields: [{field: 'lines[0].quantity', code: quantity_too_large}]}
+              value: {type: 'urn:yike:problem:quantity_too_large', title: The quantity exceeds what is available, status: 422, code: quantity_too_large, fields: [{field: 'lines[0].quantity', code: quantity_too_large}]}
             too_many_people:
-              value: {type: 'urn:yike:problem:too_many_people', title: "It does not hold so many", status: 422, code: too_many_people, fields: [{field: 'people', code: too_many_people}]}
+              value: {type: 'urn:yike:problem:too_many_people', title: The number of people exceeds the capacity, status: 422, code: too_many_people, fields: [{field: 'people', code: too_many_people}]}
             group_required:
               value: {type: 'urn:yike:problem:group_required', title: The resource is restricted to certain groups, status: 422, code: group_required, fields: [{field: 'lines[0].resourceId', code: group_required}]}
             resident_required:
@@ -2285,7 +2285,7 @@ components:
             mandate_required:
               value: {type: 'urn:yike:problem:mandate_required', title: The caller has no mandate from the resident, status: 422, code: mandate_required, fields: [{field: 'residentId', code: mandate_required}]}
             end_before_start:
-              value: {type: 'urn:yike:problem:end_before_start', title: The blackout ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
+              value: {type: 'urn:yike:problem:end_before_start', title: The time range ends before it starts, status: 422, code: end_before_start, fields: [{field: 'end', code: end_before_start}]}
             too_short:
               value: {type: 'urn:yike:problem:too_short', title: The booking is too short, status: 422, code: too_short, fields: [{field: 'end', code: too_short}]}
             too_long:
@@ -2297,15 +2297,15 @@ components:
             too_far_ahead:
               value: {type: 'urn:yike:problem:too_far_ahead', title: The booking starts too far ahead, status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
             closed:
-              value: {type: 'urn:yike:problem:closed', title: "Closed at that time", status: 422, code: closed, fields: [{field: 'start', code: closed}]}
+              value: {type: 'urn:yike:problem:closed', title: The facility is closed at that time, status: 422, code: closed, fields: [{field: 'start', code: closed}]}
             blacked_out:
-              value: {type: 'urn:yike:problem:blacked_out', title: "Not to be had at that time", status: 422, code: blacked_out, fields: [{field: 'start', code: blacked_out}]}
+              value: {type: 'urn:yike:problem:blacked_out', title: The resource is blocked at that time, status: 422, code: blacked_out, fields: [{field: 'start', code: blacked_out}]}
             resource_unknown:
-              value: {type: 'urn:yike:problem:resource_unknown', title: "There is no such thing here", status: 422, code: resource_unknown, fields: [{field: 'resourceId', code: resource_unknown}]}
+              value: {type: 'urn:yike:problem:resource_unknown', title: The resource does not exist here, status: 422, code: resource_unknown, fields: [{field: 'resourceId', code: resource_unknown}]}
             resource_retired:
               value: {type: 'urn:yike:problem:resource_retired', title: The resource is retired, status: 422, code: resource_retired, fields: [{field: 'resourceId', code: resource_retired}]}
             quantity_too_large:
-              value: {type: 'urn:yike:problem:quantity_too_large', title: "There are not so many", status: 422, code: quantity_too_large, fields: [{field: 'quantity', code: quantity_too_large}]}
+              value: {type: 'urn:yike:problem:quantity_too_large', title: The quantity exceeds what is available, status: 422, code: quantity_too_large, fields: [{field: 'quantity', code: quantity_too_large}]}
             group_required:
               value: {type: 'urn:yike:problem:group_required', title: The resource is restricted to certain groups, status: 422, code: group_required, fields: [{field: 'resourceId', code: group_required}]}
     NotWaiting:
@@ -2331,7 +2331,7 @@ components:
             recurrence_too_long:
               value: {type: 'urn:yike:problem:recurrence_too_long', title: The recurrence rule has too many occurrences, status: 422, code: recurrence_too_long, fields: [{field: 'recurrence', code: recurrence_too_long}]}
             resource_unknown:
-              value: {type: 'urn:yike:problem:resource_unknown', title: "There is no such thing here", status: 422, code: resource_unknown, fields: [{field: 'lines[0].resourceId', code: resource_unknown}]}
+              value: {type: 'urn:yike:problem:resource_unknown', title: The resource does not exist here, status: 422, code: resource_unknown, fields: [{field: 'lines[0].resourceId', code: resource_unknown}]}
             too_far_ahead:
               value: {type: 'urn:yike:problem:too_far_ahead', title: The booking starts too far ahead, status: 422, code: too_far_ahead, fields: [{field: 'start', code: too_far_ahead}]}
     StateConflict:
@@ -2342,9 +2342,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             booking_ended:
-              value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
+              value: {type: 'urn:yike:problem:booking_ended', title: The booking has ended, status: 409, code: booking_ended}
             booking_not_begun:
-              value: {type: 'urn:yike:problem:booking_not_begun', title: "It has not begun", status: 409, code: booking_not_begun}
+              value: {type: 'urn:yike:problem:booking_not_begun', title: The booking has not started, status: 409, code: booking_not_begun}
             booking_begun:
               value: {type: 'urn:yike:problem:booking_begun', title: The booking has already started, status: 409, code: booking_begun}
     ConfirmConflict:
@@ -2355,9 +2355,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             booking_ended:
-              value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
+              value: {type: 'urn:yike:problem:booking_ended', title: The booking has ended, status: 409, code: booking_ended}
             booking_not_requested:
-              value: {type: 'urn:yike:problem:booking_not_requested', title: "It does not wait for approval", status: 409, code: booking_not_requested}
+              value: {type: 'urn:yike:problem:booking_not_requested', title: The booking is not awaiting approval, status: 409, code: booking_not_requested}
     MandateRequired:
       description: |-
         `mandate_required`: the caller has no mandate from the resident; request one with `POST /v1/mandates`.
@@ -2375,9 +2375,9 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             booking_not_requested:
-              value: {type: 'urn:yike:problem:booking_not_requested', title: "It does not wait for approval", status: 409, code: booking_not_requested}
+              value: {type: 'urn:yike:problem:booking_not_requested', title: The booking is not awaiting approval, status: 409, code: booking_not_requested}
             booking_ended:
-              value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
+              value: {type: 'urn:yike:problem:booking_ended', title: The booking has ended, status: 409, code: booking_ended}
     PaymentRefused:
       description: |-
         `payment_required`: the booking has a price. `payment_method_not_offered`: there is no payment provider, or a caller other than the keeper chose cash.
@@ -2399,7 +2399,7 @@ components:
             booking_begun:
               value: {type: 'urn:yike:problem:booking_begun', title: The booking has already started, status: 409, code: booking_begun}
             booking_ended:
-              value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
+              value: {type: 'urn:yike:problem:booking_ended', title: The booking has ended, status: 409, code: booking_ended}
             terms_changed:
               value: {type: 'urn:yike:problem:terms_changed', title: The cancellation fee has increased, status: 409, code: terms_changed, fields: [{field: 'keptAtMost', code: terms_changed}, {field: keptAtMost, code: kept_now, message: '2000'}]}
     SeriesCancelConflict:
@@ -2421,7 +2421,7 @@ components:
             booking_begun:
               value: {type: 'urn:yike:problem:booking_begun', title: The booking has already started, status: 409, code: booking_begun}
             booking_ended:
-              value: {type: 'urn:yike:problem:booking_ended', title: "It has ended", status: 409, code: booking_ended}
+              value: {type: 'urn:yike:problem:booking_ended', title: The booking has ended, status: 409, code: booking_ended}
     DepositConflict:
       description: |-
         `booking_not_over`: the booking is neither over nor overdue. `deposit_not_held`: there is no deposit, or it is already settled.
@@ -2452,7 +2452,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             unit_unknown:
-              value: {type: 'urn:yike:problem:unit_unknown', title: "It is not of this booking", status: 422, code: unit_unknown, fields: [{field: 'unitId', code: unit_unknown}]}
+              value: {type: 'urn:yike:problem:unit_unknown', title: The unit is not part of this booking, status: 422, code: unit_unknown, fields: [{field: 'unitId', code: unit_unknown}]}
     MedicineRefused:
       description: |-
         `prescription_required`: only over-the-counter medicines are accepted. `idempotency_key_reused`.
@@ -2461,7 +2461,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             prescription_required:
-              value: {type: 'urn:yike:problem:prescription_required', title: "Only what needs no prescription", status: 422, code: prescription_required, fields: [{field: 'overTheCounter', code: prescription_required}]}
+              value: {type: 'urn:yike:problem:prescription_required', title: Only over-the-counter medicines are accepted, status: 422, code: prescription_required, fields: [{field: 'overTheCounter', code: prescription_required}]}
     LotConflict:
       description: >-
         `lot_code_taken`: another lot of the medicine has this number. `idempotency_key_in_progress`.
@@ -2488,7 +2488,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             out_of_stock:
-              value: {type: 'urn:yike:problem:out_of_stock', title: "There are not so many", status: 409, code: out_of_stock, fields: [{field: 'quantity', code: out_of_stock}]}
+              value: {type: 'urn:yike:problem:out_of_stock', title: The quantity exceeds what is available, status: 409, code: out_of_stock, fields: [{field: 'quantity', code: out_of_stock}]}
             medicine_retired:
               value: {type: 'urn:yike:problem:medicine_retired', title: The medicine is retired, status: 409, code: medicine_retired}
     DispenseRefused:
@@ -2514,7 +2514,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             resource_unknown:
-              value: {type: 'urn:yike:problem:resource_unknown', title: "There is no such thing here", status: 422, code: resource_unknown, fields: [{field: 'resourceId', code: resource_unknown}]}
+              value: {type: 'urn:yike:problem:resource_unknown', title: The resource does not exist here, status: 422, code: resource_unknown, fields: [{field: 'resourceId', code: resource_unknown}]}
             resident_required:
               value: {type: 'urn:yike:problem:resident_required', title: The resident must be specified, status: 422, code: resident_required, fields: [{field: 'resourceId', code: resident_required}]}
     LockRefused:
@@ -2525,7 +2525,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             no_lock:
-              value: {type: 'urn:yike:problem:no_lock', title: "It has no lock", status: 422, code: no_lock, fields: [{field: 'resourceId', code: no_lock}]}
+              value: {type: 'urn:yike:problem:no_lock', title: No lock is configured, status: 422, code: no_lock, fields: [{field: 'resourceId', code: no_lock}]}
     CellConflict:
       description: |-
         `cell_label_taken`: another cell of the facility has this label. `idempotency_key_in_progress`.
@@ -2543,7 +2543,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             idempotency_key_reused:
-              value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused, fields: [{field: 'Idempotency-Key', code: idempotency_key_reused}]}
+              value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused, fields: [{field: 'Idempotency-Key', code: idempotency_key_reused}]}
     CellsFull:
       description: |-
         `cells_full`: no large enough cell is free; lockers that have one are in the fields with the code `alternative` and their ID as `message`. `too_many_parcels`: a resident can have three outgoing parcels at a time. `idempotency_key_in_progress`.
@@ -2552,7 +2552,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             too_many_parcels:
-              value: {type: 'urn:yike:problem:too_many_parcels', title: "Three at a time", status: 409, code: too_many_parcels}
+              value: {type: 'urn:yike:problem:too_many_parcels', title: At most three outgoing parcels are allowed at a time, status: 409, code: too_many_parcels}
             cells_full:
               value: {type: 'urn:yike:problem:cells_full', title: "No cell is free", status: 409, code: cells_full, fields: [{field: 'size', code: cells_full}, {field: facilityId, code: alternative, message: 01937f40-0000-7000-8000-0000000000f2}]}
     ParcelRefused:
@@ -2563,7 +2563,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             locker_unknown:
-              value: {type: 'urn:yike:problem:locker_unknown', title: "There is no such locker", status: 422, code: locker_unknown, fields: [{field: 'facilityId', code: locker_unknown}]}
+              value: {type: 'urn:yike:problem:locker_unknown', title: The locker does not exist, status: 422, code: locker_unknown, fields: [{field: 'facilityId', code: locker_unknown}]}
             fleet_unknown:
               value: {type: 'urn:yike:problem:fleet_unknown', title: The caller does not act for this fleet, status: 422, code: fleet_unknown, fields: [{field: 'fleetId', code: fleet_unknown}]}
             fleet_required:
@@ -2598,7 +2598,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             no_cell_code:
-              value: {type: 'urn:yike:problem:no_cell_code', title: "There is no code for you now", status: 409, code: no_cell_code}
+              value: {type: 'urn:yike:problem:no_cell_code', title: The caller has no code in this state, status: 409, code: no_cell_code}
     CellOpenConflict:
       description: |-
         `no_cell_code`: the caller has no code in the hold's current state. `no_lock`: the cell has no lock at a lock provider. `lock_refuses`: the provider refused to open the lock.
@@ -2607,11 +2607,11 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             no_cell_code:
-              value: {type: 'urn:yike:problem:no_cell_code', title: "There is no code for you now", status: 409, code: no_cell_code}
+              value: {type: 'urn:yike:problem:no_cell_code', title: The caller has no code in this state, status: 409, code: no_cell_code}
             no_lock:
-              value: {type: 'urn:yike:problem:no_lock', title: "It has no lock", status: 409, code: no_lock}
+              value: {type: 'urn:yike:problem:no_lock', title: No lock is configured, status: 409, code: no_lock}
             lock_refuses:
-              value: {type: 'urn:yike:problem:lock_refuses', title: "The lock does not open", status: 409, code: lock_refuses}
+              value: {type: 'urn:yike:problem:lock_refuses', title: The provider refused to open the lock, status: 409, code: lock_refuses}
     CellNotHeld:
       description: |-
         `cell_not_held`: the cell is occupied, or the hold has ended.
@@ -2640,11 +2640,11 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             no_access_code:
-              value: {type: 'urn:yike:problem:no_access_code', title: "There is no code now", status: 409, code: no_access_code}
+              value: {type: 'urn:yike:problem:no_access_code', title: The booking has no valid access code, status: 409, code: no_access_code}
             no_lock:
-              value: {type: 'urn:yike:problem:no_lock', title: "It has no lock", status: 409, code: no_lock}
+              value: {type: 'urn:yike:problem:no_lock', title: No lock is configured, status: 409, code: no_lock}
             lock_refuses:
-              value: {type: 'urn:yike:problem:lock_refuses', title: "The lock does not open", status: 409, code: lock_refuses}
+              value: {type: 'urn:yike:problem:lock_refuses', title: The provider refused to open the lock, status: 409, code: lock_refuses}
     NoCode:
       description: |-
         `no_access_code`: the booking is neither confirmed nor in use. `mandate_required`: the agent has no mandate from the resident; request one with `POST /v1/mandates`.
@@ -2653,7 +2653,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             no_access_code:
-              value: {type: 'urn:yike:problem:no_access_code', title: "There is no code now", status: 409, code: no_access_code}
+              value: {type: 'urn:yike:problem:no_access_code', title: The booking has no valid access code, status: 409, code: no_access_code}
             mandate_required:
               value: {type: 'urn:yike:problem:mandate_required', title: The caller has no mandate from the resident, status: 409, code: mandate_required}
     DoorLocked:
@@ -2686,7 +2686,7 @@ components:
             booking_not_confirmed:
               value: {type: 'urn:yike:problem:booking_not_confirmed', title: The booking is not confirmed, status: 409, code: booking_not_confirmed}
             too_early:
-              value: {type: 'urn:yike:problem:too_early', title: "It is too early", status: 409, code: too_early}
+              value: {type: 'urn:yike:problem:too_early', title: It is too early for the hand-out, status: 409, code: too_early}
             unit_is_out:
               value: {type: 'urn:yike:problem:unit_is_out', title: The unit has not been returned yet, status: 409, code: unit_is_out, fields: [{field: 'units', code: unit_is_out}]}
             unit_needed:
@@ -2701,7 +2701,7 @@ components:
             payment_required:
               value: {type: 'urn:yike:problem:payment_required', title: The booking requires a payment, status: 422, code: payment_required, fields: [{field: payment, code: payment_required}]}
             unit_unknown:
-              value: {type: 'urn:yike:problem:unit_unknown', title: "It is not of this booking", status: 422, code: unit_unknown, fields: [{field: 'units[0]', code: unit_unknown}]}
+              value: {type: 'urn:yike:problem:unit_unknown', title: The unit is not part of this booking, status: 422, code: unit_unknown, fields: [{field: 'units[0]', code: unit_unknown}]}
             happened_at_invalid:
               value: {type: 'urn:yike:problem:happened_at_invalid', title: The reported time is not valid, status: 422, code: happened_at_invalid, fields: [{field: happenedAt, code: happened_at_invalid}]}
   schemas:

@@ -1153,14 +1153,14 @@ components:
             step_not_possible: {value: {type: 'urn:yike:problem:step_not_possible', title: The project's state does not allow this step, status: 409, code: step_not_possible}}
             only_source: {value: {type: 'urn:yike:problem:only_source', title: The outlet has no other source, status: 409, code: only_source}}
             idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}}
-            survey_over: {value: {type: 'urn:yike:problem:survey_over', title: 'The survey is over', status: 409, code: survey_over}}
+            survey_over: {value: {type: 'urn:yike:problem:survey_over', title: The survey has ended, status: 409, code: survey_over}}
     Refused:
       description: 'The request violates a rule: the key was used with another request (`idempotency_key_reused`); the category is not in the rulebook (`category_unknown`); the outlet (`outlet_unknown`), outlet source (`source_unknown`), space (`space_unknown`), project (`project_unknown`), study (`study_unknown`), circle (`circle_unknown`) or wish (`wish_unknown`) does not exist; no vacant space suits the category (`no_space`); no population data is imported (`people_unknown`); the rules are inconsistent (`rules_invalid`, with the error as the code of its field); opening hours overlap (`hours_overlap`); the resident is not specified (`resident_required`) or has not consented (`resident_unknown`); no line of the file was imported (`nothing_imported`).'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
-            idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused}}
+            idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}}
             category_unknown: {value: {type: 'urn:yike:problem:category_unknown', title: 'The rulebook has no such category', status: 422, code: category_unknown}}
             outlet_unknown: {value: {type: 'urn:yike:problem:outlet_unknown', title: 'No such outlet', status: 422, code: outlet_unknown}}
             source_unknown: {value: {type: 'urn:yike:problem:source_unknown', title: 'The outlet has no such source', status: 422, code: source_unknown}}

@@ -153,7 +153,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:not_found', title: No such thing, status: 404, code: not_found}
+          example: {type: 'urn:yike:problem:not_found', title: The resource was not found, status: 404, code: not_found}
     BodyTooLarge:
       description: >-
         The request body exceeds the route's size limit (`body_too_large`, or `payload_too_large` from the gateway).

@@ -1448,14 +1448,14 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this idempotency key is in progress, status: 409, code: idempotency_key_in_progress}
+          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
       description: |-
         The idempotency key was used with a different request body (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}
     RegistrationRefused:
       description: |-
         `fleet_not_yours`: a fleet can register couriers only for itself; `idempotency_key_reused`.
@@ -1573,7 +1573,7 @@ components:
             not_arrived:
               value: {type: 'urn:yike:problem:not_arrived', title: The courier has not arrived at the drop-off, status: 409, code: not_arrived}
             too_early:
-              value: {type: 'urn:yike:problem:too_early', title: It is too early, status: 409, code: too_early, detail: 'Possible from 2026-11-23T10:21:00Z'}
+              value: {type: 'urn:yike:problem:too_early', title: It is too early for this action, status: 409, code: too_early, detail: 'Possible from 2026-11-23T10:21:00Z'}
             not_seen_at_door:
               value: {type: 'urn:yike:problem:not_seen_at_door', title: No reported position is at the door; an operator will decide, status: 409, code: not_seen_at_door}
     FailureRefused:

@@ -1315,7 +1315,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}
     Stale:
       description: The resource has changed since it was read (`precondition_failed`).
       content:
@@ -1402,7 +1402,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:contact_known', title: You have a login already, status: 409, code: contact_known}
+          example: {type: 'urn:yike:problem:contact_known', title: An account already exists for this contact, status: 409, code: contact_known}
     CodeRefused:
       description: '`code_wrong`; `code_ended` (expired, used, or too many attempts: request a new code); `code_required`.'
       content:
@@ -1412,9 +1412,9 @@ components:
             code_wrong:
               value: {type: 'urn:yike:problem:code_wrong', title: The code is wrong, status: 422, code: code_wrong, fields: [{field: code, code: wrong}]}
             code_ended:
-              value: {type: 'urn:yike:problem:code_ended', title: The code has ended. Ask for another, status: 422, code: code_ended, fields: [{field: code, code: ended}]}
+              value: {type: 'urn:yike:problem:code_ended', title: The verification code is no longer valid. Request a new one, status: 422, code: code_ended, fields: [{field: code, code: ended}]}
             code_required:
-              value: {type: 'urn:yike:problem:code_required', title: The code that the resident was sent is needed, status: 422, code: code_required, fields: [{field: code, code: required}]}
+              value: {type: 'urn:yike:problem:code_required', title: "The resident's verification code is required", status: 422, code: code_required, fields: [{field: code, code: required}]}
     CodeOrPasswordRefused:
       description: '`code_wrong`; `code_ended` (expired, used, or too many attempts: request a new code); `password_weak`.'
       content:
@@ -1424,7 +1424,7 @@ components:
             code_wrong:
               value: {type: 'urn:yike:problem:code_wrong', title: The code is wrong, status: 422, code: code_wrong, fields: [{field: code, code: wrong}]}
             code_ended:
-              value: {type: 'urn:yike:problem:code_ended', title: The code has ended. Ask for another, status: 422, code: code_ended, fields: [{field: code, code: ended}]}
+              value: {type: 'urn:yike:problem:code_ended', title: The verification code is no longer valid. Request a new one, status: 422, code: code_ended, fields: [{field: code, code: ended}]}
             password_weak:
               value: {type: 'urn:yike:problem:password_weak', title: The password is easily guessed, status: 422, code: password_weak, fields: [{field: password, code: common}]}
     HolderUnknown:

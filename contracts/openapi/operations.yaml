@@ -211,7 +211,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: 'common.yaml#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:not_found', title: No such thing, status: 404, code: not_found}
+          example: {type: 'urn:yike:problem:not_found', title: The resource was not found, status: 404, code: not_found}
     Decided:
       description: The dead letter was already discarded and cannot be replayed, or the reverse (`dead_letter_discarded`, `dead_letter_replayed`).
       content:

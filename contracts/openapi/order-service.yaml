@@ -1381,7 +1381,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             idempotency_key_reused:
-              value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused, fields: [{field: Idempotency-Key, code: reused}]}
+              value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused, fields: [{field: Idempotency-Key, code: reused}]}
     BasketRefused:
       description: >-
         The basket violates a rule: `duplicate_sku`, `price_required`, `platform_only`, `discount_too_large`, `currency_mismatch`, `amount_too_large`,
@@ -1415,7 +1415,7 @@ components:
             price_required:
               value: {type: 'urn:yike:problem:price_required', title: A platform must set its prices, status: 422, code: price_required, fields: [{field: 'lines[0].unitPrice', code: price_required}]}
             price_unknown:
-              value: {type: 'urn:yike:problem:price_unknown', title: No store can say what it costs, status: 422, code: price_unknown, fields: [{field: lines, code: price_unknown}]}
+              value: {type: 'urn:yike:problem:price_unknown', title: No store has a price for the basket, status: 422, code: price_unknown, fields: [{field: lines, code: price_unknown}]}
             quote_expired:
               value: {type: 'urn:yike:problem:quote_expired', title: The quote has expired, status: 422, code: quote_expired, fields: [{field: quoteId, code: quote_expired}]}
             locker_not_possible:
@@ -1441,7 +1441,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             code_locked:
-              value: {type: 'urn:yike:problem:code_locked', title: Five wrong tries have locked the code, status: 409, code: code_locked}
+              value: {type: 'urn:yike:problem:code_locked', title: The pickup code is locked after five wrong attempts, status: 409, code: code_locked}
             not_a_pickup_order:
               value: {type: 'urn:yike:problem:not_a_pickup_order', title: "This is a delivery order, not a pickup order", status: 409, code: not_a_pickup_order}
   examples:

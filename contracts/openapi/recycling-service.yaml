@@ -2083,7 +2083,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:stale', title: 'It was edited meanwhile', status: 412, code: stale}
+          example: {type: 'urn:yike:problem:stale', title: The resource has changed since it was read, status: 412, code: stale}
     PlantInUse:
       description: '`plant_in_use`: crews still unload at the plant.'
       content:
@@ -2095,7 +2095,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:shift_under_way', title: 'The crew is at work', status: 409, code: shift_under_way}
+          example: {type: 'urn:yike:problem:shift_under_way', title: "The crew's shift is in progress", status: 409, code: shift_under_way}
     HoursRefused:
       description: '`hours_overlap`: two opening periods overlap.'
       content:
@@ -2108,7 +2108,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:happened_at_invalid', title: 'It cannot have been then', status: 422, code: happened_at_invalid, fields: [{field: 'happenedAt', code: happened_at_invalid}]}
+          example: {type: 'urn:yike:problem:happened_at_invalid', title: The reported time is not valid, status: 422, code: happened_at_invalid, fields: [{field: 'happenedAt', code: happened_at_invalid}]}
     CertificateConflict:
       description: '`pickup_not_collected`: the pickup has not been collected, so it has no certificate.'
       content:
@@ -2136,7 +2136,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:nothing_handed_over', title: 'Nothing is handed over', status: 422, code: nothing_handed_over, fields: [{field: 'acceptedGrams', code: nothing_handed_over}]}
+          example: {type: 'urn:yike:problem:nothing_handed_over', title: The handover has no weight, status: 422, code: nothing_handed_over, fields: [{field: 'acceptedGrams', code: nothing_handed_over}]}
     PeriodRefused:
       description: '`period_refused`: the period ends before it starts, or is longer than 366 days.'
       content:
@@ -2265,7 +2265,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:amend_too_late', title: 'It is too late to change it', status: 409, code: amend_too_late}
+          example: {type: 'urn:yike:problem:amend_too_late', title: The pickup can no longer be changed, status: 409, code: amend_too_late}
     CancelConflict:
       description: >-
         `terms_changed`: the refund differs from the one in the request; `pickup_not_cancellable`: the slot has started,
@@ -2310,7 +2310,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}
     PointRefused:
       description: >-
         `material_twice`: a point can have only one bin per material; `hours_overlap`: two opening periods of a day
@@ -2347,7 +2347,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:drop_off_under_way', title: Another drop-off is under way, status: 409, code: drop_off_under_way}
+          example: {type: 'urn:yike:problem:drop_off_under_way', title: Another drop-off is in progress, status: 409, code: drop_off_under_way}
     DropOffRefused:
       description: >-
         `point_unknown`; `material_unknown`: the point does not accept the material; `resident_required`: the token does
@@ -2377,7 +2377,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:drop_off_weighed', title: It was weighed already, status: 409, code: drop_off_weighed}
+          example: {type: 'urn:yike:problem:drop_off_weighed', title: The drop-off already has a weigh-in, status: 409, code: drop_off_weighed}
     WeighInRefused:
       description: >-
         `drop_off_unknown`: this bin has no such drop-off; `weighed_too_early`: the time is before the bin was opened;
@@ -2393,7 +2393,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:credit_spent', title: The credit is spent already, status: 409, code: credit_spent}
+          example: {type: 'urn:yike:problem:credit_spent', title: The credit has already been spent, status: 409, code: credit_spent}
     ReviewConflict:
       description: >-
         `weigh_in_not_held`: the weigh-in was never held; `weigh_in_reviewed`: the weigh-in was already reviewed with
@@ -2401,7 +2401,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:weigh_in_reviewed', title: It was decided already, status: 409, code: weigh_in_reviewed}
+          example: {type: 'urn:yike:problem:weigh_in_reviewed', title: The weigh-in was already reviewed, status: 409, code: weigh_in_reviewed}
     PriceRefused:
       description: >-
         `valid_from_past`; `valid_from_not_last`: a later price is already scheduled; `price_negative`;

@@ -231,7 +231,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example: {type: 'urn:yike:problem:nothing_proposed', title: Nothing waits for a decision, status: 409, code: nothing_proposed}
+              example: {type: 'urn:yike:problem:nothing_proposed', title: No proposal awaits review, status: 409, code: nothing_proposed}
         '412': {$ref: '#/components/responses/Stale'}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
@@ -650,7 +650,7 @@ paths:
               examples:
                 stock_negative: {value: {type: 'urn:yike:problem:stock_negative', title: The adjustment removes more than is in stock, status: 422, code: stock_negative, fields: [{field: delta, code: stock_negative}]}}
                 stock_too_large: {value: {type: 'urn:yike:problem:stock_too_large', title: The stock would exceed the maximum, status: 422, code: stock_too_large, fields: [{field: delta, code: stock_too_large}]}}
-                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}}
+                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/items/{sku}/counts:
@@ -687,8 +687,8 @@ paths:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
-                count_outdated: {value: {type: 'urn:yike:problem:count_outdated', title: A later count is known, status: 409, code: count_outdated}}
-                idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this idempotency key is in progress, status: 409, code: idempotency_key_in_progress}}
+                count_outdated: {value: {type: 'urn:yike:problem:count_outdated', title: A more recent count exists, status: 409, code: count_outdated}}
+                idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
@@ -697,9 +697,9 @@ paths:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
-                counted_in_the_future: {value: {type: 'urn:yike:problem:counted_in_the_future', title: The count lies ahead, status: 422, code: counted_in_the_future, fields: [{field: countedAt, code: counted_in_the_future}]}}
+                counted_in_the_future: {value: {type: 'urn:yike:problem:counted_in_the_future', title: The count time is in the future, status: 422, code: counted_in_the_future, fields: [{field: countedAt, code: counted_in_the_future}]}}
                 count_too_old: {value: {type: 'urn:yike:problem:count_too_old', title: The count is too old to apply later sales, status: 422, code: count_too_old, fields: [{field: countedAt, code: count_too_old}]}}
-                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}}
+                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/items-export:
@@ -794,7 +794,7 @@ paths:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 nothing_imported: {value: {type: 'urn:yike:problem:nothing_imported', title: No line of the file was imported, status: 422, code: nothing_imported, fields: [{field: sku, code: was_number}]}}
-                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}}
+                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/import-trials:
@@ -1019,7 +1019,7 @@ paths:
                 line_unknown: {value: {type: 'urn:yike:problem:line_unknown', title: The order has no such line, status: 422, code: line_unknown, fields: [{field: 'lines[0].line', code: line_unknown}]}}
                 more_than_ordered: {value: {type: 'urn:yike:problem:more_than_ordered', title: The quantity exceeds the ordered quantity, status: 422, code: more_than_ordered, fields: [{field: 'lines[0].quantity', code: more_than_ordered}]}}
                 more_than_accepted: {value: {type: 'urn:yike:problem:more_than_accepted', title: The quantity exceeds the accepted quantity, status: 422, code: more_than_accepted, fields: [{field: 'lines[0].quantity', code: more_than_accepted}]}}
-                item_sold_out: {value: {type: 'urn:yike:problem:item_sold_out', title: The store has fewer pieces, status: 422, code: item_sold_out, fields: [{field: 'lines[0].quantity', code: item_sold_out}]}}
+                item_sold_out: {value: {type: 'urn:yike:problem:item_sold_out', title: "The quantity exceeds the store's stock", status: 422, code: item_sold_out, fields: [{field: 'lines[0].quantity', code: item_sold_out}]}}
                 substitute_sold_out: {value: {type: 'urn:yike:problem:substitute_sold_out', title: The substitute is sold out, status: 422, code: substitute_sold_out, fields: [{field: 'lines[0].substitute', code: substitute_sold_out}]}}
                 substitute_too_expensive: {value: {type: 'urn:yike:problem:substitute_too_expensive', title: The substitute costs more than the item it replaces, status: 422, code: substitute_too_expensive, fields: [{field: 'lines[0].substitute', code: substitute_too_expensive}]}}
                 substitute_not_sellable: {value: {type: 'urn:yike:problem:substitute_not_sellable', title: The store cannot sell the substitute, status: 422, code: substitute_not_sellable, fields: [{field: 'lines[0].substitute.sku', code: substitute_not_sellable}]}}
@@ -1342,7 +1342,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             body_too_large: {value: {type: 'urn:yike:problem:body_too_large', title: The body is too large, status: 413, code: body_too_large}}
-            shelves_full: {value: {type: 'urn:yike:problem:shelves_full', title: There is no room for so many items, status: 413, code: shelves_full, detail: 'The file has 3,000,000 lines; the store may have 1,198,372 items'}}
+            shelves_full: {value: {type: 'urn:yike:problem:shelves_full', title: The file exceeds the item capacity, status: 413, code: shelves_full, detail: 'The file has 3,000,000 lines; the store may have 1,198,372 items'}}
     NoTable:
       description: The content type is not a supported table format (`unsupported_media_type`).
       content:
@@ -1354,13 +1354,13 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this idempotency key is in progress, status: 409, code: idempotency_key_in_progress}
+          example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}
     KeyReused:
       description: The idempotency key was used with a different request (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}
     StoreRefused:
       description: |-
         Rejected: `time_zone_unknown`, `hours_overlap`, `reach_invalid` (neither or both of radius and polygon, or a polygon that is not simple or is wider than 40 km), `duplicate_entry` (a capability, licence or date is listed twice), `chain_required` (the caller names another chain, or acts for several chains and names none), `idempotency_key_reused`.
@@ -1373,7 +1373,7 @@ components:
             reach_invalid: {value: {type: 'urn:yike:problem:reach_invalid', title: The reach is not a radius or a simple polygon, status: 422, code: reach_invalid, fields: [{field: reach, code: reach_invalid}]}}
             duplicate_entry: {value: {type: 'urn:yike:problem:duplicate_entry', title: An entry is listed twice, status: 422, code: duplicate_entry, fields: [{field: 'capabilities[1]', code: duplicate_entry}]}}
             chain_required: {value: {type: 'urn:yike:problem:chain_required', title: The caller cannot assign the store to this chain, status: 422, code: chain_required, fields: [{field: chainId, code: chain_required}]}}
-            idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The idempotency key was used with a different request, status: 422, code: idempotency_key_reused}}
+            idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}}
     EditRefused:
       description: |-
         Rejected: `time_zone_unknown`, `hours_overlap`, `reach_invalid`, `duplicate_entry`, `chain_required` (only operators may change the chain), `operator_required` (a store cannot change its own place or licences).
@@ -1384,7 +1384,7 @@ components:
             time_zone_unknown: {value: {type: 'urn:yike:problem:time_zone_unknown', title: The time zone is unknown, status: 422, code: time_zone_unknown, fields: [{field: timeZone, code: time_zone_unknown}]}}
             reach_invalid: {value: {type: 'urn:yike:problem:reach_invalid', title: The reach is not a radius or a simple polygon, status: 422, code: reach_invalid, fields: [{field: reach, code: reach_invalid}]}}
             chain_required: {value: {type: 'urn:yike:problem:chain_required', title: The caller cannot assign the store to this chain, status: 422, code: chain_required, fields: [{field: chainId, code: chain_required}]}}
-            operator_required: {value: {type: 'urn:yike:problem:operator_required', title: An operator confirms this, status: 422, code: operator_required, fields: [{field: licences, code: operator_required}]}}
+            operator_required: {value: {type: 'urn:yike:problem:operator_required', title: "This change requires an operator's confirmation", status: 422, code: operator_required, fields: [{field: licences, code: operator_required}]}}
     Stale:
       description: The resource has changed since it was read (`stale`). Read it again.
       content:
@@ -1402,7 +1402,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:count_outdated', title: A later count is known, status: 409, code: count_outdated}
+          example: {type: 'urn:yike:problem:count_outdated', title: A more recent count exists, status: 409, code: count_outdated}
     ItemRefused:
       description: 'Rejected: `currency_not_supported`, `counted_in_the_future`, `count_too_old` (older than 7 days).'
       content:
@@ -1410,7 +1410,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             currency_not_supported: {value: {type: 'urn:yike:problem:currency_not_supported', title: The city uses another currency, status: 422, code: currency_not_supported, fields: [{field: price.currency, code: currency_not_supported}]}}
-            counted_in_the_future: {value: {type: 'urn:yike:problem:counted_in_the_future', title: The count lies ahead, status: 422, code: counted_in_the_future, fields: [{field: countedAt, code: counted_in_the_future}]}}
+            counted_in_the_future: {value: {type: 'urn:yike:problem:counted_in_the_future', title: The count time is in the future, status: 422, code: counted_in_the_future, fields: [{field: countedAt, code: counted_in_the_future}]}}
             count_too_old: {value: {type: 'urn:yike:problem:count_too_old', title: The count is too old to apply later sales, status: 422, code: count_too_old, fields: [{field: countedAt, code: count_too_old}]}}
   schemas:
     Capability:

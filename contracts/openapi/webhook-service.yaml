@@ -615,7 +615,7 @@ components:
             unknown_event_type:
               value: {type: 'urn:yike:problem:unknown_event_type', title: Unknown event type, status: 400, code: unknown_event_type, fields: [{field: 'types[1]', code: unknown_event_type}]}
             invalid_cursor:
-              value: {type: 'urn:yike:problem:invalid_cursor', title: The cursor is not one of ours, status: 400, code: invalid_cursor}
+              value: {type: 'urn:yike:problem:invalid_cursor', title: The cursor is not valid, status: 400, code: invalid_cursor}
     PartyRequired:
       description: '`party_required`: the caller acts for several parties, and the request names none.'
       content:
@@ -635,13 +635,13 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:stale', title: It was edited meanwhile, status: 412, code: stale}
+          example: {type: 'urn:yike:problem:stale', title: The resource has changed since it was read, status: 412, code: stale}
     KeyReused:
       description: The idempotency key was already used for a different request (`idempotency_key_reused`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key came with another request before, status: 422, code: idempotency_key_reused}
+          example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}
     TooManyEndpoints:
       description: '`too_many_endpoints`: the party has the maximum number of endpoints. `idempotency_key_in_progress`.'
       content:
@@ -683,7 +683,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           examples:
             range_empty:
-              value: {type: 'urn:yike:problem:range_empty', title: The span ends before it begins, status: 422, code: range_empty, fields: [{field: until, code: range_empty}]}
+              value: {type: 'urn:yike:problem:range_empty', title: The time range ends before it starts, status: 422, code: range_empty, fields: [{field: until, code: range_empty}]}
             range_too_large:
               value: {type: 'urn:yike:problem:range_too_large', title: The time range has too many events, status: 422, code: range_too_large, fields: [{field: until, code: range_too_large}]}
     EndpointRefused:

@@ -17,7 +17,7 @@ check() {
     *guest* | *postgres* | *password* | *secret* | *changeme* | *change-me* | *change_me* | *example* | *default* | *minioadmin*)
       refuse "$1" 'is a default or an example' ;;
   esac
-  [ "$(printf %s "$2" | fold -w 1 | sort -u | wc -l)" -ge 8 ] || refuse "$1" 'repeats too few characters'
+  [ "$(printf %s "$2" | fold -w 1 | sort -u | wc -l)" -ge 8 ] || refuse "$1" 'has too few distinct characters'
 }
 
 quoted() { printf %s "$1" | sed 's/[\\"]/\\&/g'; }

@@ -82,7 +82,8 @@ class MedicinesController implements MedicinesApi {
     public ResponseEntity<MedicineJson> createMedicine(String idempotencyKey, UUID facilityId, NewMedicineJson wanted) {
         Facility facility = kept(facilityId);
         if (!wanted.getOverTheCounter()) {
-            throw Refusals.rule("prescription_required", "Only what needs no prescription", "overTheCounter");
+            throw Refusals.rule(
+                    "prescription_required", "Only over-the-counter medicines are accepted", "overTheCounter");
         }
         return idempotency.once(
                 "createMedicine", idempotencyKey, List.of(facilityId, wanted), MedicineJson.class, () -> {
@@ -205,7 +206,7 @@ class MedicinesController implements MedicinesApi {
                     case DispenseDecision.Retired() ->
                         throw Refusals.conflict("medicine_retired", "The medicine is retired");
                     case DispenseDecision.OutOfStock() ->
-                        throw Refusals.conflict("out_of_stock", "There are not so many", "quantity");
+                        throw Refusals.conflict("out_of_stock", "The quantity exceeds what is available", "quantity");
                     case DispenseDecision.PersonLimit(Instant liftsAt) ->
                         throw limit("person_limit_reached", "The resident's daily limit is reached", liftsAt);
                     case DispenseDecision.DayLimit(Instant liftsAt) ->

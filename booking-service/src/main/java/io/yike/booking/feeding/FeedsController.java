@@ -101,7 +101,7 @@ class FeedsController implements FeedsApi {
                                     .find(resourceId)
                                     .filter(resource -> Refusals.keeps(caller, resource.facilityId()))
                                     .orElseThrow(() -> Refusals.rule(
-                                            "resource_unknown", "There is no such thing here", "resourceId")));
+                                            "resource_unknown", "The resource does not exist here", "resourceId")));
                     return ResponseEntity.status(HttpStatus.CREATED).body(wire(link));
                 });
         CalendarJson calendar = Objects.requireNonNull(made.getBody());

@@ -114,7 +114,7 @@ class SurveysController implements SurveysApi {
                 .findFirst()
                 .orElseThrow(Refusals::notFound);
         if (!clock.instant().isBefore(survey.closesAt())) {
-            throw Refusals.notThen("survey_over", "The survey is over");
+            throw Refusals.notThen("survey_over", "The survey has ended");
         }
         surveys.answer(surveyId, speaker, answer.getSatisfied(), answer.getComment(), clock.instant());
         return ResponseEntity.ok(json(surveys.find(surveyId, speaker).orElseThrow()));

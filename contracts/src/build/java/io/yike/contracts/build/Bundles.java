@@ -175,10 +175,10 @@ public final class Bundles {
         all.putObject("info")
                 .put("title", "Yike")
                 .put("version", "1.0.0")
-                .put("summary", "Everything that a Yike platform answers to the outside.")
+                .put("summary", "The public API of a Yike platform.")
                 .put(
                         "description",
-                        "The contracts of all services in one. What has one name in several of them and means different things has the service's name before it.")
+                        "The contracts of all services in one document. A name that has different meanings in several services is prefixed with the name of its service.")
                 .set("license", common.at("/info/license"));
         all.putArray("servers").addObject().put("url", "/");
         all.putArray("security").addObject().putArray("oauth2");

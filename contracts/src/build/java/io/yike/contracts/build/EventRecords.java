@@ -103,7 +103,7 @@ public final class EventRecords {
         }
         // Last, for the build goes by its age.
         write("package-info", """
-                /// Facts between the services, a record for each type of event, made from its schema.
+                /// Events between the services: one record for each event type, generated from its schema.
                 @NullMarked
                 package %s;
 
@@ -196,7 +196,7 @@ public final class EventRecords {
                             }
                         """.formatted(component.name(), component.type())));
         if (hasOptional) {
-            text.append("\n    /// Without what may be absent.\n    public ")
+            text.append("\n    /// Creates an instance without the optional fields.\n    public ")
                     .append(name)
                     .append(parameters(needed))
                     .append(" {\n        this(")
@@ -209,7 +209,7 @@ public final class EventRecords {
         components.stream()
                 .filter(component -> !component.required())
                 .forEach(component -> text.append(
-                        "\n    /// The same with `%s`: %s\n    public %s %s(%s) {\n        return new %s(%s);\n    }\n"
+                        "\n    /// Returns a copy with `%s`: %s\n    public %s %s(%s) {\n        return new %s(%s);\n    }\n"
                                 .formatted(
                                         component.name(),
                                         component.description(),

@@ -67,7 +67,7 @@ final class Events {
             body.putObject("schema").put("$ref", "#/components/schemas/Event");
             ObjectNode example = (ObjectNode) read(folder.resolve(type + ".example.json"));
             body.set("example", example.retain(schemas.at("/Event/properties").propertyNames()));
-            webhook.putObject("responses").putObject("200").put("description", "Taken.");
+            webhook.putObject("responses").putObject("200").put("description", "The event was received.");
         }
     }
 

@@ -22,7 +22,7 @@ public record Problem(
     }
 
     public static Problem notFound() {
-        return new Problem(404, "not_found", "No such thing", null);
+        return new Problem(404, "not_found", "The resource was not found", null);
     }
 
     public static Problem tooLarge() {
@@ -34,7 +34,7 @@ public record Problem(
     }
 
     public static Problem internal() {
-        return new Problem(500, "internal_error", "Something went wrong here", null);
+        return new Problem(500, "internal_error", "Something went wrong on our side", null);
     }
 
     public static Problem unavailable(Duration retryAfter) {

@@ -21,7 +21,7 @@ import org.springframework.security.web.authentication.WebAuthenticationDetails;
 /// is locked is told to whoever knows its password, and to nobody else.
 final class PasswordLogin implements AuthenticationProvider {
 
-    private static final String REFUSAL = "Name or password is wrong, or was tried too often";
+    private static final String REFUSAL = "The name or password is wrong, or there were too many attempts";
 
     private final Users users;
     private final LoginAttempts attempts;

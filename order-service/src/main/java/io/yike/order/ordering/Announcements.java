@@ -220,7 +220,7 @@ final class Announcements {
         return cell == null
                 ? new OrderRedirected(
                         order.id(),
-                        point(Objects.requireNonNull(order.destination(), "a delivery has a destination")),
+                        point(Objects.requireNonNull(order.destination(), "a delivery must have a destination")),
                         redirected.at())
                 : new OrderRedirected(order.id(), point(cell.point()), redirected.at())
                         .holdId(cell.holdId())

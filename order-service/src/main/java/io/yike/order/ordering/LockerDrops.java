@@ -111,7 +111,7 @@ public class LockerDrops {
     ///
     /// @param until when the bag is there at the latest
     public void askFor(Order order, UUID holdId, UUID facilityId, LockerDrop.Size size, Instant until, Instant at) {
-        Coordinate door = Objects.requireNonNull(order.destination(), "a delivery has a destination");
+        Coordinate door = Objects.requireNonNull(order.destination(), "a delivery must have a destination");
         outbox.append(new OutgoingEvent(
                 CellHoldRequested.TYPE,
                 holdId.toString(),

@@ -89,7 +89,7 @@ public final class Baskets {
         return switch (rule) {
             case DUPLICATE_SKU -> "An item appears on more than one line";
             case PRICE_REQUIRED -> "A platform must set its prices";
-            case PRICE_UNKNOWN -> "No store can say what it costs";
+            case PRICE_UNKNOWN -> "No store has a price for the basket";
             case CURRENCY_MISMATCH -> "The price is not in the city's currency";
             case AMOUNT_TOO_LARGE -> "The total of the goods is too large";
             case PLATFORM_ONLY -> "Only a platform can set this field";

@@ -139,7 +139,7 @@ class DeliveriesController implements DeliveriesApi {
 
     private static Range range(ResendRequestJson request) {
         if (!request.getFrom().isBefore(request.getUntil())) {
-            throw Parties.refused("range_empty", "The span ends before it begins", "until");
+            throw Parties.refused("range_empty", "The time range ends before it starts", "until");
         }
         List<String> patterns = request.getTypes();
         Types types = patterns == null || patterns.isEmpty() ? Types.ALL : new Types(patterns);

@@ -52,6 +52,6 @@ final class FeedCursor {
 
     private static ProblemException invalid() {
         return new ProblemException(
-                new Problem(400, "invalid_cursor", "The cursor is not one of ours", null, List.of(), null));
+                new Problem(400, "invalid_cursor", "The cursor is not valid", null, List.of(), null));
     }
 }

@@ -275,7 +275,7 @@ class EndpointsController implements EndpointsApi {
     }
 
     private static ProblemException stale() {
-        return new ProblemException(new Problem(412, "stale", "It was edited meanwhile", null, List.of(), null));
+        return new ProblemException(new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
     }
 
     private static ProblemException tooManyEndpoints() {

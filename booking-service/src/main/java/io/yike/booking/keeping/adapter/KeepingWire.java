@@ -115,12 +115,12 @@ final class KeepingWire {
 
     private static ZoneId zone(String name) {
         if (!ZoneId.getAvailableZoneIds().contains(name)) {
-            throw Refusals.rule("zone_unknown", "There is no such time zone", "zone");
+            throw Refusals.rule("zone_unknown", "The time zone does not exist", "zone");
         }
         try {
             return ZoneId.of(name);
         } catch (DateTimeException unknown) {
-            throw Refusals.rule("zone_unknown", "There is no such time zone", "zone");
+            throw Refusals.rule("zone_unknown", "The time zone does not exist", "zone");
         }
     }
 

@@ -88,7 +88,7 @@ class AccessController implements AccessApi {
                             "Request one with POST /v1/mandates and confirm it with the code sent to the resident"));
         }
         AccessCodes.AccessCode code =
-                read.orElseThrow(() -> Refusals.conflict("no_access_code", "There is no code now"));
+                read.orElseThrow(() -> Refusals.conflict("no_access_code", "The booking has no valid access code"));
         List<LockCode> locks = lockCodes.present(bookingId);
         Instant now = clock.instant();
         boolean isValid =
@@ -132,7 +132,7 @@ class AccessController implements AccessApi {
         Resource resource = resources.find(resourceId).orElseThrow(Refusals::notFound);
         Refusals.requireKeeper(caller, resource.facilityId());
         if (resource.profile().lockId() == null) {
-            throw Refusals.rule("no_lock", "It has no lock", "resourceId");
+            throw Refusals.rule("no_lock", "No lock is configured", "resourceId");
         }
         lockCodes.setOfflineCode(resourceId, code.getCode());
         return ResponseEntity.noContent().build();
@@ -144,9 +144,10 @@ class AccessController implements AccessApi {
             case Remote.Open(var booking) ->
                 ResponseEntity.ok(new OpeningJson(
                         booking.id(), WireValues.time(booking.span().end())));
-            case Remote.NoCode() -> throw Refusals.conflict("no_access_code", "There is no code now");
-            case Remote.NoLock() -> throw Refusals.conflict("no_lock", "It has no lock");
-            case Remote.LockRefuses() -> throw Refusals.conflict("lock_refuses", "The lock does not open");
+            case Remote.NoCode() -> throw Refusals.conflict("no_access_code", "The booking has no valid access code");
+            case Remote.NoLock() -> throw Refusals.conflict("no_lock", "No lock is configured");
+            case Remote.LockRefuses() -> throw Refusals.conflict(
+                    "lock_refuses", "The provider refused to open the lock");
             case Remote.Unreachable() ->
                 throw new ProblemException(new Problem(
                         503, "lock_unreachable", "The lock provider is unavailable; use the access code", null,

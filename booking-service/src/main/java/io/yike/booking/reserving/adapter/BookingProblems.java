@@ -67,7 +67,7 @@ final class BookingProblems {
                         Refusals.rule("happened_at_invalid", "The reported time is not valid", "happenedAt");
                 };
             case BookingRefusal.UnitUnknown(int place) ->
-                Refusals.rule("unit_unknown", "It is not of this booking", "units[" + place + "]");
+                Refusals.rule("unit_unknown", "The unit is not part of this booking", "units[" + place + "]");
         };
     }
 
@@ -75,14 +75,14 @@ final class BookingProblems {
         return Refusals.conflict(
                 WireValues.word(why),
                 switch (why) {
-                    case BOOKING_ENDED -> "It has ended";
+                    case BOOKING_ENDED -> "The booking has ended";
                     case BOOKING_BEGUN -> "The booking has already started";
-                    case BOOKING_NOT_BEGUN -> "It has not begun";
+                    case BOOKING_NOT_BEGUN -> "The booking has not started";
                     case BOOKING_NOT_CONFIRMED -> "The booking is not confirmed";
-                    case BOOKING_NOT_REQUESTED -> "It does not wait for approval";
+                    case BOOKING_NOT_REQUESTED -> "The booking is not awaiting approval";
                     case PRICE_DIFFERS -> "The booking is paid and its price would change";
                     case NOT_CHANGEABLE -> "The booking has started or ended";
-                    case TOO_EARLY -> "It is too early";
+                    case TOO_EARLY -> "It is too early for the hand-out";
                 });
     }
 
@@ -110,13 +110,15 @@ final class BookingProblems {
     static ProblemException refused(LineRefusal why, String field) {
         return switch (why) {
             case RESOURCE_UNKNOWN ->
-                Refusals.rule("resource_unknown", "There is no such thing here", field + "resourceId");
+                Refusals.rule("resource_unknown", "The resource does not exist here", field + "resourceId");
             case RESOURCE_TWICE -> Refusals.rule(
                     "resource_twice", "The resource is listed twice", field + "resourceId");
             case RESOURCE_RETIRED ->
                 Refusals.rule("resource_retired", "The resource is retired", field + "resourceId");
-            case QUANTITY_TOO_LARGE -> Refusals.rule("quantity_too_large", "There are not so many", field + "quantity");
-            case TOO_MANY_PEOPLE -> Refusals.rule("too_many_people", "It does not hold so many", "people");
+            case QUANTITY_TOO_LARGE -> Refusals.rule(
+                    "quantity_too_large", "The quantity exceeds what is available", field + "quantity");
+            case TOO_MANY_PEOPLE -> Refusals.rule(
+                    "too_many_people", "The number of people exceeds the capacity", "people");
             case GROUP_REQUIRED -> Refusals.rule(
                     "group_required", "The resource is restricted to certain groups", field + "resourceId");
         };
@@ -131,8 +133,8 @@ final class BookingProblems {
                     case NOT_ON_A_STEP -> "The time is not aligned to the booking step";
                     case TOO_SOON -> "The booking starts too soon";
                     case TOO_FAR_AHEAD -> "The booking starts too far ahead";
-                    case CLOSED -> "Closed at that time";
-                    case BLACKED_OUT -> "Not to be had at that time";
+                    case CLOSED -> "The facility is closed at that time";
+                    case BLACKED_OUT -> "The resource is blocked at that time";
                 },
                 switch (why) {
                     case TOO_SHORT, TOO_LONG -> "end";

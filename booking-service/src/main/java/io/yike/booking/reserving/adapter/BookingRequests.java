@@ -65,7 +65,7 @@ final class BookingRequests {
 
     static Span span(OffsetDateTime start, OffsetDateTime end) {
         return Span.find(WireValues.instant("start", start), WireValues.instant("end", end))
-                .orElseThrow(() -> Refusals.rule("end_before_start", "The blackout ends before it starts", "end"));
+                .orElseThrow(() -> Refusals.rule("end_before_start", "The time range ends before it starts", "end"));
     }
 
     /// Ids of the parties of this kind, if the caller has the role that goes with it.

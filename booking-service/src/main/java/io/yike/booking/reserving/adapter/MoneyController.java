@@ -111,7 +111,8 @@ class MoneyController implements MoneyApi {
                                 Objects.requireNonNullElse(report.getPhotoIds(), List.of()),
                                 currentCaller.get().subject())
                         .map(damage -> ResponseEntity.status(HttpStatus.CREATED).body(wire(damage)))
-                        .orElseThrow(() -> Refusals.rule("unit_unknown", "It is not of this booking", "unitId")));
+                        .orElseThrow(() -> Refusals.rule(
+                                "unit_unknown", "The unit is not part of this booking", "unitId")));
     }
 
     @Override

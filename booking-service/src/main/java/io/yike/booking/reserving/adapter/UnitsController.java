@@ -70,7 +70,7 @@ class UnitsController implements UnitsApi {
                 .ifPresent(why -> {
                     throw switch (why) {
                         case UNIT_NEEDED -> Refusals.conflict("unit_needed", "Bookings need this unit", "retired");
-                        case UNIT_IS_OUT -> Refusals.conflict("unit_is_out", "Somebody has it", "retired");
+                        case UNIT_IS_OUT -> Refusals.conflict("unit_is_out", "The unit is handed out", "retired");
                     };
                 });
         return ResponseEntity.ok(wire(keepUnit.find(unitId).orElseThrow(Refusals::notFound)));

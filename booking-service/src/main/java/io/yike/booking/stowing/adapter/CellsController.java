@@ -243,10 +243,10 @@ class CellsController implements CellsApi {
 
     private static ProblemException refused(HoldCell.NotGranted refused) {
         if (refused.why() == HoldCell.CellRefusal.LOCKER_UNKNOWN) {
-            return Refusals.rule("locker_unknown", "There is no such locker", "facilityId");
+            return Refusals.rule("locker_unknown", "The locker does not exist", "facilityId");
         }
         if (refused.why() == HoldCell.CellRefusal.TOO_MANY_PARCELS) {
-            return Refusals.conflict("too_many_parcels", "Three at a time");
+            return Refusals.conflict("too_many_parcels", "At most three outgoing parcels are allowed at a time");
         }
         return new ProblemException(Problem.conflict(
                 "cells_full",
@@ -305,8 +305,9 @@ class CellsController implements CellsApi {
         return switch (openCell.fromAfar(hold, use, Boolean.TRUE.equals(wish.getByOfflineCode()))) {
             case Remote.Open(var opened) -> ResponseEntity.ok(opening(opened, use));
             case Remote.NoCode() -> throw noCode();
-            case Remote.NoLock() -> throw Refusals.conflict("no_lock", "It has no lock");
-            case Remote.LockRefuses() -> throw Refusals.conflict("lock_refuses", "The lock does not open");
+            case Remote.NoLock() -> throw Refusals.conflict("no_lock", "No lock is configured");
+            case Remote.LockRefuses() -> throw Refusals.conflict(
+                    "lock_refuses", "The provider refused to open the lock");
             case Remote.Unreachable() ->
                 throw new ProblemException(new Problem(
                         503,
@@ -319,7 +320,7 @@ class CellsController implements CellsApi {
     }
 
     private static ProblemException noCode() {
-        return Refusals.conflict("no_cell_code", "There is no code for you now");
+        return Refusals.conflict("no_cell_code", "The caller has no code in this state");
     }
 
     @Override

@@ -220,7 +220,7 @@ class CouriersController implements CouriersApi {
     public ResponseEntity<CourierJson> startShift(UUID courierId, @Nullable OffsetDateTime until) {
         Instant end = WireValues.instantOrNull("until", until);
         if (end != null && !end.isAfter(clock.instant())) {
-            throw new ProblemException(Problem.malformed("until", "out_of_range", "must lie ahead"));
+            throw new ProblemException(Problem.malformed("until", "out_of_range", "must be in the future"));
         }
         Courier courier = startShift.start(access.own(courierId), end).orElseThrow(Access::notFound);
         if (courier.retired()) {

@@ -57,7 +57,7 @@ class RedisGuard {
         try {
             return Optional.ofNullable(breaker.executeSupplier(question));
         } catch (CallNotPermittedException resting) {
-            log.debug("Redis is left alone");
+            log.debug("Skipping Redis because the circuit breaker is open");
             return Optional.empty();
         } catch (DataAccessException away) {
             log.warn("Redis is unavailable; continuing without it: {}", away.getMessage());

@@ -112,7 +112,7 @@ class OrderMessages {
                 accepted.platformId(),
                 accepted.residentId(),
                 place(accepted.storePoint()),
-                place(Objects.requireNonNull(accepted.destination(), "a delivery has a destination")),
+                place(Objects.requireNonNull(accepted.destination(), "a delivery must have a destination")),
                 accepted.promiseAt(),
                 window == null ? null : window.start(),
                 collection(accepted.collect()),

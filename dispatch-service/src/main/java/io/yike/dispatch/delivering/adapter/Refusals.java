@@ -21,7 +21,7 @@ final class Refusals {
                     case DELIVERY_STATE -> Problem.conflict(code, "The delivery's state does not allow this action");
                     case CODE_LOCKED -> Problem.conflict(code, "The code is locked");
                     case NOT_ARRIVED -> Problem.conflict(code, "The courier has not arrived at the drop-off");
-                    case TOO_EARLY -> Problem.conflict(code, "It is too early");
+                    case TOO_EARLY -> Problem.conflict(code, "It is too early for this action");
                     case NOT_SEEN_AT_DOOR ->
                         Problem.conflict(code, "No reported position is at the door; an operator will decide");
                     case HAPPENED_AT_INVALID -> rule(code, "The reported time is not valid", "happenedAt");
@@ -30,7 +30,7 @@ final class Refusals {
                     case WRONG_CODE -> rule(code, "The code is wrong", codeField);
                     case CELL_NOT_OPENED -> rule(code, "The cell was not opened", "proof");
                     case CODE_REQUIRED -> rule(code, "The code is missing", codeField);
-                    case PHOTO_REQUIRED -> rule(code, "A photo is needed", "photoId");
+                    case PHOTO_REQUIRED -> rule(code, "A photo is required", "photoId");
                     case PHOTO_UNKNOWN -> rule(code, "The delivery has no such photo", "photoId");
                     case LEAVING_AT_DOOR_NOT_CHOSEN -> rule(code, "The bag may not be left at the door", "proof");
                     case LEAVE_AT_DOOR_CHOSEN ->

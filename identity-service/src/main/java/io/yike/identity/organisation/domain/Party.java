@@ -9,7 +9,7 @@ public record Party(String kind, UUID id) {
     public static Party parse(String text) {
         int colon = text.indexOf(':');
         if (colon < 1) {
-            throw new IllegalArgumentException("A party is kind:id");
+            throw new IllegalArgumentException("A party must have the form kind:id");
         }
         return new Party(text.substring(0, colon), UUID.fromString(text.substring(colon + 1)));
     }

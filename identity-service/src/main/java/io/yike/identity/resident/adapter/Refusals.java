@@ -16,13 +16,13 @@ final class Refusals {
 
     static Problem codeEnded() {
         return Problem.unprocessable(
-                "code_ended", "The code has ended. Ask for another", new FieldProblem("code", "ended", null));
+                "code_ended", "The verification code is no longer valid. Request a new one", new FieldProblem("code", "ended", null));
     }
 
     static Problem codeRequired() {
         return Problem.unprocessable(
                 "code_required",
-                "The code that the resident was sent is needed",
+                "The resident's verification code is required",
                 new FieldProblem("code", "required", null));
     }
 
@@ -34,6 +34,6 @@ final class Refusals {
     }
 
     static Problem tooManyCodes() {
-        return new Problem(429, "rate_limited", "Too many codes were asked for", null, List.of(), Duration.ofHours(1));
+        return new Problem(429, "rate_limited", "Too many verification codes were requested", null, List.of(), Duration.ofHours(1));
     }
 }

@@ -146,7 +146,7 @@ public final class Idempotency {
         if (!before.requestHash().equals(hash)) {
             throw new ProblemException(Problem.unprocessable(
                     "idempotency_key_reused",
-                    "The Idempotency-Key came with another request before",
+                    "The Idempotency-Key was used with a different request",
                     new FieldProblem(HEADER, "reused", null)));
         }
         ResponseEntity.BodyBuilder response = ResponseEntity.status(before.status());

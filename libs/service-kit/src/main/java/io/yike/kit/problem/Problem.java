@@ -41,7 +41,7 @@ public record Problem(
         return new Problem(
                 400,
                 "invalid_cursor",
-                "The cursor is not one of ours",
+                "The cursor is not valid",
                 null,
                 List.of(new FieldProblem("cursor", "malformed", null)),
                 null);
@@ -54,7 +54,7 @@ public record Problem(
 
     /// 404: the resource does not exist, or belongs to another party.
     public static Problem notFound() {
-        return new Problem(404, "not_found", "No such thing", null, List.of(), null);
+        return new Problem(404, "not_found", "The resource was not found", null, List.of(), null);
     }
 
     /// 409: the request conflicts with the current state.

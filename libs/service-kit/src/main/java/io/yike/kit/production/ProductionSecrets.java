@@ -94,7 +94,7 @@ public final class ProductionSecrets implements ApplicationContextInitializer<Co
             return Optional.of("is shorter than " + LEAST_LENGTH + " characters");
         }
         return secret.chars().distinct().count() < LEAST_DIFFERENT_CHARACTERS
-                ? Optional.of("repeats too few characters")
+                ? Optional.of("has too few distinct characters")
                 : Optional.empty();
     }
 }

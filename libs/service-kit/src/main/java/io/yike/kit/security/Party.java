@@ -7,7 +7,7 @@ public record Party(String kind, String id) {
 
     public Party {
         if (kind.isBlank() || id.isBlank() || kind.contains(":")) {
-            throw new IllegalArgumentException("A party is kind:id");
+            throw new IllegalArgumentException("A party must have the form kind:id");
         }
     }
 

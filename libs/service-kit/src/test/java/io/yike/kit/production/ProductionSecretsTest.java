@@ -27,7 +27,7 @@ class ProductionSecretsTest {
         "minioadmin, is a default or an example",
         "please-changeme-before-production, is a default or an example",
         "9f2c41d07be8, is shorter than 20 characters",
-        "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, repeats too few characters"
+        "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, has too few distinct characters"
     })
     void refusesWhatIsNone(String secret, String fault) {
         assertThatThrownBy(() -> ProductionSecrets.check(production(secret)))

@@ -74,7 +74,7 @@ final class CrewWire {
         return switch (reason) {
             case SHIFT_ENDS_FIRST -> Wire.rule(WireValues.word(reason), "The shift ends before it begins", "shiftEnd");
             case STALE -> Wire.stale();
-            case SHIFT_UNDER_WAY -> Wire.conflict(WireValues.word(reason), "The crew is at work");
+            case SHIFT_UNDER_WAY -> Wire.conflict(WireValues.word(reason), "The crew's shift is in progress");
             case CREW_LOADED -> Wire.conflict(WireValues.word(reason), "The vehicle is loaded");
             case BREAK_OUTSIDE_SHIFT ->
                 Wire.rule(WireValues.word(reason), "The break is outside the shift", "breakStart");

@@ -181,7 +181,7 @@ class CustodyController implements CustodyApi {
                 throw Wire.rule("reason_required", "A reason for the refusal is required", "reason");
             }
             if (request.getAcceptedGrams() + request.getRefusedGrams() == 0) {
-                throw Wire.rule("nothing_handed_over", "Nothing is handed over", "acceptedGrams");
+                throw Wire.rule("nothing_handed_over", "The handover has no weight", "acceptedGrams");
             }
             var entry = recordCustody
                     .passOn(

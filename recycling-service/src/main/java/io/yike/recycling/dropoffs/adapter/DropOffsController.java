@@ -94,7 +94,7 @@ class DropOffsController implements DropOffsApi {
         return idempotency.once("openDropOff", idempotencyKey, request, DropOffJson.class, () -> {
             Set<UUID> residents = Access.ids(caller, Role.RESIDENT);
             if (residents.size() != 1) {
-                throw Wire.rule("resident_required", "The token is not of exactly one resident", "Authorization");
+                throw Wire.rule("resident_required", "The token must belong to exactly one resident", "Authorization");
             }
             var dropOff = granted(openDropOff.open(
                     residents.iterator().next(),
@@ -128,21 +128,21 @@ class DropOffsController implements DropOffsApi {
             case POINT_CLOSED -> Wire.conflict(code, "The point is closed now");
             case BIN_WITHOUT_DEVICE -> Wire.conflict(code, "The bin has no device");
             case MATERIAL_NOT_PRICED -> Wire.conflict(code, "The material has no price");
-            case DROP_OFF_UNDER_WAY -> Wire.conflict(code, "Another drop-off is under way");
-            case RESIDENT_FORGOTTEN -> Wire.conflict(code, "The resident was forgotten");
+            case DROP_OFF_UNDER_WAY -> Wire.conflict(code, "Another drop-off is in progress");
+            case RESIDENT_FORGOTTEN -> Wire.conflict(code, "The resident's data was erased");
             case WRONG_CODE -> Wire.rule(code, "The code is not valid for this bin", "code");
             case CODE_LOCKED -> Wire.conflict(code, "Too many wrong codes");
             case DEVICE_RETIRED -> Wire.conflict(code, "The device is retired");
             case DROP_OFF_UNKNOWN -> Wire.rule(code, "No such drop-off at this bin", "dropOffId");
             case DROP_OFF_NOT_OPENED -> Wire.conflict(code, "No code was entered for the drop-off");
-            case DROP_OFF_WEIGHED -> Wire.conflict(code, "It was weighed already");
+            case DROP_OFF_WEIGHED -> Wire.conflict(code, "The drop-off already has a weigh-in");
             case WEIGHED_TOO_EARLY -> Wire.rule(code, "The weigh-in time is before the bin was opened", "weighedAt");
             case WEIGHED_IN_FUTURE -> Wire.rule(code, "The weigh-in time is in the future", "weighedAt");
             case WEIGH_IN_HELD -> Wire.conflict(code, "The weigh-in must be reviewed first");
             case WEIGH_IN_REFUSED -> Wire.conflict(code, "The weigh-in was refused and has no credit");
-            case CREDIT_SPENT -> Wire.conflict(code, "The credit is spent already");
+            case CREDIT_SPENT -> Wire.conflict(code, "The credit has already been spent");
             case WEIGH_IN_NOT_HELD -> Wire.conflict(code, "The weigh-in was never held");
-            case WEIGH_IN_REVIEWED -> Wire.conflict(code, "It was decided already");
+            case WEIGH_IN_REVIEWED -> Wire.conflict(code, "The weigh-in was already reviewed");
         };
     }
 

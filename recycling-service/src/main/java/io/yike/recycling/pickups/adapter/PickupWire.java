@@ -172,7 +172,7 @@ final class PickupWire {
             case ITEM_UNKNOWN -> Wire.rule(code, "The catalogue has no such item", "items[" + item + "].code");
             case TOO_MANY_ITEMS -> Wire.rule(code, "The pickup has too many items", "items[" + item + "].quantity");
             case TOO_MANY_PICKUPS -> Wire.conflict(code, "The resident has too many pickups in progress");
-            case RESIDENT_FORGOTTEN -> Wire.conflict(code, "The resident was forgotten");
+            case RESIDENT_FORGOTTEN -> Wire.conflict(code, "The resident's data was erased");
             case HOLD_EXPIRED -> Wire.conflict(code, "The slot hold has expired");
             case PICKUP_ENDED -> Wire.conflict(code, "The pickup has ended");
             case PICKUP_NOT_BOOKED -> Wire.conflict(code, "The pickup is not booked or has already ended");
@@ -181,7 +181,7 @@ final class PickupWire {
             case PAYMENT_METHOD_NOT_OFFERED -> Wire.rule(code, "The payment method is not available", "payment");
             case TOKEN_REQUIRED -> Wire.rule(code, "A payment token is required", "token");
             case NOTHING_TO_CHANGE -> Wire.rule(code, "The request changes nothing", "slotId");
-            case AMEND_TOO_LATE -> Wire.conflict(code, "It is too late to change it");
+            case AMEND_TOO_LATE -> Wire.conflict(code, "The pickup can no longer be changed");
             case PRICE_RISES -> Wire.conflict(code, "The price would rise: cancel and book again");
             case PICKUP_NOT_CANCELLABLE -> Wire.conflict(code, "The pickup can no longer be cancelled");
             case TERMS_CHANGED -> Wire.conflict(code, "The cancellation terms have changed");

@@ -296,13 +296,13 @@ class PickupsController implements PickupsApi {
     private UUID resident(Caller caller, @Nullable UUID named) {
         if (named != null) {
             if (!mandates.actingFor(named, caller).is(Role.RESIDENT, named)) {
-                throw Wire.rule("mandate_required", "The resident has not confirmed you", "residentId");
+                throw Wire.rule("mandate_required", "The caller has no mandate from the resident", "residentId");
             }
             return named;
         }
         Set<UUID> own = Access.ids(caller, Role.RESIDENT);
         if (own.size() != 1) {
-            throw Wire.rule("resident_required", "The token is not of exactly one resident", "Authorization");
+            throw Wire.rule("resident_required", "The token must belong to exactly one resident", "Authorization");
         }
         return own.iterator().next();
     }

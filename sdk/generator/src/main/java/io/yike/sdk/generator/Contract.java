@@ -173,7 +173,7 @@ final class Contract {
         String queryType = null;
         if (query.has("properties")) {
             queryType = Words.capitalised(id) + "Query";
-            query.put("description", "What `" + id + "` is asked with.");
+            query.put("description", "The query parameters of `" + id + "`.");
             schemas.put(queryType, query);
         }
         return new Operation(

@@ -181,7 +181,7 @@ final class JavaOperations {
                 import java.net.URI;
 
                 /**
-                 * Everything that a platform answers, group by group. It may be shared by all threads.
+                 * The API client, with its operations in groups. It is thread-safe.
                  */
                 public final class Yike {
 
@@ -191,20 +191,20 @@ final class JavaOperations {
                         this.connection = connection;
                     }
 
-                    /** With the credentials of a client, for which it gets tokens. */
+                    /** Creates a client that obtains tokens with the given client credentials. */
                     public static Yike connect(URI platform, String clientId, String clientSecret) {
                         return new Yike(Connection.to(platform).withClient(clientId, clientSecret));
                     }
 
                     /**
-                     * The same, which sends this key with whatever takes one: to ask again after a restart for what may have had its
-                     * effect. For one call, since a key is good for one effect.
+                     * Returns a client that sends this idempotency key with operations that accept one, to retry after a restart.
+                     * Use it for one call only, because a key identifies one request.
                      */
                     public Yike withIdempotencyKey(String key) {
                         return new Yike(connection.withHeader(Sender.KEY, key));
                     }
 
-                    /** The {@code ETag} of what was read, for whatever edits it; null if it came without one. */
+                    /** Returns the {@code ETag} of a resource that was read, for a later update; null if it had none. */
                     public @org.jspecify.annotations.Nullable String tagOf(Object answer) {
                         return connection.tagOf(answer);
                     }
@@ -229,7 +229,7 @@ final class JavaOperations {
                 import java.util.Map;
                 import org.jspecify.annotations.Nullable;
 
-                /** What events tell: a type of its own for each type of event. */
+                /** Event payloads, with one type for each event type. */
                 public final class EventData {
 
                     private static final Map<String, Class<?>> TYPES = new HashMap<>();

@@ -72,7 +72,7 @@ final class JavaTypes {
                         this.word = word;
                     }
 
-                    /** As it is sent. */
+                    /** The value on the wire. */
                     @JsonValue
                     @Override
                     public String toString() {
@@ -115,7 +115,7 @@ final class JavaTypes {
             return text.append("}\n").toString();
         }
         text.append("\n    @JsonCreator\n    public ").append(name).append(" {}\n");
-        text.append("\n    /** With what is needed. */\n    public %s%s {\n        this(%s);\n    }\n"
+        text.append("\n    /** Creates an instance with the required fields. */\n    public %s%s {\n        this(%s);\n    }\n"
                 .formatted(
                         name,
                         parameters(needed).replaceAll("@JsonProperty\\([^)]*\\) ", ""),
@@ -127,7 +127,7 @@ final class JavaTypes {
                 .filter(component -> !component.required())
                 .forEach(component -> text.append("""
 
-                            /** The same with {@code %1$s}. %2$s */
+                            /** Returns a copy with {@code %1$s}. %2$s */
                             public %3$s %1$s(@Nullable %4$s %1$s) {
                                 return new %3$s(%5$s);
                             }

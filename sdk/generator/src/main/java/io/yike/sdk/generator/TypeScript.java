@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// be asked, by which the hand-written part asks; `operations.d.ts`, how a caller sees that.
 final class TypeScript {
 
-    private static final String MADE = "// Made from the contracts: change nothing here.\n";
+    private static final String MADE = "// Generated from the contracts. Do not edit.\n";
 
     private final Contract contract;
 
@@ -56,7 +56,7 @@ final class TypeScript {
                                             name(contract.typeOf(property.getValue())))));
             text.append("}\n");
         });
-        text.append("\n/** What events tell, by their type. */\nexport interface EventData {\n");
+        text.append("\n/** Event payloads by event type. */\nexport interface EventData {\n");
         contract.events().forEach((type, schema) -> text.append("  '%s': %s;\n".formatted(type, schema)));
         return text.append("""
                 }
@@ -127,7 +127,7 @@ final class TypeScript {
             text.append("}\n");
         });
         return text.append(
-                        "\n/** Everything that a platform answers, group by group. */\nexport interface Operations {\n")
+                        "\n/** All API operations, in groups. */\nexport interface Operations {\n")
                 .append(String.join("", members))
                 .append("}\n")
                 .toString();

@@ -164,9 +164,9 @@ class StoresController implements StoresApi {
                 ResponseEntity.ok().eTag(EntityTag.of(store.version())).body(wire(store));
             case RegisterStore.StoreEdit.Stale _ -> throw stale();
             case RegisterStore.StoreEdit.OperatorRequired(String field) ->
-                throw refused(field, "operator_required", "An operator confirms this");
+                throw refused(field, "operator_required", "This change requires an operator's confirmation");
             case RegisterStore.StoreEdit.NothingProposed _ ->
-                throw new ProblemException(Problem.conflict("nothing_proposed", "Nothing waits for a decision"));
+                throw new ProblemException(Problem.conflict("nothing_proposed", "No proposal awaits review"));
         };
     }
 

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Why a store's answer to an offer is refused.
 public enum AnswerRefusal {
-    NO_SUCH_OFFER("No such thing", null),
+    NO_SUCH_OFFER("The resource was not found", null),
     OFFER_EXPIRED("The offer has expired", null),
     OFFER_DECLINED("The offer was declined", null),
     OFFER_ACCEPTED("The offer was accepted", null),
@@ -18,7 +18,7 @@ public enum AnswerRefusal {
     LINE_UNKNOWN("The order has no such line", ".line"),
     MORE_THAN_ORDERED("The quantity exceeds the ordered quantity", ".quantity"),
     MORE_THAN_ACCEPTED("The quantity exceeds the accepted quantity", ".quantity"),
-    ITEM_SOLD_OUT("The store has fewer pieces", ".quantity"),
+    ITEM_SOLD_OUT("The quantity exceeds the store's stock", ".quantity"),
     SUBSTITUTE_SOLD_OUT("The substitute is sold out", ".substitute"),
     SUBSTITUTE_TOO_EXPENSIVE("The substitute costs more than the item it replaces", ".substitute"),
     SUBSTITUTE_NOT_SELLABLE("The store cannot sell the substitute", ".substitute.sku");

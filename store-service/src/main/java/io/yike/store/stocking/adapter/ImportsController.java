@@ -204,7 +204,7 @@ class ImportsController {
         return new ProblemException(new Problem(
                 413,
                 "shelves_full",
-                "There is no room for so many items",
+                "The file exceeds the item capacity",
                 "The file has %,d lines; the store may have %,d items".formatted(lines, most),
                 List.of(),
                 null));
@@ -212,12 +212,12 @@ class ImportsController {
 
     private static ProblemException inProgress() {
         return new ProblemException(
-                Problem.conflict("idempotency_key_in_progress", "A request with this idempotency key is in progress"));
+                Problem.conflict("idempotency_key_in_progress", "A request with this Idempotency-Key is in progress"));
     }
 
     private static ProblemException keyReused() {
         return new ProblemException(
                 Problem.unprocessable(
-                        "idempotency_key_reused", "The idempotency key was used with a different request"));
+                        "idempotency_key_reused", "The Idempotency-Key was used with a different request"));
     }
 }
