@@ -22,7 +22,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /// The command line: each comparison is a command, without one it lists all.
 @Command(
         name = "yike bench",
-        description = "What the algorithms cost or reach, each beside a peer in the same run.",
+        description = "Measures speed and solution quality, each against a baseline in the same run.",
         synopsisSubcommandLabel = "NAME",
         mixinStandardHelpOptions = true,
         sortOptions = false,

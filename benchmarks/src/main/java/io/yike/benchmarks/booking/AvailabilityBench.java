@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /// reading the rows that decide about it.
 @Command(
         name = "availability",
-        description = "When one resource is free within 90 days, and each of 200 within a week, beside one indexed"
+        description = "Availability of one resource over 90 days and of 200 over a week, against one indexed"
                 + " query of the same rows.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -23,10 +23,10 @@ public final class AvailabilityBench implements Callable<Integer> {
 
     private static final int MOST_BOOKINGS = 30_000;
 
-    @Parameters(paramLabel = "BOOKINGS", arity = "0..*", description = "How many bookings (default: 10000).")
+    @Parameters(paramLabel = "BOOKINGS", arity = "0..*", description = "Numbers of bookings (default: 10000).")
     private List<Integer> sizes = List.of();
 
-    @Option(names = "--quick", description = "One short round, to see that it runs; its figures say little.")
+    @Option(names = "--quick", description = "Runs one short round as a smoke test; the figures are not reliable.")
     private boolean quick;
 
     @CommandLine.Spec

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 /// `couriers`: how long one plan for all couriers takes, the more of them there are.
 @Command(
         name = "couriers",
-        description = "One plan for couriers on duty and as many waiting orders, from nothing and again a moment later,"
-                + " beside one exact assignment problem.",
+        description = "One plan for couriers on duty and as many waiting orders, from scratch and again a moment later,"
+                + " against one exact assignment problem.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class CouriersBench implements Callable<Integer> {
@@ -39,13 +39,13 @@ public final class CouriersBench implements Callable<Integer> {
 
     private static final int ROUNDS = 5;
 
-    @Parameters(paramLabel = "COURIERS", arity = "0..*", description = "How many (default: 40 200 1000 10000).")
+    @Parameters(paramLabel = "COURIERS", arity = "0..*", description = "Courier counts (default: 40 200 1000 10000).")
     private List<Integer> sizes = new ArrayList<>();
 
-    @Option(names = "--seed", description = "Another city (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Random seed for the city (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--plot", paramLabel = "FILE", description = "Draws it as SVG.")
+    @Option(names = "--plot", paramLabel = "FILE", description = "Writes an SVG chart.")
     private @Nullable Path plot;
 
     @CommandLine.Spec

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
 /// `mdrp`: our policy, the one before it, a plain rolling horizon and nearest-first on the same days.
 @Command(
         name = "mdrp",
-        description = "The assignment of couriers on instances of the Meal Delivery Routing Problem, beside the policy"
-                + " before it, a plain rolling horizon and nearest courier first.",
+        description = "The assignment of couriers on instances of the Meal Delivery Routing Problem, against the previous"
+                + " policy, a plain rolling horizon and nearest courier first.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class MealDeliveryBench implements Callable<Integer> {
@@ -35,17 +35,17 @@ public final class MealDeliveryBench implements Callable<Integer> {
     @Parameters(
             paramLabel = "DIRECTORY",
             arity = "0..1",
-            description = "Holds the instances, each a directory with orders.txt, restaurants.txt, couriers.txt and"
-                    + " instance_parameters.txt; or is one.")
+            description = "A directory of instances, each a directory with orders.txt, restaurants.txt, couriers.txt and"
+                    + " instance_parameters.txt; or a single instance.")
     private @Nullable Path directory;
 
     @Option(
             names = "--city",
             paramLabel = "ORDERS",
-            description = "Instead: days of the demo city with so many orders, quiet, busy and too busy.")
+            description = "Uses quiet, busy and overloaded demo city days with this many orders instead.")
     private int cityOrders;
 
-    @Option(names = "--seed", description = "Another demo city (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Random seed for the demo city (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Option(names = "--only", paramLabel = "NAME", description = "Only instances whose name contains this.")

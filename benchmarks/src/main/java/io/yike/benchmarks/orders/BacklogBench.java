@@ -26,20 +26,20 @@ import picocli.CommandLine.Parameters;
 /// `backlog`: whether an order costs more, the more others are open.
 @Command(
         name = "backlog",
-        description = "The processor time of an order while many others are open, by process.",
+        description = "CPU time per order while many others are open, by process.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class BacklogBench implements Callable<Integer> {
 
     private static final int CLIENTS = 8;
 
-    @Parameters(paramLabel = "OPEN", arity = "0..*", description = "Orders, rising (default: 1000 10000 100000).")
+    @Parameters(paramLabel = "OPEN", arity = "0..*", description = "Open orders, ascending (default: 1000 10000 100000).")
     private List<Integer> sizes = new ArrayList<>();
 
-    @Option(names = "--seconds", description = "Of load at each size (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", description = "Seconds of load at each size (default: ${DEFAULT-VALUE}).")
     private int seconds = 20;
 
-    @Option(names = "--plot", paramLabel = "FILE", description = "Draws it as SVG.")
+    @Option(names = "--plot", paramLabel = "FILE", description = "Writes an SVG chart.")
     private @Nullable Path plot;
 
     @CommandLine.Spec

@@ -33,9 +33,9 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "orders",
         description =
-                "Orders a second through the whole platform, accepted and ended, as ratios to what pgbench does with"
-                        + " the statements of one order on the same PostgreSQL; the processor time of an order, by process; and"
-                        + " whether anything was lost, doubled or oversold.",
+                "Orders accepted and ended per second on the whole platform, relative to pgbench running"
+                        + " the statements of one order on the same PostgreSQL; CPU time per order, by process; and"
+                        + " whether anything was lost, duplicated or oversold.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class OrdersBench implements Callable<Integer> {
@@ -43,21 +43,21 @@ public final class OrdersBench implements Callable<Integer> {
     private static final Duration ENDED_WITHIN = Duration.ofMinutes(10);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
 
-    @Option(names = "--rounds", description = "Pairs of yardstick and load (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", description = "Rounds of baseline and load (default: ${DEFAULT-VALUE}).")
     private int rounds = 4;
 
-    @Option(names = "--seconds", description = "Of load in a round (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", description = "Seconds of load per round (default: ${DEFAULT-VALUE}).")
     private int seconds = 15;
 
     @Option(names = "--warm-up", description = "Seconds of load before the first round (default: ${DEFAULT-VALUE}).")
     private int warmUp = 60;
 
-    @Option(names = "--clients", description = "Who place orders at the same time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--clients", description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
     private int clients = 16;
 
     @Option(
             names = "--delivered",
-            description = "How many orders the demo city brings afterwards; 0: none (default: ${DEFAULT-VALUE}).")
+            description = "Orders that the demo city delivers afterwards; 0 for none (default: ${DEFAULT-VALUE}).")
     private int delivered = 200;
 
     @CommandLine.Spec

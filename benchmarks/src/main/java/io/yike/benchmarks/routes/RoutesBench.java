@@ -26,9 +26,9 @@ import picocli.CommandLine.ParameterException;
 /// that is known of it; and on a day of 3,000 collection sites, beside nearest neighbour and savings.
 @Command(
         name = "routes",
-        description = "Crew routes on instances in the form of Solomon's set, beside the best distance that is known,"
-                + " and on a day of waste collection, beside nearest neighbour and savings with 2-opt. One thread."
-                + " Every plan is written to a file and judged by a checker that reads that file and the instance's.",
+        description = "Crew routes on instances in Solomon's format, against the best known distance,"
+                + " and on a day of waste collection, against nearest neighbour and savings with 2-opt. One thread."
+                + " Every plan is written to a file and verified against the instance by a separate checker.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class RoutesBench implements Callable<Integer> {
@@ -42,23 +42,23 @@ public final class RoutesBench implements Callable<Integer> {
             names = "--instances",
             required = true,
             paramLabel = "DIR",
-            description = "Holds Solomon files (*.txt), or has them in vrptw/, the waste set in waste/; or is the waste"
-                    + " set; or one Solomon file. Distances that are known come from best_known.tsv beside the files.")
+            description = "A directory of Solomon files (*.txt), or one with vrptw/ and waste/; or the waste"
+                    + " set; or one Solomon file. Best known distances come from best_known.tsv beside the files.")
     private Path directory = Path.of("");
 
     @Option(
             names = "--seconds",
             paramLabel = "S",
-            description = "For each plan (default: 10, and 55 for the day of waste collection).")
+            description = "Seconds per plan (default: 10, and 55 for the day of waste collection).")
     private @Nullable Double seconds;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of the search, and of the day's loads (default: 1).")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed for search and loads (default: 1).")
     private long seed = 1;
 
     @Option(names = "--only", paramLabel = "NAME", description = "Only instances whose name contains this.")
     private String only = "";
 
-    @Option(names = "--plans", paramLabel = "OUTDIR", description = "Keeps the plan files there.")
+    @Option(names = "--plans", paramLabel = "OUTDIR", description = "The folder for the plan files.")
     private @Nullable Path plans;
 
     @Option(
@@ -68,12 +68,12 @@ public final class RoutesBench implements Callable<Integer> {
             description = "Only the day of waste collection; --no-waste: all but that.")
     private @Nullable Boolean waste;
 
-    @Option(names = "--sites", paramLabel = "N", description = "Of the waste set, the first so many (default: 3000).")
+    @Option(names = "--sites", paramLabel = "N", description = "Uses the first N waste sites (default: 3000).")
     private int sites = 3_000;
 
     @Option(
             names = "--scale",
-            description = "The day of waste collection with 50, 200, 500, 1,000 and 3,000 sites (less seconds for less"
+            description = "The day of waste collection with 50, 200, 500, 1,000 and 3,000 sites (less time for fewer"
                     + " sites), as a table.")
     private boolean scale;
 

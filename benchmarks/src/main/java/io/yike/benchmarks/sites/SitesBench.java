@@ -28,8 +28,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "sites",
         description =
-                "Where to open new outlets in real districts, beside greedy and the exact solver HiGHS: how far each"
-                        + " stays below the best possible, and how far ours says that it may be. One thread.",
+                "Where to open new outlets in real districts, against greedy and the exact solver HiGHS: each one's"
+                        + " gap to the optimum, and the bound that Yike reports. One thread.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class SitesBench implements Callable<Integer> {
@@ -44,22 +44,22 @@ public final class SitesBench implements Callable<Integer> {
             description = "Holds " + QUESTIONS + ", questions with their optima, and the districts in mclp/.")
     private Path directory = Path.of("");
 
-    @Option(names = "--new", paramLabel = "SEED", description = "New questions of the same kind instead, drawn by it.")
+    @Option(names = "--new", paramLabel = "SEED", description = "Generates new instances from this seed instead.")
     private @Nullable Long seed;
 
     @Option(
             names = "--hard",
-            description = "The published questions instead, where every point is a candidate (" + BEST_KNOWN
+            description = "Uses the published instances instead, where every point is a candidate (" + BEST_KNOWN
                     + "), with some seconds for each.")
     private boolean hard;
 
     @Option(
             names = "--exact",
             paramLabel = "S",
-            description = "Seconds at most for the exact solver on each question (default: 0, or 60 with --new).")
+            description = "Time limit of the exact solver in seconds per instance (default: 0, or 60 with --new).")
     private @Nullable Double exactSeconds;
 
-    @Option(names = "--only", paramLabel = "NAME", description = "Only questions whose name contains this.")
+    @Option(names = "--only", paramLabel = "NAME", description = "Only instances whose name contains this.")
     private String only = "";
 
     @CommandLine.Spec

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 /// `assortment`: how long a look at all that can be had at one place takes, from the place to the page.
 @Command(
         name = "assortment",
-        description = "What can be had at a place, searched by names of Chinese characters, beside a search that groups"
+        description = "Search for available items at a location by Chinese name, against a search that groups"
                 + " and sorts everything.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -46,13 +46,13 @@ public final class AssortmentBench implements Callable<Integer> {
     private static final int PAGE = 50;
     private static final int CATEGORIES = 100;
 
-    @Parameters(paramLabel = "ITEMS", defaultValue = "100000", description = "In reach (default: ${DEFAULT-VALUE}).")
+    @Parameters(paramLabel = "ITEMS", defaultValue = "100000", description = "Items in range (default: ${DEFAULT-VALUE}).")
     private int items;
 
-    @Option(names = "--stores", defaultValue = "50", description = "That have them (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--stores", defaultValue = "50", description = "Number of stores (default: ${DEFAULT-VALUE}).")
     private int stores;
 
-    @Option(names = "--rounds", defaultValue = "1000", description = "Looks of each kind (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "1000", description = "Queries per kind (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @CommandLine.Spec

@@ -29,13 +29,13 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "import",
         description =
-                "Items in one file through store-service, at first and again with other prices, beside COPY and one"
-                        + " upsert on the same PostgreSQL; and the memory that the service takes for it.",
+                "Import of one item file into store-service, then again with new prices, against COPY and one"
+                        + " upsert on the same PostgreSQL; and the service's memory use.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class ImportBench implements Callable<Integer> {
 
-    @Option(names = "--rows", description = "In the file (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rows", description = "Rows in the file (default: ${DEFAULT-VALUE}).")
     private int rows = 1_000_000;
 
     @CommandLine.Spec

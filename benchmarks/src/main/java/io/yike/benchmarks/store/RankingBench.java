@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /// `ranking`: how long one decision takes over 60, 5,000 and 100,000 stores, and how much longer its peers take.
 @Command(
         name = "ranking",
-        description = "The nearest-able-store decision for one order, beside a look at every store and one query on"
+        description = "Selection of the nearest eligible store for one order, against a full scan and one query on"
                 + " PostgreSQL.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -22,10 +22,10 @@ public final class RankingBench implements Callable<Integer> {
 
     private static final int MOST_STORES = 1_000_000;
 
-    @Parameters(paramLabel = "STORES", arity = "0..*", description = "How many stores (default: 60 5000 100000).")
+    @Parameters(paramLabel = "STORES", arity = "0..*", description = "Numbers of stores (default: 60 5000 100000).")
     private List<Integer> sizes = List.of();
 
-    @Option(names = "--quick", description = "One short round, to see that it runs; its figures say little.")
+    @Option(names = "--quick", description = "Runs one short round as a smoke test; the figures are not reliable.")
     private boolean quick;
 
     @CommandLine.Spec

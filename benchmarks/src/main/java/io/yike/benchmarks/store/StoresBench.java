@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
 /// `stores`: the first able store among a nation's, beside indexes that know where they stand.
 @Command(
         name = "stores",
-        description = "The first able store for an order among those of many cities, beside S2, Lucene, PostgreSQL and"
-                + " Redis; and the memory that a store takes.",
+        description = "The first eligible store for an order across many cities, against S2, Lucene, PostgreSQL and"
+                + " Redis; and memory per store.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class StoresBench implements Callable<Integer> {
@@ -53,19 +53,19 @@ public final class StoresBench implements Callable<Integer> {
             paramLabel = "STORES",
             arity = "0..*",
             description =
-                    "How many stores (default: 60 6000 280000). 1954000 are as many as the nation is said to have.")
+                    "Numbers of stores (default: 60 6000 280000). 1954000 is the reported national total.")
     private List<Integer> sizes = new ArrayList<>();
 
-    @Option(names = "--seed", description = "Another nation (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Random seed for the stores (default: ${DEFAULT-VALUE}).")
     private long seed = 20_261_123;
 
-    @Option(names = "--questions", description = "Orders a round (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--questions", description = "Orders per round (default: ${DEFAULT-VALUE}).")
     private int questions = 10_000;
 
-    @Option(names = "--alone", description = "Without the others, which take memory and minutes.")
+    @Option(names = "--alone", description = "Skips the baselines, which are slow and need much memory.")
     private boolean alone;
 
-    @Option(names = "--plot", paramLabel = "FILE", description = "Draws it as SVG.")
+    @Option(names = "--plot", paramLabel = "FILE", description = "Writes an SVG chart.")
     private @Nullable Path plot;
 
     @CommandLine.Spec

@@ -31,8 +31,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "ingestion",
         description =
-                "Readings a second through recycling-service, from the broker to the rows, beside a batched COPY of"
-                        + " the same rows; then a burst of ten times what the devices say in a minute, in which the service is"
+                "Readings per second through recycling-service, from broker to database, against a batched COPY of"
+                        + " the same rows; then a burst of ten times one minute's readings, during which the service is"
                         + " killed.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -43,16 +43,16 @@ public final class IngestionBench implements Callable<Integer> {
     private static final int BURST = 10;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    @Option(names = "--devices", description = "How many points report (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--devices", description = "Number of devices (default: ${DEFAULT-VALUE}).")
     private int devices = 2000;
 
-    @Option(names = "--readings", description = "How many readings a round has (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--readings", description = "Readings per round (default: ${DEFAULT-VALUE}).")
     private int readings = 120_000;
 
     @Option(
             names = "--in-each",
             split = ",",
-            description = "Readings in a message, a round for each (default: ${DEFAULT-VALUE}).")
+            description = "Readings per message; one round for each value (default: ${DEFAULT-VALUE}).")
     private List<Integer> inEach = List.of(1, 10, 60);
 
     @CommandLine.Spec

@@ -153,7 +153,7 @@ final class Day {
                     return watched;
                 });
             } catch (ApiException trouble) {
-                LOG.log(Level.DEBUG, "the day could not be watched for a moment", trouble);
+                LOG.log(Level.DEBUG, "polling the day's orders failed", trouble);
             }
             tell(progress, orders);
             if (settled.get() != before) {

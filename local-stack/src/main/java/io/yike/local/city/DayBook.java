@@ -38,7 +38,7 @@ final class DayBook {
         var last = timeline.stream().filter(OrderStory::ends).findFirst();
         if (last.isEmpty()) {
             unexplained++;
-            explanations.add("order " + orderId + " has no end in its timeline");
+            explanations.add("order " + orderId + " has no final state in its timeline");
             return;
         }
         String reason = Objects.requireNonNullElse(last.get().getReason(), "");
@@ -56,7 +56,7 @@ final class DayBook {
                 count(unfulfilled, reason);
                 explanations.add("order " + orderId + ": " + reason + explain(routing));
             }
-            default -> throw new IllegalStateException(last.get().getType() + " is no end");
+            default -> throw new IllegalStateException(last.get().getType() + " is not a final state");
         }
     }
 
@@ -73,7 +73,7 @@ final class DayBook {
         var lines = new ArrayList<String>();
         lines.add(String.format(
                 Locale.ROOT,
-                "%d orders in %s, %.1f/s; asked to slow down %d times",
+                "%d orders in %s, %.1f/s; rate-limited %d times",
                 placed,
                 Figures.seconds(took),
                 placed / Math.max(1.0, took.toMillis() / 1000.0),
@@ -101,7 +101,7 @@ final class DayBook {
         RoutingFailureJson failure = routing == null ? null : routing.getFailure();
         if (routing == null || failure == null) {
             unexplained++;
-            return ", and its routing does not say why";
+            return ", and its routing gives no reason";
         }
         var reasons = failure.getCandidates().stream()
                 .collect(Collectors.groupingBy(candidate -> verdict(candidate), TreeMap::new, Collectors.counting()));

@@ -103,10 +103,10 @@ public final class MissingPharmacy implements AutoCloseable {
     /// @throws ApiException where it goes otherwise than it should
     public void play() {
         if (!(operator.get("/v1/circles/" + OfficeFounding.CIRCLE, CircleJson.class) instanceof Given)) {
-            throw new ApiException("the demo city is not there yet: wait until `./yike up` has printed its addresses");
+            throw new ApiException("the demo city is not loaded yet: wait until `./yike up` has printed its addresses");
         }
         if (has(circle(), PHARMACY)) {
-            line.accept("North Gate has its pharmacy already: the story is over");
+            line.accept("North Gate already has a pharmacy: the scenario has already run");
             return;
         }
         open(estate.cornerShop());
@@ -128,7 +128,7 @@ public final class MissingPharmacy implements AutoCloseable {
         line.accept("somebody was served there: the project has opened");
 
         var survey = ask(project);
-        line.accept("%d who wished for it are asked: %d are satisfied"
+        line.accept("%d residents who wished for it are surveyed: %d are satisfied"
                 .formatted(survey.getAnswers(), survey.getSatisfied()));
         var after = until("the grade", this::circle, circle -> has(circle, PHARMACY) && circle.getGrade() != null);
         line.accept("North Gate: %s; before, %s".formatted(grade(after), grade(before)));
@@ -368,7 +368,7 @@ public final class MissingPharmacy implements AutoCloseable {
         var seen = look.get();
         while (!isThere.test(seen)) {
             if (clock.instant().isAfter(end) || !patience.wait(LOOK_AGAIN)) {
-                throw new ApiException(what + " did not come that far within " + PATIENCE.toSeconds() + " s");
+                throw new ApiException(what + " did not reach the expected state within " + PATIENCE.toSeconds() + " s");
             }
             seen = look.get();
         }

@@ -148,7 +148,7 @@ final class Neighbours {
     /// One line on what was shared, one on what was dropped off.
     List<String> summary() {
         var lines = new ArrayList<String>();
-        lines.add("shared: %d booked (%d by the keeper's leave), %d tools lent and back, %d called off, %d in line%s%s"
+        lines.add("shared: %d booked (%d with approval), %d tools lent and returned, %d cancelled, %d waitlisted%s%s"
                 .formatted(
                         count(Deed.BOOKED),
                         count(Deed.APPROVED),
@@ -161,8 +161,8 @@ final class Neighbours {
                                         .sorted(Map.Entry.comparingByKey())
                                         .map(entry -> entry.getKey() + " " + entry.getValue())
                                         .collect(Collectors.joining(", ", "; refused: ", "")),
-                        count(Deed.LOST) == 0 ? "" : "; without an answer: " + count(Deed.LOST)));
-        lines.add("recycled: %d drop-offs, %.1f kg for ¥%.2f, %d looked at by an operator first"
+                        count(Deed.LOST) == 0 ? "" : "; no response: " + count(Deed.LOST)));
+        lines.add("recycled: %d drop-offs, %.1f kg for ¥%.2f, %d reviewed by an operator first"
                 .formatted(count(Deed.DROPPED_OFF), grams.get() / 1000.0, fen.get() / 100.0, count(Deed.HELD)));
         lines.add("stowed: %d parcels collected from the locker, medicine given %d times"
                 .formatted(count(Deed.COLLECTED), count(Deed.GIVEN)));
@@ -378,7 +378,7 @@ final class Neighbours {
         try {
             deed.run();
         } catch (ApiException lost) {
-            LOG.log(Level.DEBUG, "a neighbour had no answer", lost);
+            LOG.log(Level.DEBUG, "a simulated resident's request got no response", lost);
             add(Deed.LOST);
         }
     }

@@ -41,8 +41,8 @@ final class Registry {
         }
         var contents = JSON.readValue(file.toFile(), Contents.class);
         if (contents.seed() != seed) {
-            throw new IllegalStateException("the city in " + folder + " was made from seed " + contents.seed()
-                    + ": use that seed, other data, or wipe these");
+            throw new IllegalStateException("the city in " + folder + " was generated from seed " + contents.seed()
+                    + ": use that seed or another data folder, or wipe this one");
         }
         return new Registry(folder, contents);
     }
@@ -58,7 +58,7 @@ final class Registry {
 
     /// The id of what was made before.
     UUID getId(String name) {
-        return id(name).orElseThrow(() -> new IllegalStateException(name + " was not made"));
+        return id(name).orElseThrow(() -> new IllegalStateException(name + " was not created"));
     }
 
     synchronized void remember(String name, UUID id) {
@@ -73,7 +73,7 @@ final class Registry {
     ClientCredentials getClient(String name) {
         var client = client(name);
         if (client == null) {
-            throw new IllegalStateException("client " + name + " was not made");
+            throw new IllegalStateException("client " + name + " was not created");
         }
         return client;
     }

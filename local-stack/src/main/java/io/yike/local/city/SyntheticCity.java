@@ -340,7 +340,7 @@ public final class SyntheticCity implements DemoCity {
         line.accept(
                 isTold
                         ? "the platform has read %d events of it".formatted(types.size())
-                        : "the platform was not told that it is completed, but of " + types);
+                        : "the platform received no completion event, only " + types);
         return isTold;
     }
 
@@ -445,7 +445,7 @@ public final class SyntheticCity implements DemoCity {
     private static void await(CountDownLatch couriers) {
         try {
             if (!couriers.await(SHIFTS_BEGIN_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.log(Level.WARNING, () -> "couriers who have not begun their shift: " + couriers.getCount());
+                LOG.log(Level.WARNING, () -> "couriers who have not started their shift: " + couriers.getCount());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -484,7 +484,7 @@ public final class SyntheticCity implements DemoCity {
         people.shutdownNow();
         try {
             if (!people.awaitTermination(PEOPLE_STOP_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.log(Level.DEBUG, "some people of the city are slow to go home");
+                LOG.log(Level.DEBUG, "some simulated people did not stop in time");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

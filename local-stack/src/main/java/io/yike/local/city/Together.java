@@ -34,7 +34,7 @@ final class Together {
             if (failed.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
-            throw new ApiException("one of many failed", failed);
+            throw new ApiException("a parallel task failed", failed);
         }
     }
 }

@@ -106,7 +106,7 @@ record Town(
     private static <E> ApiClient client(Map<E, ApiClient> clients, E of) {
         var client = clients.get(of);
         if (client == null) {
-            throw new IllegalStateException("nobody speaks for " + of);
+            throw new IllegalStateException("no client acts for " + of);
         }
         return client;
     }

@@ -16,7 +16,7 @@ public final class BrokerOption {
     @Option(
             names = "--broker",
             paramLabel = "KIND",
-            description = "${COMPLETION-CANDIDATES} (default: this machine's RabbitMQ, else the embedded Qpid).")
+            description = "${COMPLETION-CANDIDATES} (default: an installed RabbitMQ, else the embedded Qpid).")
     private @Nullable Kind kind;
 
     /// The environment of this process, with the choice in it.

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "city",
         description =
-                "Plays a story on the demo city that runs: a pharmacy is missing, and opens where it serves most.")
+                "Runs a planning scenario on the running demo city: finds the best site for a new pharmacy.")
 final class CityCommand implements Callable<Integer> {
 
     private static final String OPERATOR = "operator";
@@ -28,7 +28,7 @@ final class CityCommand implements Callable<Integer> {
     @Mixin
     private DataOption data = new DataOption();
 
-    @Option(names = "--seed", paramLabel = "S", description = "Of the demo city (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", paramLabel = "S", description = "Random seed for the demo city (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     private final Console console = new Console(System.out);

@@ -54,7 +54,7 @@ public final class Console implements Narrator {
 
     @Override
     public void died(Part part, String how, Duration pause) {
-        line("  ! %-18s %s; it is started again in %s".formatted(part.name(), how, seconds(pause)));
+        line("  ! %-18s %s; restarting in %s".formatted(part.name(), how, seconds(pause)));
     }
 
     @Override

@@ -11,7 +11,7 @@ public final class DataOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "The folder that keeps the data (default: .yike in the checkout).")
+            description = "The data folder (default: .yike in the checkout).")
     private Path folder = checkout().resolve(".yike");
 
     public DataFolder folder() {

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "doctor", description = "Looks whether this machine can run Yike, and says what to do.")
+@Command(name = "doctor", description = "Checks whether this machine can run Yike, and suggests fixes.")
 final class DoctorCommand implements Callable<Integer> {
 
     private static final long MEBIBYTE = 1 << 20;
@@ -61,7 +61,7 @@ final class DoctorCommand implements Callable<Integer> {
                 free >= DISK_MEBIBYTES,
                 "disk: %,d MB free at %s".formatted(free, data.folder().root()),
                 "free %,d MB, or name another folder with --data".formatted(DISK_MEBIBYTES));
-        check(Files.isWritable(existing), "data folder can be written", "name a folder of your own with --data");
+        check(Files.isWritable(existing), "data folder is writable", "choose a writable folder with --data");
     }
 
     private void ports() throws IOException {
@@ -75,8 +75,8 @@ final class DoctorCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
         console.line(
                 busy.isEmpty()
-                        ? "ok    ports: all that are preferred are free"
-                        : "ok    ports: " + busy + " are busy; free ones are used instead and printed");
+                        ? "ok    ports: all default ports are free"
+                        : "ok    ports: " + busy + " are in use; free ports are chosen instead and printed");
     }
 
     private void user() {
@@ -108,8 +108,8 @@ final class DoctorCommand implements Callable<Integer> {
                 check(
                         rabbit.isPresent(),
                         "AMQP: " + rabbit.orElse("RabbitMQ, from YIKE_BROKER"),
-                        "there is no rabbitmq-server on this machine; install it, or leave YIKE_BROKER out");
-            default -> check(false, "AMQP", "YIKE_BROKER is rabbitmq or qpid, not " + asked);
+                        "there is no rabbitmq-server on this machine; install it, or unset YIKE_BROKER");
+            default -> check(false, "AMQP", "YIKE_BROKER must be rabbitmq or qpid, not " + asked);
         }
     }
 

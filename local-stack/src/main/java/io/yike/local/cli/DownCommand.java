@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "down", description = "Stops everything, also what a killed `up` left behind.")
+@Command(name = "down", description = "Stops everything, including processes left by a killed `up`.")
 final class DownCommand implements Callable<Integer> {
 
     /// A supervisor stops its parts one after the other.
@@ -21,7 +21,7 @@ final class DownCommand implements Callable<Integer> {
     @Mixin
     private DataOption data = new DataOption();
 
-    @Option(names = "--wipe", description = "Empties the data folder as well.")
+    @Option(names = "--wipe", description = "Also empties a demo's data folder.")
     private boolean wipe;
 
     @Override
@@ -50,6 +50,6 @@ final class DownCommand implements Callable<Integer> {
     }
 
     private static void wipe(DataFolder folder, Console console) throws IOException {
-        console.line(folder.wipe() ? "emptied " + folder.root() : "no stack has written to " + folder.root());
+        console.line(folder.wipe() ? "emptied " + folder.root() : "no Yike data in " + folder.root());
     }
 }

@@ -22,7 +22,7 @@ record GivenCommand(String line) {
         try (var said = process.inputReader()) {
             said.lines().forEach(each -> console.line("  " + each));
             var code = process.waitFor();
-            console.line("  %s it ended with %d".formatted(code == 0 ? "✓" : "✗", code));
+            console.line("  %s the command exited with code %d".formatted(code == 0 ? "✓" : "✗", code));
             return code == 0;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "logs", description = "Shows the last lines of the logs, of one part or of all.")
+@Command(name = "logs", description = "Shows the last log lines of one part or of all parts.")
 final class LogsCommand implements Callable<Integer> {
 
     private static final int LINES_OF_ONE = 200;
@@ -30,10 +30,10 @@ final class LogsCommand implements Callable<Integer> {
     @Mixin
     private DataOption data = new DataOption();
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "service", description = "A part, e.g. order-service.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "service", description = "The part to show, such as order-service (default: all).")
     private @Nullable String part;
 
-    @Option(names = "-f", description = "Goes on with what is written, until Ctrl-C.")
+    @Option(names = "-f", description = "Follows the logs until Ctrl-C.")
     private boolean follow;
 
     @Spec

@@ -120,7 +120,7 @@ public final class OneClickLogins implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException failure) {
-            answer(exchange, 502, "text/plain", "The login did not work: " + failure.getMessage() + "\n");
+            answer(exchange, 502, "text/plain", "Login failed: " + failure.getMessage() + "\n");
         }
     }
 
@@ -158,7 +158,7 @@ public final class OneClickLogins implements AutoCloseable {
                 .map(cookie -> "yike=" + cookie.getValue() + "; Path=/; HttpOnly; SameSite=Lax; Max-Age=2592000")
                 .toList();
         if (given.isEmpty()) {
-            throw new IOException("the login page let nobody in");
+            throw new IOException("the login page rejected the credentials");
         }
         return given;
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "package",
-        description = "Writes yike-VERSION.tar.gz: unpacked anywhere, bin/yike runs with a Java 25 and nothing else.")
+        description = "Writes the release archive yike-VERSION.tar.gz. Its bin/yike needs only Java 25.")
 final class PackageCommand implements Callable<Integer> {
 
     private static final Pattern VERSION = Pattern.compile("platform-tests-(.+)\\.jar");
@@ -30,7 +30,7 @@ final class PackageCommand implements Callable<Integer> {
             "deploy/server/nginx.conf",
             "deploy/server/Caddyfile");
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where it is written (default: where you are).")
+    @Option(names = "--out", paramLabel = "DIR", description = "The output folder (default: the current folder).")
     private Path folder = Path.of("");
 
     private final Console console = new Console(System.out);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "status", description = "Shows each part: process, address, health, memory.")
+@Command(name = "status", description = "Shows each part's process, address, health and memory.")
 final class StatusCommand implements Callable<Integer> {
 
     @Mixin
@@ -71,6 +71,6 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private static Health health(PartRecord part, HealthProbe probe) {
-        return part.process().find().isPresent() ? probe.ask(part.health()) : Health.down("its process is gone");
+        return part.process().find().isPresent() ? probe.ask(part.health()) : Health.down("its process has exited");
     }
 }

@@ -34,10 +34,10 @@ final class UpCommand implements Callable<Integer> {
     @Mixin
     private BrokerOption broker = new BrokerOption();
 
-    @Option(names = "--exit", description = "Ends after the demo: 0 only if every invariant held.")
+    @Option(names = "--exit", description = "Stops after the demo. The exit code is 0 only if every invariant holds.")
     private boolean exit;
 
-    @Option(names = "--orders", paramLabel = "N", description = "Runs a city day of N orders and prints its summary.")
+    @Option(names = "--orders", paramLabel = "N", description = "Simulates a day of N orders and prints a summary.")
     private @Nullable Integer orders;
 
     @Option(
@@ -55,10 +55,10 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--run",
             paramLabel = "COMMAND",
-            description = "Runs a command against the open city, with YIKE_URL, YIKE_CLIENT_ID and YIKE_CLIENT_SECRET.")
+            description = "Runs a shell command with YIKE_URL, YIKE_CLIENT_ID and YIKE_CLIENT_SECRET set.")
     private @Nullable String command;
 
-    @Option(names = "--no-city", description = "Starts the parts only.")
+    @Option(names = "--no-city", description = "Starts the services without the demo city.")
     private boolean noCity;
 
     @Option(names = "--separate", description = "Runs each service in its own process.")
@@ -67,7 +67,7 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "The gateway's port (default: 8080, or any if that is busy).")
+            description = "The gateway's port (default: 8080, or a free port if that is in use).")
     private @Nullable Integer port;
 
     @Spec
@@ -100,11 +100,11 @@ final class UpCommand implements Callable<Integer> {
         if (port != null) {
             environment.put("YIKE_PORT", port.toString());
         }
-        console.line("Yike starts; data in " + folder.root());
+        console.line("Starting Yike; data in " + folder.root());
         if (exit) {
             var found = ServiceLoader.load(Judge.class)
                     .findFirst()
-                    .orElseThrow(() -> new StartFailed("nobody is there to check what must hold"));
+                    .orElseThrow(() -> new StartFailed("no invariant checker is on the class path"));
             judge.set(found);
             environment = found.watch(environment);
         }
@@ -126,7 +126,7 @@ final class UpCommand implements Callable<Integer> {
             announce(folder, Announcement.of(addresses, stack.bridge(), Announcement.anyBasket(currency)), ready);
             return end(folder, addresses, false);
         }
-        console.note("all that an order needs is healthy and a quote was answered after " + Console.seconds(ready));
+        console.note("the services for orders are healthy and returned a quote after " + Console.seconds(ready));
         console.line("One order:");
         var fine = city.showFirstOrder(console::line);
         console.note("the first order has ended after " + Console.seconds(since(begin)));
@@ -186,7 +186,7 @@ final class UpCommand implements Callable<Integer> {
             for (var part : folder.records().list()) {
                 console.line("  %-18s %s".formatted(part.part(), part.address()));
             }
-            console.line("it has not finished its start yet");
+            console.line("it is still starting");
         }
         return Yike.OK;
     }
@@ -199,10 +199,10 @@ final class UpCommand implements Callable<Integer> {
             throw misuse("--instances must be 1 or 2");
         }
         if (noCity && orders != null) {
-            throw misuse("--orders needs the city: not together with --no-city");
+            throw misuse("--orders cannot be used with --no-city");
         }
         if (noCity && command != null) {
-            throw misuse("--run needs the city: not together with --no-city");
+            throw misuse("--run cannot be used with --no-city");
         }
     }
 

@@ -32,7 +32,7 @@ import picocli.CommandLine.ParameterException;
             CityCommand.class,
             HelpCommand.class
         },
-        footer = "  bench   Measures the algorithms beside peers, on problem sets that you name (./yike bench --help).")
+        footer = "  bench   Runs benchmarks against baseline implementations (./yike bench --help).")
 public final class Yike implements Runnable {
 
     public static final int OK = 0;
@@ -59,7 +59,7 @@ public final class Yike implements Runnable {
                 command.getCommandSpec()
                         .addOption(OptionSpec.builder("-h", "--help")
                                 .usageHelp(true)
-                                .description("Says what it does.")
+                                .description("Shows this help.")
                                 .build());
             }
         });
@@ -75,7 +75,7 @@ public final class Yike implements Runnable {
     }
 
     private static int misuse(ParameterException mistake, String[] arguments) {
-        var message = String.valueOf(mistake.getMessage()).lines().findFirst().orElse("not understood");
+        var message = String.valueOf(mistake.getMessage()).lines().findFirst().orElse("invalid arguments");
         mistake.getCommandLine().getErr().println("yike: " + message + " (see ./yike help)");
         mistake.getCommandLine().getErr().flush();
         return MISUSED;

@@ -24,10 +24,10 @@ public final class HealthProbe {
         try {
             return address.startsWith("tcp:") ? port(Integer.parseInt(address.substring(4))) : get(URI.create(address));
         } catch (IOException e) {
-            return Health.down("does not answer (" + e.getClass().getSimpleName() + ")");
+            return Health.down("does not respond (" + e.getClass().getSimpleName() + ")");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Health.down("was not asked to the end");
+            return Health.down("the health check was interrupted");
         }
     }
 

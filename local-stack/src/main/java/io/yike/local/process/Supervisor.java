@@ -209,17 +209,17 @@ public final class Supervisor {
             }
             var process = launch(part, part.prepare(), tier);
             if (process == null) {
-                return new Attempt.Failed("is not started any more");
+                return new Attempt.Failed("was not started because the stack is stopping");
             }
             var since = System.nanoTime();
-            var reason = "was not asked";
+            var reason = "no health check has run";
             while (since(since).compareTo(part.patience()) < 0) {
                 switch (part.health()) {
                     case Health.Up() -> {
                         if (isItself(part, process)) {
                             return new Attempt.Healthy(process);
                         }
-                        reason = "another program answers on port "
+                        reason = "another program is listening on port "
                                 + part.listensOn().orElseThrow();
                     }
                     case Health.Down(String why) -> reason = why;
@@ -351,7 +351,7 @@ public final class Supervisor {
     }
 
     private static String howItEnded(int exitCode) {
-        return exitCode > 128 ? "was ended by signal " + (exitCode - 128) : "ended with code " + exitCode;
+        return exitCode > 128 ? "was terminated by signal " + (exitCode - 128) : "exited with code " + exitCode;
     }
 
     private static Duration since(long nanoTime) {

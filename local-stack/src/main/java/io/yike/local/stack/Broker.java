@@ -45,7 +45,7 @@ record Broker(AmqpAddress address, Optional<AmqpAddress> bridge, List<Part> part
         switch (kind) {
             case "" -> {}
             case "qpid" -> {
-                return qpid(data, secrets, ports, "embedded Qpid, as asked");
+                return qpid(data, secrets, ports, "embedded Qpid, as requested");
             }
             case "rabbitmq" -> {
                 return rabbit(
@@ -54,16 +54,16 @@ record Broker(AmqpAddress address, Optional<AmqpAddress> bridge, List<Part> part
                         secrets,
                         ports);
             }
-            default -> throw new StartFailed("YIKE_BROKER is rabbitmq or qpid, not " + kind);
+            default -> throw new StartFailed("YIKE_BROKER must be rabbitmq or qpid, not " + kind);
         }
         if (rabbit.isPresent() && !(beganWithQpid && !beganWithRabbit)) {
             return rabbit(rabbit.get(), data, secrets, ports);
         }
         var reason = rabbit.isPresent()
-                ? "embedded Qpid: this data began with it, and messages may wait in it"
+                ? "embedded Qpid: this folder used it before, and it may hold queued messages"
                 : beganWithRabbit
-                        ? "embedded Qpid, although this data began with a RabbitMQ that is gone: messages that waited"
-                                + " there do not come"
+                        ? "embedded Qpid: the RabbitMQ that this folder used is not installed, so messages queued"
+                                + " there are not delivered"
                         : "embedded Qpid: no rabbitmq-server on this machine";
         return qpid(data, secrets, ports, reason);
     }

@@ -11,6 +11,6 @@ public final class StartFailed extends Exception {
 
     /// A part did not become healthy; the supervisor has already reported which.
     static StartFailed of(Supervisor supervisor) {
-        return new StartFailed(supervisor.isStopping() ? "stopped during the start" : "not every part is healthy");
+        return new StartFailed(supervisor.isStopping() ? "stopped during startup" : "not every part is healthy");
     }
 }

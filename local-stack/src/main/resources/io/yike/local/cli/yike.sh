@@ -34,5 +34,5 @@ for java in "${JAVA_HOME:-}" "${on_path%/bin/java}" /usr/lib/jvm/* "${HOME:-}"/.
       -cp "$home/lib/*" io.yike.local.cli.Yike "$@"
   fi
 done
-echo "yike: no Java 25 was found (looked at JAVA_HOME, PATH, /usr/lib/jvm, ~/.sdkman, ~/.jdks and /Library/Java); install one, for example from https://adoptium.net, or set JAVA_HOME" >&2
+echo "yike: no Java 25 was found (searched JAVA_HOME, PATH, /usr/lib/jvm, ~/.sdkman, ~/.jdks and /Library/Java); install one, for example from https://adoptium.net, or set JAVA_HOME" >&2
 exit 1

@@ -47,7 +47,7 @@ class RegistryTest {
     void refusesTheCityOfAnotherSeed() {
         Registry.in(folder, 1).save();
 
-        assertThatThrownBy(() -> Registry.in(folder, 2)).hasMessageContaining("made from seed 1");
+        assertThatThrownBy(() -> Registry.in(folder, 2)).hasMessageContaining("generated from seed 1");
     }
 
     @Test

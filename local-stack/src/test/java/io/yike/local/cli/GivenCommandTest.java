@@ -37,7 +37,7 @@ class GivenCommandTest {
     @Test
     void failsWithTheCommand() throws IOException {
         assertThat(run("exit 3")).isFalse();
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("✗ it ended with 3");
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("✗ the command exited with code 3");
     }
 
     private boolean run(String line) throws IOException {

@@ -51,7 +51,7 @@ class SupervisorTest {
         first.find().orElseThrow().destroyForcibly();
 
         await().untilAsserted(() -> assertThat(progress.told())
-                .containsExactly("sleeper healthy", "sleeper died: was ended by signal 9", "sleeper restarted"));
+                .containsExactly("sleeper healthy", "sleeper died: was terminated by signal 9", "sleeper restarted"));
         assertThat(records.list().getFirst().process()).isNotEqualTo(first);
     }
 
@@ -74,7 +74,7 @@ class SupervisorTest {
 
         supervisor.retire("one");
 
-        assertThat(progress.told()).contains("one stopped").doesNotContain("one died: was ended by signal 15");
+        assertThat(progress.told()).contains("one stopped").doesNotContain("one died: was terminated by signal 15");
         assertThat(records.list())
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.part()).isEqualTo("other"));
@@ -88,7 +88,7 @@ class SupervisorTest {
                 new Supervisor(records, progress, new Supervisor.BackOff(Duration.ofSeconds(2), Duration.ofSeconds(2)));
         slow.start(List.of(part("one", "exec sleep 60")));
         records.list().getFirst().process().find().orElseThrow().destroyForcibly();
-        await().untilAsserted(() -> assertThat(progress.told()).contains("one died: was ended by signal 9"));
+        await().untilAsserted(() -> assertThat(progress.told()).contains("one died: was terminated by signal 9"));
 
         slow.retire("one");
 
@@ -115,8 +115,8 @@ class SupervisorTest {
         assertThat(toldBefore)
                 .containsEntry("first", List.of())
                 .containsEntry("broken", List.of("first healthy"))
-                .containsEntry("slow", List.of("first healthy", "broken failed: its process ended with code 3 []"))
-                .containsEntry("last", List.of("first healthy", "broken failed: its process ended with code 3 []"));
+                .containsEntry("slow", List.of("first healthy", "broken failed: its process exited with code 3 []"))
+                .containsEntry("last", List.of("first healthy", "broken failed: its process exited with code 3 []"));
     }
 
     @Test
@@ -124,7 +124,7 @@ class SupervisorTest {
         var healthy = supervisor.start(List.of(part("broken", "echo no disk; exit 3")));
 
         assertThat(healthy).isFalse();
-        assertThat(progress.told()).containsExactly("broken failed: its process ended with code 3 [no disk]");
+        assertThat(progress.told()).containsExactly("broken failed: its process exited with code 3 [no disk]");
     }
 
     @Test
@@ -149,7 +149,7 @@ class SupervisorTest {
 
         deceived.get().close();
         assertThat(healthy).isFalse();
-        assertThat(progress.told()).containsExactly("deceived failed: its process ended with code 4 []");
+        assertThat(progress.told()).containsExactly("deceived failed: its process exited with code 4 []");
     }
 
     @Test

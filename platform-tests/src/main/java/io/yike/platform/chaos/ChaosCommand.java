@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "chaos",
-        description = "Runs the city while everything breaks, and checks that nothing was lost: 0 only if all held.")
+        description = "Injects faults under load, then checks the invariants. The exit code is 0 only if all hold.")
 public final class ChaosCommand implements AddedCommand {
 
     @Mixin
@@ -32,22 +32,22 @@ public final class ChaosCommand implements AddedCommand {
     @Mixin
     private BrokerOption broker = new BrokerOption();
 
-    @Option(names = "--minutes", paramLabel = "N", required = true, description = "How long to break things.")
+    @Option(names = "--minutes", paramLabel = "N", required = true, description = "Minutes of fault injection.")
     private double minutes;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Of city and faults (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", paramLabel = "S", description = "Random seed for the city and faults (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Option(
             names = "--rate",
             paramLabel = "R",
-            description = "Orders per second (default: 5, or as many as the processors of this machine carry).")
+            description = "Orders per second (default: 5, or fewer if this machine's CPUs cannot sustain that).")
     private @Nullable Double rate;
 
     @Option(
             names = "--instances",
             paramLabel = "1|2",
-            description = "Of each service (default: ${DEFAULT-VALUE}); of two, one is stopped for good.")
+            description = "Instances of each service (default: ${DEFAULT-VALUE}). With 2, one is stopped permanently.")
     private int instances = 1;
 
     @Spec
@@ -64,7 +64,7 @@ public final class ChaosCommand implements AddedCommand {
     }
 
     private ChaosReport run(DataFolder folder) throws IOException, StartFailed {
-        console.line("Chaos begins; data in " + folder.root());
+        console.line("Starting the chaos run; data in " + folder.root());
         var run = new ChaosRun(
                 DataOption.checkout(),
                 folder,

@@ -70,10 +70,10 @@ public record ChaosReport(
         lines.add("kills        %5d  survived %d; %d between an effect and its acknowledgement; %d faults in all"
                 .formatted(kills, survived, caught, struck));
         lines.add("requests     %5d".formatted(requests));
-        lines.add("orders       %5d  of %d asked for: %d confirmed, %d refused, %d never answered"
+        lines.add("orders       %5d  of %d requested: %d confirmed, %d refused, %d without a response"
                 .formatted(orders, rushed.asked(), rushed.confirmed(), rushed.refused(), rushed.givenUp()));
         lines.add(String.format(Locale.ROOT, "ended        %5d  %.1f %%", ended, percentEnded()));
-        lines.add("told again   %5d  events".formatted(repeated));
+        lines.add("republished  %5d  events".formatted(repeated));
         lines.add("lost         %5d".formatted(broken(Harm.LOST)));
         lines.add("doubled      %5d".formatted(broken(Harm.DOUBLED)));
         lines.add("oversold     %5d".formatted(broken(Harm.OVERSOLD)));
@@ -86,7 +86,7 @@ public record ChaosReport(
                 slowest.isEmpty() ? "" : " (" + slowest + ")",
                 longestSilence.toMillis() / 1000.0));
         if (!stillDown.isEmpty()) {
-            lines.add("never came back: " + String.join(", ", stillDown));
+            lines.add("did not recover: " + String.join(", ", stillDown));
         }
         lines.add(passed() ? "everything held" : "NOT everything held");
         return lines;

@@ -133,7 +133,7 @@ public final class ChaosRun {
             var rushed = rush(addresses, city, saboteur, plan, rate);
             gossip.keepQuiet();
             links.mend();
-            lines.accept("no more orders and no more faults");
+            lines.accept("load and fault injection have stopped");
             drain(addresses, begun);
             city.close();
             var invariants = new ArrayList<Invariant>();
@@ -182,7 +182,7 @@ public final class ChaosRun {
             awaitRecovery();
             return rushed;
         } catch (ExecutionException failed) {
-            throw new IllegalStateException("a fault could not be brought about", failed.getCause());
+            throw new IllegalStateException("injecting a fault failed", failed.getCause());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the run was interrupted", stopped);

@@ -73,7 +73,7 @@ final class EventDuplicator implements AutoCloseable {
             declare(channel);
             channel.queuePurge(QUEUE);
         } catch (TimeoutException silent) {
-            throw new IOException("the broker does not answer", silent);
+            throw new IOException("the broker does not respond", silent);
         }
         gossip.thread.start();
         return gossip;
@@ -103,7 +103,7 @@ final class EventDuplicator implements AutoCloseable {
                 declare(channel);
                 converse(channel);
             } catch (IOException | TimeoutException | AlreadyClosedException away) {
-                LOG.log(Level.DEBUG, "the broker is away", away);
+                LOG.log(Level.DEBUG, "the broker is unavailable", away);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

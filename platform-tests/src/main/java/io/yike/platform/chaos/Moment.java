@@ -7,20 +7,20 @@ import java.nio.charset.StandardCharsets;
 enum Moment {
 
     /// Whatever it does just then.
-    ANY("whatever it did", Direction.TO_SERVER, ""),
+    ANY("at an arbitrary moment", Direction.TO_SERVER, ""),
 
     /// Its transaction is in the database, and it does not know: PostgreSQL's `CommandComplete` of a commit.
-    COMMITTED("after a commit that it never heard of", Direction.TO_CLIENT, "C\0\0\0\013COMMIT\0"),
+    COMMITTED("after a commit and before its acknowledgement", Direction.TO_CLIENT, "C\0\0\0\013COMMIT\0"),
 
     /// The broker has its event, and its outbox as well: AMQP 0-9-1's `basic.ack` to a publisher, a method frame of 13
     /// bytes, class 60, method 80.
-    CONFIRMED("after an event was told and before its outbox knew", Direction.TO_CLIENT, "\0\0\0\015\0\074\0\120"),
+    CONFIRMED("after publishing an event and before the outbox recorded it", Direction.TO_CLIENT, "\0\0\0\015\0\074\0\120"),
 
     /// It has taken in an event, and the broker will bring it again: the same frame from a consumer.
-    ACKNOWLEDGED("after it took in an event and before the broker knew", Direction.TO_SERVER, "\0\0\0\015\0\074\0\120"),
+    ACKNOWLEDGED("after consuming an event and before acknowledging it", Direction.TO_SERVER, "\0\0\0\015\0\074\0\120"),
 
     /// It has answered a request, and the answer never arrives.
-    ANSWERED("after it answered and before the answer arrived", Direction.TO_CLIENT, "HTTP/1.1 20");
+    ANSWERED("after sending a response and before it arrived", Direction.TO_CLIENT, "HTTP/1.1 20");
 
     private final String words;
     private final Direction direction;

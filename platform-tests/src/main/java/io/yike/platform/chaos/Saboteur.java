@@ -100,7 +100,7 @@ final class Saboteur {
     /// Whether orders were taken while the broker or Redis was away.
     synchronized Invariant ordersGoOn() {
         return new Invariant(
-                1, Harm.STUCK, "Orders are taken while the broker or Redis is away", absences.get(), stoodStill);
+                1, Harm.STUCK, "Orders are accepted while the broker or Redis is unavailable", absences.get(), stoodStill);
     }
 
     private void strikeAt(Instant due, Planned planned) {
@@ -111,7 +111,7 @@ final class Saboteur {
         try {
             strike(planned.fault());
         } catch (IOException failure) {
-            throw new UncheckedIOException("a fault could not be brought about", failure);
+            throw new UncheckedIOException("injecting a fault failed", failure);
         }
     }
 
@@ -120,7 +120,7 @@ final class Saboteur {
             case Fault.Kill(var part, var moment) -> kill(part, moment);
             case Fault.Stop(var part) -> stop(part);
             case Fault.Retire(var part) -> {
-                note(part + " is stopped for good");
+                note(part + " is stopped permanently");
                 recoveries.goesForGood(part);
                 stack.retire(part);
             }
@@ -195,7 +195,7 @@ final class Saboteur {
     }
 
     private void takeAway(String engine, boolean emptied, Duration lasting) throws IOException {
-        note(engine + " is away for " + lasting.toSeconds() + " s" + (emptied ? ", and comes back empty" : ""));
+        note(engine + " is unavailable for " + lasting.toSeconds() + " s" + (emptied ? ", and restarts empty" : ""));
         long confirmedBefore = scribe.confirmed();
         boolean couldOrder = canOrder();
         links.to(engine).forEach(link -> link.proxy().cut());
@@ -204,13 +204,13 @@ final class Saboteur {
         }
         patience.wait(lasting);
         links.to(engine).forEach(link -> link.proxy().open());
-        note(engine + " is back");
+        note(engine + " is available again");
         if (lasting.compareTo(TELLING) >= 0 && couldOrder && canOrder()) {
             absences.incrementAndGet();
             if (scribe.confirmed() == confirmedBefore) {
                 synchronized (this) {
                     stoodStill.add(
-                            "while " + engine + " was away for " + lasting.toSeconds() + " s no order was taken");
+                            "while " + engine + " was unavailable for " + lasting.toSeconds() + " s no order was accepted");
                 }
             }
         }

@@ -44,8 +44,8 @@ final class SustainableRate {
                     ? Optional.empty()
                     : Optional.of(String.format(
                             Locale.ROOT,
-                            "%d processors carry about %.1f orders/s beside these kills: of %.1f orders/s not all will "
-                                    + "have ended a minute later; --rate asks for fewer",
+                            "%d CPUs sustain about %.1f orders/s with these kills: of %.1f orders/s not all will "
+                                    + "have ended a minute later; lower --rate",
                             processors,
                             carried,
                             rate));
@@ -54,8 +54,8 @@ final class SustainableRate {
                 ? Optional.empty()
                 : Optional.of(String.format(
                         Locale.ROOT,
-                        "%d processors carry about %.1f orders/s beside these kills: %.1f orders/s are placed, not the "
-                                + "usual %.0f; --rate asks for more",
+                        "%d CPUs sustain about %.1f orders/s with these kills: %.1f orders/s are placed, not the "
+                                + "usual %.0f; set --rate for more",
                         processors,
                         carried,
                         rate,

@@ -61,11 +61,11 @@ final class Agreement {
 
     List<Invariant> check() {
         return List.of(
-                invariant(1, Harm.STUCK, "An order that has not ended waits for something with an end", this::waits),
+                invariant(1, Harm.STUCK, "Every open order waits for something that has a deadline", this::waits),
                 invariant(
                         1,
                         Harm.CONTRADICTED,
-                        "An accepted order that is to be brought has a delivery, and both end alike",
+                        "An accepted delivery order has a delivery, and their final states match",
                         this::brought),
                 invariant(2, Harm.CONTRADICTED, "A store is done with an order when the order is over", this::routed),
                 invariant(3, Harm.CONTRADICTED, "An order is at the store that accepted it", this::placed),
@@ -97,7 +97,7 @@ final class Agreement {
     private @Nullable String brought(String id, OrderRow order) {
         var delivery = deliveries.get(id);
         if (!order.delivery()) {
-            return delivery == null ? null : "is fetched, and has a delivery";
+            return delivery == null ? null : "is a pickup order, and has a delivery";
         }
         if (delivery == null) {
             return BROUGHT.contains(order.state()) ? "and has no delivery" : null;

@@ -87,7 +87,7 @@ public final class Judgement implements Judge {
                         .filter(service -> !service.getKey().equals("gateway"))
                         .map(service -> service.getValue().getFirst())
                         .toList());
-        console.line("  %s every metric that dashboards and alerts ask for is offered (%d metrics)%s"
+        console.line("  %s every metric that dashboards and alerts use is exposed (%d metrics)%s"
                 .formatted(missing.isEmpty() ? "✓" : "✗", watched.size(), missing.isEmpty() ? "" : ": not " + missing));
         return missing.isEmpty();
     }

@@ -54,7 +54,7 @@ final class MessageRules {
                         new Rule(
                                 5,
                                 Harm.LOST,
-                                "No event was given up in " + service,
+                                "No event was dead-lettered in " + service,
                                 service,
                                 "select count(*) from dead_letter",
                                 """

@@ -23,7 +23,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.DOUBLED,
-                        "Nobody else has booked the same room or unit at the same time",
+                        "No two bookings of a room or unit overlap",
                         BOOKING,
                         "select count(*) from claim where active",
                         """
@@ -35,7 +35,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.CONTRADICTED,
-                        "What is booked is claimed, and nothing else is",
+                        "Claims match bookings exactly",
                         BOOKING,
                         "select count(*) from booking_line",
                         """
@@ -53,7 +53,7 @@ final class NeighbourRules {
                 new Rule(
                         7,
                         Harm.STUCK,
-                        "Every hold on a room or a tool ends",
+                        "Every hold on a room or a tool expires",
                         BOOKING,
                         "select count(*) from booking where held_until is not null",
                         """
@@ -65,7 +65,7 @@ final class NeighbourRules {
                 new Rule(
                         7,
                         Harm.STUCK,
-                        "Every hold on a cell ends",
+                        "Every hold on a cell expires",
                         BOOKING,
                         "select count(*) from cell_hold where state <> 'released'",
                         """
@@ -92,7 +92,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.OVERSOLD,
-                        "Of a lot there is what came in, less what went out",
+                        "A lot's stock equals the quantity received minus the quantity issued",
                         BOOKING,
                         "select count(*) from lot",
                         """
@@ -104,7 +104,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.CONTRADICTED,
-                        "Whoever has a unit has booked it",
+                        "Every unit that is handed out has a booking",
                         BOOKING,
                         "select count(*) from possession",
                         """
@@ -115,7 +115,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.CONTRADICTED,
-                        "Nobody is passed over in the waiting line",
+                        "No entry of a waiting list is skipped",
                         BOOKING,
                         "select count(*) from waiting",
                         """
@@ -131,7 +131,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.CONTRADICTED,
-                        "The books of credit sum to zero, journal by journal",
+                        "Every journal of the credit ledger sums to zero",
                         RECYCLING,
                         "select count(*) from ledger_entry",
                         """
@@ -140,7 +140,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.CONTRADICTED,
-                        "What a resident is owed is the sum of the entries, and never negative",
+                        "A resident's credit balance equals the sum of its entries and is never negative",
                         RECYCLING,
                         "select count(*) from credit_balance",
                         """
@@ -156,7 +156,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.DOUBLED,
-                        "Every weigh-in is in the books once",
+                        "Every weigh-in is in the ledger once",
                         RECYCLING,
                         "select count(*) from weigh_in",
                         """
@@ -170,7 +170,7 @@ final class NeighbourRules {
                 new Rule(
                         7,
                         Harm.STUCK,
-                        "Every code at a bin ends",
+                        "Every code at a bin expires",
                         RECYCLING,
                         "select count(*) from drop_off where state in ('awaiting', 'opened')",
                         """
@@ -183,7 +183,7 @@ final class NeighbourRules {
                 new Rule(
                         7,
                         Harm.STUCK,
-                        "Every held slot of a pickup ends",
+                        "Every hold on a pickup slot expires",
                         RECYCLING,
                         "select count(*) from pickup",
                         """
@@ -192,7 +192,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.OVERSOLD,
-                        "A slot is taken as often as pickups are in it",
+                        "A slot's count equals the number of its pickups",
                         RECYCLING,
                         "select count(*) from pickup_slot",
                         """
@@ -216,7 +216,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.CONTRADICTED,
-                        "Whoever has waste has what was handed to them, less what they handed on",
+                        "The waste in a holder's custody equals the weight received minus the weight handed over",
                         RECYCLING,
                         "select count(*) from custody_entry",
                         """
@@ -237,7 +237,7 @@ final class NeighbourRules {
                 new Rule(
                         4,
                         Harm.CONTRADICTED,
-                        "What is reserved of a resident's credit is held for orders that have not ended",
+                        "A resident's reserved credit is held for open orders",
                         RECYCLING,
                         "select count(*) from order_credit",
                         """

@@ -24,7 +24,7 @@ final class OrderRules {
                 new Rule(
                         1,
                         Harm.CONTRADICTED,
-                        "An order that has ended is told to have ended once, and as what it is",
+                        "An ended order has exactly one final event, which matches its state",
                         ORDER,
                         "select count(*) from orders where ended_at is not null",
                         """
@@ -40,7 +40,7 @@ final class OrderRules {
                 new Rule(
                         1,
                         Harm.CONTRADICTED,
-                        "An order that has not ended has not been told to have ended",
+                        "An open order has no final event",
                         ORDER,
                         "select count(*) from orders where ended_at is null",
                         """
@@ -58,7 +58,7 @@ final class OrderRules {
                         select 'order ' || order_id || ' has ' || count(*) || ' entries up to ' || max(sequence)
                           from timeline_entry
                          group by order_id having count(*) <> max(sequence)"""),
-                new Rule(1, Harm.LOST, "A key that was answered with an order has it", ORDER, """
+                new Rule(1, Harm.LOST, "Every order that an idempotency key refers to exists", ORDER, """
                         select count(*) from idempotency_key where operation = 'placeOrder' and status = 201""", """
                         select 'key ' || kept.key || ' of ' || kept.client || ' was answered with order '
                                || (kept.body::jsonb ->> 'orderId') || ', and there is none'
@@ -66,7 +66,7 @@ final class OrderRules {
                          where kept.operation = 'placeOrder' and kept.status = 201
                            and not exists (
                                select from orders where orders.id = (kept.body::jsonb ->> 'orderId')::uuid)"""),
-                new Rule(1, Harm.DOUBLED, "An order was placed under one key", ORDER, """
+                new Rule(1, Harm.DOUBLED, "An order was placed under one idempotency key", ORDER, """
                         select count(*) from orders where placed_at > now() - interval '23 hours'""", """
                         with kept as (
                             select (body::jsonb ->> 'orderId')::uuid as order_id
@@ -91,7 +91,7 @@ final class OrderRules {
                 new Rule(
                         2,
                         Harm.OVERSOLD,
-                        "What an item has reserved is what orders hold of it",
+                        "An item's reserved quantity equals the sum of its reservations",
                         STORE,
                         "select count(*) from item where reserved > 0",
                         """
@@ -114,7 +114,7 @@ final class OrderRules {
                 new Rule(
                         2,
                         Harm.OVERSOLD,
-                        "What an order holds, it holds at the store that has it",
+                        "An order reserves stock only at its own store",
                         STORE,
                         "select count(*) from reservation",
                         """
@@ -161,7 +161,7 @@ final class OrderRules {
                 new Rule(
                         3,
                         Harm.DOUBLED,
-                        "An order knows of one acceptance at most",
+                        "An order records at most one acceptance",
                         ORDER,
                         "select count(*) from timeline_entry where type = 'order.accepted'",
                         """
@@ -223,7 +223,7 @@ final class OrderRules {
                 new Rule(
                         1,
                         Harm.CONTRADICTED,
-                        "The books sum to zero, journal by journal",
+                        "Every journal of the ledger sums to zero",
                         ORDER,
                         "select count(*) from ledger_entry",
                         """
@@ -247,7 +247,7 @@ final class OrderRules {
                         """
                         select 'order ' || order_id || ': ' || moved || ' of ' || amount
                           from payment where moved > amount"""),
-                new Rule(1, Harm.STUCK, "Of an order that has ended no money is held back", ORDER, """
+                new Rule(1, Harm.STUCK, "An ended order has no payment hold", ORDER, """
                         select count(*) from payment join orders on orders.id = payment.order_id
                          where orders.ended_at is not null and payment.method in ('provider', 'credit')""", """
                         select 'order ' || orders.id || ' is ' || orders.state || ', its payment ' || payment.state

@@ -71,7 +71,7 @@ final class Provider {
             long believed = Set.of("captured", "refunding").contains(payment.state()) ? payment.moved() : 0;
             long told = captured.getOrDefault(order, 0L);
             if (believed != told && !Set.of("capturing", "refunding").contains(payment.state())) {
-                taken.add("order " + order + ": " + believed + " in the books, " + told + " at the provider");
+                taken.add("order " + order + ": " + believed + " in the ledger, " + told + " at the provider");
             }
         });
         return List.of(
@@ -81,7 +81,7 @@ final class Provider {
                         "The provider holds no money of an order that has ended",
                         authorisations.size(),
                         held),
-                new Invariant(1, Harm.CONTRADICTED, "The provider took what the books say", payments.size(), taken));
+                new Invariant(1, Harm.CONTRADICTED, "The provider's captures match the ledger", payments.size(), taken));
     }
 
     private List<JsonNode> authorisations() throws IOException {

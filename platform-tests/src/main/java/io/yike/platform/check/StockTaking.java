@@ -58,7 +58,7 @@ public final class StockTaking {
             }
         }
         return new Invariant(
-                2, Harm.OVERSOLD, "What is there is what was there less what was sold", looked, violations);
+                2, Harm.OVERSOLD, "Stock equals the initial stock minus sales", looked, violations);
     }
 
     private static Map<String, Pieces> read(Database stores) throws SQLException {

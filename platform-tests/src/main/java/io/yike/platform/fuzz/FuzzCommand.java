@@ -28,26 +28,26 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "fuzz",
         description = {
-            "Sends hostile requests of every operation, and holds each answer against its contract.",
-            "It starts everything, and sends what it makes from the contracts through the gateway: 0 only if no answer",
-            "is a 5xx (but a contracted 503) and none is outside of the contract. It leaves what it made in the data:",
-            "name other data than yours."
+            "Sends invalid requests to every operation, and checks each response against its contract.",
+            "Starts the platform and sends generated requests through the gateway. The exit code is 0 only if every",
+            "response matches its contract and none is a 5xx other than a documented 503. Test data is not removed:",
+            "use a separate data folder."
         })
 public final class FuzzCommand implements AddedCommand {
 
     @Mixin
     private DataOption data = new DataOption();
 
-    @Option(names = "--requests", paramLabel = "N", description = "How many to send (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--requests", paramLabel = "N", description = "Number of requests (default: ${DEFAULT-VALUE}).")
     private int requests = 3_000;
 
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "Sends no more after that (default: ${DEFAULT-VALUE}).")
+            description = "Time limit in seconds (default: ${DEFAULT-VALUE}).")
     private int seconds = 90;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Of city and requests (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", paramLabel = "S", description = "Random seed for the city and requests (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Spec
@@ -66,7 +66,7 @@ public final class FuzzCommand implements AddedCommand {
     }
 
     private FuzzReport run(DataFolder folder) throws IOException, StartFailed {
-        console.line("Yike starts; data in " + folder.root());
+        console.line("Starting Yike; data in " + folder.root());
         var stack =
                 new LocalStack(DataOption.checkout(), folder, Layout.QUICK, System.getenv(), console, Wiring.DIRECT);
         started.set(stack);
@@ -76,7 +76,7 @@ public final class FuzzCommand implements AddedCommand {
             city.open();
             // So that there is an order, a delivery and an offer to be asked about.
             if (!city.showOneOrder(console::note)) {
-                console.note("that order was not delivered; it is asked about as it is");
+                console.note("the order was not delivered; fuzzing uses it in its current state");
             }
         }
         console.line("Hostile requests:");

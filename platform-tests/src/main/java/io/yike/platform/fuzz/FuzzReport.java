@@ -51,10 +51,10 @@ public record FuzzReport(
     public List<String> summary() {
         var lines = new ArrayList<String>();
         lines.add("%,d requests of %d operations in %.0f s, seed %d%s"
-                .formatted(sent, operations, took.toMillis() / 1000.0, seed, cutShort ? "; time was up" : ""));
-        lines.add("answers by status: " + answers);
-        lines.add("%s 5xx but a contracted 503: %d".formatted(crashes.isEmpty() ? "✓" : "✗", crashes.size()));
-        lines.add("%s answers outside of the contract: %d".formatted(breaches.isEmpty() ? "✓" : "✗", breaches.size()));
+                .formatted(sent, operations, took.toMillis() / 1000.0, seed, cutShort ? "; time limit reached" : ""));
+        lines.add("responses by status: " + answers);
+        lines.add("%s 5xx other than a documented 503: %d".formatted(crashes.isEmpty() ? "✓" : "✗", crashes.size()));
+        lines.add("%s responses that violate the contract: %d".formatted(breaches.isEmpty() ? "✓" : "✗", breaches.size()));
         kinds(crashes, lines);
         kinds(breaches, lines);
         return lines;

@@ -134,7 +134,7 @@ public final class FuzzRun {
         try {
             answer = answered(request);
         } catch (IOException none) {
-            crashes.add(new Finding(number, request.operation().id(), "no answer: " + none, request.toString(), ""));
+            crashes.add(new Finding(number, request.operation().id(), "no response: " + none, request.toString(), ""));
             return;
         }
         int status = answer.statusCode();
@@ -147,7 +147,7 @@ public final class FuzzRun {
         if (status < 300 && request.isJson()) {
             request.operation()
                     .faultsOfRequest(String.valueOf(request.body()))
-                    .forEach(fault -> faults.add("accepted what the contract refuses: " + fault));
+                    .forEach(fault -> faults.add("accepted a request that violates the contract: " + fault));
         }
         if (status >= 500 && (status != UNAVAILABLE || !faults.isEmpty())) {
             crashes.add(finding(number, request, answer, status + " " + faults));

@@ -46,7 +46,7 @@ class ChaosReportTest {
         var report = report(100, 100, List.of("order-service"), held());
 
         assertThat(report.passed()).isFalse();
-        assertThat(report.summary()).contains("never came back: order-service");
+        assertThat(report.summary()).contains("did not recover: order-service");
     }
 
     @Test

@@ -87,11 +87,11 @@ class StackCheckTest {
     Stream<Arguments> plantedInOneDatabase() {
         return Stream.of(
                 Arguments.of(
-                        "An order that has ended is told to have ended once, and as what it is",
+                        "An ended order has exactly one final event, which matches its state",
                         "order-service",
                         order("completed") + timeline("order.cancelled")),
                 Arguments.of(
-                        "An order that has not ended has not been told to have ended",
+                        "An open order has no final event",
                         "order-service",
                         order("accepted") + timeline("order.completed")),
                 Arguments.of(
@@ -100,9 +100,9 @@ class StackCheckTest {
                         order("accepted")
                                 + "insert into timeline_entry values ('%s', 2, 'order.placed', now(), '{}');"
                                         .formatted(ORDER)),
-                Arguments.of("A key that was answered with an order has it", "order-service", key("key-0001")),
+                Arguments.of("Every order that an idempotency key refers to exists", "order-service", key("key-0001")),
                 Arguments.of(
-                        "An order was placed under one key",
+                        "An order was placed under one idempotency key",
                         "order-service",
                         order("accepted") + timeline("order.placed") + key("key-0002")),
                 Arguments.of(
@@ -111,7 +111,7 @@ class StackCheckTest {
                         "alter table item drop constraint never_sold_twice;" + store(STORE) + routing("accepted")
                                 + item(1, 2) + reservation(2)),
                 Arguments.of(
-                        "What an item has reserved is what orders hold of it",
+                        "An item's reserved quantity equals the sum of its reservations",
                         "store-service",
                         store(STORE) + routing("accepted") + item(9, 3) + reservation(2)),
                 Arguments.of(
@@ -149,7 +149,7 @@ class StackCheckTest {
                         "A delivery was taken as often as it was given",
                         "dispatch-service",
                         delivery("delivered", PLATFORM) + courierOffer("accepted") + courierOffer("accepted")),
-                Arguments.of("The books sum to zero, journal by journal", "order-service", """
+                Arguments.of("Every journal of the ledger sums to zero", "order-service", """
                         insert into ledger_entry values ('%1$s', 1, 'provider', 'sale', 500, 'CNY'),
                                                         ('%1$s', 2, 'store:1', 'sale', -499, 'CNY');""".formatted(EVENT)),
                 Arguments.of("The city's own account never pays for goods", "order-service", """
@@ -157,22 +157,22 @@ class StackCheckTest {
                         insert into ledger_entry values ('%1$s', 1, 'store:1', 'goods', 805, 'CNY'),
                                                         ('%1$s', 2, 'city', 'margin', -805, 'CNY');""".formatted(EVENT)),
                 Arguments.of(
-                        "Of an order that has ended no money is held back",
+                        "An ended order has no payment hold",
                         "order-service",
                         order("cancelled") + timeline("order.cancelled") + payment("authorised")),
                 Arguments.of(
-                        "Nobody else has booked the same room or unit at the same time",
+                        "No two bookings of a room or unit overlap",
                         "booking-service",
                         "alter table claim drop constraint no_unit_is_claimed_twice;" + claim(ORDER, DELIVERY, 0, 2)
                                 + claim(STORE, COURIER, 1, 3)),
                 Arguments.of(
-                        "What is booked is claimed, and nothing else is",
+                        "Claims match bookings exactly",
                         "booking-service",
                         booking(ORDER, "confirmed", "null")
                                 + kitchen()
                                 + "insert into booking_line values ('%s', 0, '%s', 1);".formatted(ORDER, STORE)),
                 Arguments.of(
-                        "Every hold on a room or a tool ends",
+                        "Every hold on a room or a tool expires",
                         "booking-service",
                         booking(ORDER, "held", "now() - interval '31 seconds'")),
                 Arguments.of(
@@ -182,44 +182,44 @@ class StackCheckTest {
                                 + """
                         insert into deadline values ('cell-hold-end', '%s', gen_random_uuid(), now() + interval '1 hour'),
                             ('cell-hold-end', '%s', gen_random_uuid(), now() + interval '1 hour');""".formatted(ORDER, STORE)),
-                Arguments.of("Every hold on a cell ends", "booking-service", cellHold(ORDER)),
+                Arguments.of("Every hold on a cell expires", "booking-service", cellHold(ORDER)),
                 Arguments.of("No lot that has expired by its calendar has gone out", "booking-service", """
                         insert into lot values ('%1$s', '%2$s', 'L-1', '2026-11-24', 10, 9, null, null);
                         insert into dispensing values ('%3$s', '%2$s', '%2$s', 1, now(), '2026-11-24', 'keeper');
                         insert into dispensed values ('%3$s', '%1$s', 1);""".formatted(
                                 ORDER, STORE, EVENT)),
-                Arguments.of("Of a lot there is what came in, less what went out", "booking-service", """
+                Arguments.of("A lot's stock equals the quantity received minus the quantity issued", "booking-service", """
                         insert into lot values ('%s', '%s', 'L-1', '2026-11-24', 10, 9, null, null);""".formatted(
                                 ORDER, STORE)),
                 Arguments.of(
-                        "Whoever has a unit has booked it",
+                        "Every unit that is handed out has a booking",
                         "booking-service",
                         booking(ORDER, "cancelled", "null")
                                 + "insert into possession values ('%s', '%s', '%s', now());"
                                         .formatted(STORE, EVENT, ORDER)),
                 Arguments.of(
-                        "Nobody is passed over in the waiting line",
+                        "No entry of a waiting list is skipped",
                         "booking-service",
                         waiting(STORE, "waiting", "null") + waiting(ORDER, "offered", "'" + EVENT + "'")),
-                Arguments.of("The books of credit sum to zero, journal by journal", "recycling-service", """
+                Arguments.of("Every journal of the credit ledger sums to zero", "recycling-service", """
                         insert into ledger_entry values ('%1$s', 1, 'house', 'material', 500, 'CNY'),
                                                         ('%1$s', 2, 'house', 'other', -499, 'CNY');""".formatted(
                                 EVENT)),
                 Arguments.of(
-                        "What a resident is owed is the sum of the entries, and never negative",
+                        "A resident's credit balance equals the sum of its entries and is never negative",
                         "recycling-service",
                         "insert into credit_balance values ('resident:1', 'credit', 'CNY', 5);"),
-                Arguments.of("Every weigh-in is in the books once", "recycling-service", """
+                Arguments.of("Every weigh-in is in the ledger once", "recycling-service", """
                         insert into weigh_in (weigh_in_id, drop_off_id, resident_id, point_id, material, weight_grams,
                             per_kilogram, currency, credited, state, reasons, weighed_at, recorded_at, sequence)
                         values ('%1$s', '%1$s', '%1$s', '%1$s', 'plastic', 1000, 120, 'CNY', 120, 'credited', '{}',
                             now(), now(), 1);""".formatted(EVENT)),
-                Arguments.of("Every code at a bin ends", "recycling-service", """
+                Arguments.of("Every code at a bin expires", "recycling-service", """
                         insert into drop_off values ('%1$s', '%1$s', '%1$s', 'awaiting', '123456',
                             now() - interval '11 minutes', now() - interval '1 minute', null);""".formatted(EVENT)),
-                Arguments.of("Every held slot of a pickup ends", "recycling-service", pickup("held")),
+                Arguments.of("Every hold on a pickup slot expires", "recycling-service", pickup("held")),
                 Arguments.of(
-                        "A slot is taken as often as pickups are in it", "recycling-service", """
+                        "A slot's count equals the number of its pickups", "recycling-service", """
                         insert into pickup_slot (slot_id, starts_at, ends_at, capacity, taken)
                         values ('%1$s', now(), now() + interval '2 hours', 3, 1);""".formatted(EVENT)),
                 Arguments.of(
@@ -230,11 +230,11 @@ class StackCheckTest {
                         values ('%1$s', '%1$s', '%1$s', current_date, 0, now(), 'planned', 1, 1);""".formatted(
                                         EVENT)),
                 Arguments.of(
-                        "Whoever has waste has what was handed to them, less what they handed on",
+                        "The waste in a holder's custody equals the weight received minus the weight handed over",
                         "recycling-service",
                         "insert into custody_stock values ('crew', '%s', 'paper', 5);".formatted(EVENT)),
                 Arguments.of(
-                        "What is reserved of a resident's credit is held for orders that have not ended",
+                        "A resident's reserved credit is held for open orders",
                         "recycling-service",
                         """
                         insert into order_credit (order_id, resident_id, currency, held, state, held_at)
@@ -252,7 +252,7 @@ class StackCheckTest {
                         values ('%s', 'order.ready.v1', '%s', '{}', 'no delivery', now(), now(), now());""".formatted(
                                 EVENT, ORDER)),
                 Arguments.of(
-                        "No event was given up in order-service",
+                        "No event was dead-lettered in order-service",
                         "order-service",
                         "insert into dead_letter (id, body, error, died_at) values ('%s', '{}', 'unreadable', now());"
                                 .formatted(EVENT)),
@@ -267,7 +267,7 @@ class StackCheckTest {
     void findsAnOrderThatNothingWillEnd() throws SQLException {
         databases.plant("order-service", order("placed"));
 
-        assertThat(broken()).containsExactly("An order that has not ended waits for something with an end");
+        assertThat(broken()).containsExactly("Every open order waits for something that has a deadline");
     }
 
     @Test
@@ -277,7 +277,7 @@ class StackCheckTest {
         databases.plant("dispatch-service", delivery("picked_up", PLATFORM));
 
         assertThat(broken())
-                .containsExactly("An accepted order that is to be brought has a delivery, and both end alike");
+                .containsExactly("An accepted delivery order has a delivery, and their final states match");
     }
 
     @Test
@@ -333,7 +333,7 @@ class StackCheckTest {
 
             assertThat(invariants)
                     .flatExtracting(Invariant::violations)
-                    .containsExactly("order " + ORDER + ": 1700 in the books, 0 at the provider");
+                    .containsExactly("order " + ORDER + ": 1700 in the ledger, 0 at the provider");
         }
     }
 

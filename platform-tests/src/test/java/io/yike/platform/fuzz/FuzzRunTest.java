@@ -59,7 +59,7 @@ class FuzzRunTest {
 
         assertThat(report.passed()).isFalse();
         assertThat(report.crashes()).hasSize(20);
-        assertThat(report.summary()).anyMatch(line -> line.contains("✗ 5xx but a contracted 503: 20"));
+        assertThat(report.summary()).anyMatch(line -> line.contains("✗ 5xx other than a documented 503: 20"));
     }
 
     @Test
@@ -94,7 +94,7 @@ class FuzzRunTest {
         answer = new Answer(201, "application/json", "{}", false);
 
         assertThat(run(400).breaches())
-                .anySatisfy(breach -> assertThat(breach.fault()).contains("accepted what the contract refuses"));
+                .anySatisfy(breach -> assertThat(breach.fault()).contains("accepted a request that violates the contract"));
     }
 
     @Test

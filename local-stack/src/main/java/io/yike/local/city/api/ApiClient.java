@@ -314,7 +314,7 @@ public final class ApiClient {
                                 .build(),
                         BodyHandlers.ofByteArray());
         if (passes(response.statusCode())) {
-            throw new IOException("no token now: " + response.statusCode());
+            throw new IOException("the token request failed: " + response.statusCode());
         }
         if (response.statusCode() != 200) {
             throw new ApiException("no token for " + credentials.clientId() + ": " + response.statusCode());

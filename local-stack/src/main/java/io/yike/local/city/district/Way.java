@@ -9,7 +9,7 @@ public record Way(List<Coordinate> corners) {
     public Way {
         corners = List.copyOf(corners);
         if (corners.isEmpty()) {
-            throw new IllegalArgumentException("a way has a start");
+            throw new IllegalArgumentException("a route must have a start");
         }
     }
 
