@@ -2142,7 +2142,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:period_refused', title: 'The period ends before it begins', status: 422, code: period_refused, fields: [{field: 'to', code: period_refused}]}
+          example: {type: 'urn:yike:problem:period_refused', title: 'The period ends before it begins, or is longer than 366 days', status: 422, code: period_refused, fields: [{field: 'to', code: period_refused}]}
     CrewRefused:
       description: >-
         `shift_ends_first`: the shift ends before it starts, or ends on the next day after more than 16 hours;

@@ -1348,7 +1348,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:unsupported_media_type', title: The content type is not supported, status: 415, code: unsupported_media_type}
+          example: {type: 'urn:yike:problem:unsupported_media_type', title: The media type is not supported, status: 415, code: unsupported_media_type}
     KeyInProgress:
       description: The first request with this idempotency key is still in progress (`idempotency_key_in_progress`).
       content:

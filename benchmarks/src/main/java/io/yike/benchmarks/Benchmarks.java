@@ -43,8 +43,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         },
         footer = {
             "",
-            "Exit code 0: all went well; 1: a plan breaks the rules of its task, or a measurement failed;",
-            "2: the command, or a file that was given, is not understood."
+            "Exit code 0: success; 1: a plan breaks the rules of its task, or a measurement failed;",
+            "2: invalid arguments or an invalid input file."
         })
 public final class Benchmarks implements Runnable {
 

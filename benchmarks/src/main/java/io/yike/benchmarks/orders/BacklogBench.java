@@ -52,7 +52,7 @@ public final class BacklogBench implements Callable<Integer> {
         }
         if (seconds < 1 || !sizes.equals(sizes.stream().distinct().sorted().toList()) || sizes.getFirst() < 2) {
             throw new ParameterException(
-                    spec.commandLine(), "OPEN must be 2 or more, and rise; --seconds must be above 0");
+                    spec.commandLine(), "OPEN must be at least 2 and ascending; --seconds must be above 0");
         }
         PrintWriter out = spec.commandLine().getOut();
         Map<String, List<Point>> lines = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ public final class BacklogBench implements Callable<Integer> {
             load.place(Duration.ofSeconds(4L * seconds));
             Backlog backlog = Backlog.begin(platform.addresses());
             out.println(
-                    "| open | orders/s | ms of processor an order | of it order-service | store-service | postgresql |");
+                    "| open | orders/s | CPU ms per order | of which order-service | store-service | postgresql |");
             out.println("|---|---|---|---|---|---|");
             for (int open : sizes) {
                 backlog.growTo(open);
@@ -69,7 +69,7 @@ public final class BacklogBench implements Callable<Integer> {
             }
         }
         if (plot != null) {
-            Plot.of("open orders", "ms of processor for one more order", lines).write(plot);
+            Plot.of("open orders", "CPU ms per additional order", lines).write(plot);
         }
         return Benchmarks.OK;
     }

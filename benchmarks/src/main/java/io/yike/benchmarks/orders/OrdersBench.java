@@ -118,7 +118,7 @@ public final class OrdersBench implements Callable<Integer> {
             print(round, out);
         }
         print(new Round(median(all, Round::yardstick), median(all, Round::accepted), median(all, Round::ended)), out);
-        out.println("the last line: medians; the last two columns: of the yardstick");
+        out.println("the last line: medians; the last two columns: the baseline");
         print("an order that finds no store", busy, orders, out);
     }
 
@@ -152,7 +152,7 @@ public final class OrdersBench implements Callable<Integer> {
 
     private static void print(String of, Map<String, Duration> busy, int orders, PrintWriter out) {
         Duration all = busy.values().stream().reduce(Duration.ZERO, Duration::plus);
-        out.printf(Locale.ROOT, "%s takes %.1f ms of processor:%n", of, millis(all, orders));
+        out.printf(Locale.ROOT, "%s takes %.1f ms of CPU time:%n", of, millis(all, orders));
         busy.entrySet().stream()
                 .sorted(Map.Entry.<String, Duration>comparingByValue().reversed())
                 .forEach(part ->

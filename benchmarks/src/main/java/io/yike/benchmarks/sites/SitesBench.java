@@ -41,7 +41,7 @@ public final class SitesBench implements Callable<Integer> {
             names = "--districts",
             required = true,
             paramLabel = "DIR",
-            description = "Holds " + QUESTIONS + ", questions with their optima, and the districts in mclp/.")
+            description = "Holds " + QUESTIONS + ", instances with their optima, and the districts in mclp/.")
     private Path directory = Path.of("");
 
     @Option(names = "--new", paramLabel = "SEED", description = "Generates new instances from this seed instead.")
@@ -93,7 +93,7 @@ public final class SitesBench implements Callable<Integer> {
         }
         out.printf(
                 "%nbest %d of %d; below the best %.3f %% in the mean, %.3f %% at worst; at most %.3f %% by our own bound;"
-                        + " %.0f ms of processor in the mean, %.0f at most%n",
+                        + " %.0f ms of CPU time on average, %.0f at most%n",
                 below.stream().filter(gap -> gap == 0).count(),
                 below.size(),
                 mean(below),

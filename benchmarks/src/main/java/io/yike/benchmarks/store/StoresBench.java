@@ -92,7 +92,7 @@ public final class StoresBench implements Callable<Integer> {
             right &= compare(new Nation(stores, cities, seed), lines);
         }
         if (plot != null) {
-            Plot.of("stores", "µs of processor for a decision", lines).write(plot);
+            Plot.of("stores", "CPU µs per decision", lines).write(plot);
         }
         return right ? Benchmarks.OK : Benchmarks.FAILED;
     }
@@ -161,7 +161,7 @@ public final class StoresBench implements Callable<Integer> {
             wrong += Objects.equals(expected, finder.first(wanted)) ? 0 : 1;
         }
         out.printf(
-                "%,d orders against a look at every store: %d wrong; %,d find no store%n", orders.size(), wrong, none);
+                "%,d orders against a full scan: %d wrong; %,d find no store%n", orders.size(), wrong, none);
         return wrong == 0;
     }
 
@@ -203,7 +203,7 @@ public final class StoresBench implements Callable<Integer> {
         micros.forEach((name, rounds) -> out.printf(
                 "%-12s %12.1f %,12.0f %9.1f ×%n", name, median(rounds), 1e6 / median(rounds), median(rounds) / own));
         out.printf(
-                "yike, by the clock: half within %.1f µs, 99 of 100 within %.1f µs%n",
+                "yike, wall time: p50 %.1f µs, p99 %.1f µs%n",
                 each[each.length / 2] / 1e3, each[each.length * 99 / 100] / 1e3);
     }
 
