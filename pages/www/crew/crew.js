@@ -1,7 +1,7 @@
 /// The crew's page: the next stop large, the rest in order, with or without a connection.
 import { logIn, logOut } from '../shared/api.js';
 import { deviceCard } from '../shared/device.js';
-import { draw, ghost, html, icon, nothing, show } from '../shared/draw.js';
+import { draw, ghost, html, icon, nothing, setTitle, show } from '../shared/draw.js';
 import { chooseMap, mapSheet } from '../shared/maps.js';
 import { whoIsThis } from '../shared/offline.js';
 import { drop, heldOf, openOutbox, outbox, put } from '../shared/outbox.js';
@@ -101,6 +101,7 @@ async function begin() {
 addEventListener('hashchange', () => { scrollTo(0, 0); draw(); });
 onWake(() => { if (!document.hidden) { stayAwake(); look().catch(() => {}); } });
 stayAwake();
+setTitle(words.title);
 const waits = setTimeout(() => show(ghost), 300);
 begin()
   .catch(failure => show(() => html`<main><p class="note hot" role="alert">${icon('warn')}<span>${reason(failure)}</span><button @click=${() => location.reload()}>${say.again}</button></p></main>`))

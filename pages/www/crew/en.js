@@ -1,6 +1,7 @@
 /// English. The same keys as zh.js.
 /** @type {typeof import('./zh.js').default} */
 export default {
+  title: 'Collection',
   allSent: 'All sent',
   waits: count => `${count} to be sent`,
   refused: 'A step failed',

@@ -1,5 +1,6 @@
 /// 中文。en.js 里的键和这里一样。
 export default {
+  title: '收运',
   allSent: '都已发出',
   waits: (/** @type {number} */ count) => `${count} 步等着发出`,
   refused: '有一步没成功',

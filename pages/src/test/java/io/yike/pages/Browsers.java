@@ -59,7 +59,9 @@ public final class Browsers implements AutoCloseable {
                                 "--no-first-run",
                                 "--disable-background-networking",
                                 "--disable-component-update",
-                                "--disable-sync")));
+                                "--disable-sync",
+                                // Tests behind TLS use a self-signed certificate.
+                                "--ignore-certificate-errors")));
     }
 
     public List<String> complaints() {

@@ -1,0 +1,140 @@
+package io.yike.platform.opening;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import io.yike.local.engine.Folders;
+import io.yike.local.process.Ports;
+import io.yike.pages.Browsers;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/// From the unpacked package to the first order, a backup and a restore, with `bin/yike` and the pages alone.
+/// The commands' output and screenshots are left in `target/opening`.
+class OpenCityIT {
+
+    private final Ports ports = new Ports();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void opensPortoBehindNginx() throws Exception {
+        assumeTrue(TlsProxy.isAvailable(), "SKIPPED: nginx and openssl are not installed");
+        int gateway = ports.take(0);
+        int tls = ports.take(0);
+        Path example = Path.of("../deploy/server/nginx.conf");
+        try (var _ = TlsProxy.start(example, tls, gateway, folder.resolve("nginx"))) {
+            open(District.PORTO, "https://localhost:" + tls, gateway);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "yike.long", matches = "true")
+    void opensAChineseDistrict() throws Exception {
+        int gateway = ports.take(0);
+        open(District.QINGLU, "http://localhost:" + gateway, gateway);
+    }
+
+    private void open(District city, String url, int port) throws Exception {
+        var mail = new GreenMail(new ServerSetup(ports.take(0), "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+        Path outputs = Path.of("target", "opening", city.country()).toAbsolutePath();
+        Folders.delete(outputs);
+        try (var browsers = new Browsers()) {
+            mail.start();
+            var release = UnpackedPackage.in(folder, outputs);
+            assertThat(List.of("README.md", "deploy/server/yike.service", "deploy/server/nginx.conf", "deploy/server/Caddyfile"))
+                    .allSatisfy(file -> assertThat(release.home().resolve(file)).isNotEmptyFile());
+            long begin = System.nanoTime();
+            Path data = folder.resolve("city");
+            release.yike("init", "--data", data, "--name", city.name(), "--country", city.country(),
+                            "--streets", city.extract(folder), "--public-url", url, "--port", port)
+                    .succeeds();
+            edit(data, "\nsmtp:\n", """
+
+                    smtp:
+                      host: 127.0.0.1
+                      port: %d
+                      security: none
+                      from: city@example.org
+                    """.formatted(mail.getSmtp().getPort()));
+            // By default a pickup is booked two hours ahead.
+            edit(data, "\nservices:\n", "\nservices:\n  recycling-service:\n    yike.recycling.pickups.lead: 1m\n");
+
+            var day = new FirstDay(city, url, browsers, mail, outputs);
+            Path backup = folder.resolve("city.backup");
+            try (var serve = release.yike("serve", "--data", data)) {
+                String printed = serve.ready();
+                assertPrintsEnginesAndNoSecret(printed, data);
+                try {
+                    Person operator = day.createOperator(printed.replaceFirst("(?s).*\\s(\\S+invitation\\S+).*", "$1"));
+                    Person clerk = day.openStore(operator);
+                    Person courier = day.hireCourier(operator);
+                    Person resident = day.signUpResident();
+                    day.orderAndPayCash(resident, clerk, courier);
+                    System.out.printf(
+                            "%s: first order delivered %.0f s after yike init%n",
+                            city.name(), (System.nanoTime() - begin) / 1e9);
+                    day.bookKitchen(operator, resident);
+                    day.collectSofa(operator, resident);
+                    day.readInTheCitysLanguage();
+                    release.yike("backup", "--data", data, "--out", backup).succeeds();
+                } finally {
+                    day.closeWindows("first-day-");
+                }
+            }
+            assertRefusals(release, data, port);
+
+            Path restored = folder.resolve("restored");
+            release.yike("restore", backup, "--data", restored).succeeds();
+            try (var serve = release.yike("serve", "--data", restored)) {
+                assertThat(serve.ready()).doesNotContain("invitation");
+                try {
+                    day.findEverythingAgain();
+                } finally {
+                    day.closeWindows("restored-");
+                }
+            }
+            assertThat(browsers.complaints()).isEmpty();
+        } finally {
+            mail.stop();
+        }
+    }
+
+    private static void assertPrintsEnginesAndNoSecret(String printed, Path data) throws IOException {
+        assertThat(printed).contains("PostgreSQL: ", "Redis: ", "AMQP: ").doesNotContain("payment-provider");
+        assertThat(Files.readAllLines(data.resolve("secrets.properties")))
+                .filteredOn(line -> !line.startsWith("#"))
+                .isNotEmpty()
+                .noneMatch(line -> printed.contains(line.substring(line.indexOf('=') + 1)));
+    }
+
+    private static void assertRefusals(UnpackedPackage release, Path data, int port) throws Exception {
+        for (String demo : List.of("up", "chaos", "fuzz")) {
+            assertThat(release.yike(demo, "--data", data).fails()).contains("holds a real city");
+        }
+        try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(release.yike("serve", "--data", data).fails()).contains("server.port");
+        }
+        edit(data, "pickups.lead:", "pickups.laed:");
+        assertThat(release.yike("serve", "--data", data).fails()).contains("yike.recycling.pickups.laed");
+        edit(data, "pickups.laed:", "pickups.lead:");
+        edit(data, "\n  currency: ", "\n  currency: USD # was ");
+        assertThat(release.yike("serve", "--data", data).fails()).contains("currency cannot change");
+    }
+
+    private static void edit(Path data, String text, String replacement) throws IOException {
+        Path settings = data.resolve("yike.yaml");
+        assertThat(settings).content().contains(text);
+        Files.writeString(settings, Files.readString(settings).replace(text, replacement));
+    }
+}
