@@ -945,6 +945,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/BookingServices'}
               example: {rooms: true, tools: true, medicine: false, lockers: false}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}

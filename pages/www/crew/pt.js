@@ -4,6 +4,7 @@ export const isComplete = true;
 
 /** @type {typeof import('./zh.js').default} */
 export default {
+  title: 'Recolhas',
   allSent: 'Tudo enviado',
   waits: count => `${count} por enviar`,
   refused: 'Um passo falhou',

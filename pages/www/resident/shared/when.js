@@ -24,7 +24,7 @@ export function dayWord(day) {
 }
 
 /** The same in the middle of a sentence. @param {string} day */
-const within = day => (day <= daysLater(date(now()), 1) ? dayWord(day).replace(/^T/, 't') : dayWord(day));
+const within = day => (day <= daysLater(date(now()), 1) ? dayWord(day).toLowerCase() : dayWord(day));
 
 /** `9:00`, without a zero before it. @param {string | number} at */
 export const hour = at => clock(at).replace(/^0/, '');
