@@ -82,7 +82,7 @@ export default {
   comesBackToBuyer: sum => `The buyer gets ${sum} back.`,
   isCancelled: 'The order is cancelled',
   alarms: { fire: 'Fire alarm in a bin', tilt: 'A bin has fallen over', door: 'The door of a bin is open' },
-  callFireBrigade: 'Call 119',
+  callFireBrigade: number => `Call ${number}`,
   seePoint: 'Look at the point',
   wantsBack: sum => (sum ? `Wants ${sum} back` : 'Wants all the money back'),
   refundReasons: { goodwill: 'Goodwill', late: 'Late', item_missing: 'Something was missing', item_damaged: 'Something was damaged', wrong_item: 'Wrong item', charged_by_mistake: 'Charged by mistake', other: 'Other' },

@@ -84,7 +84,7 @@ export default {
   comesBackToBuyer: sum => `O cliente é reembolsado em ${sum}.`,
   isCancelled: 'Encomenda cancelada',
   alarms: { fire: 'Alarme de incêndio num contentor', tilt: 'Contentor tombado', door: 'Contentor com a porta aberta' },
-  callFireBrigade: 'Ligar 119',
+  callFireBrigade: number => `Ligar ${number}`,
   seePoint: 'Ver o ecoponto',
   wantsBack: sum => (sum ? `Pede reembolso de ${sum}` : 'Pede reembolso total'),
   refundReasons: { goodwill: 'Cortesia', late: 'Atraso', item_missing: 'Artigo em falta', item_damaged: 'Artigo danificado', wrong_item: 'Artigo errado', charged_by_mistake: 'Cobrança indevida', other: 'Outro' },

@@ -1,9 +1,14 @@
 /// What can be stuck: where each service tells of it, and its deeds.
 import { all, insist, now } from '../shared/api.js';
+import { city } from '../shared/city.js';
 import { link, view } from '../shared/address.js';
 import { fresh, one } from '../shared/fresh.js';
 import { clock, money } from '../shared/words.js';
 import { words } from './words.js';
+
+/** The fire brigade's number where it is not 112, which mobile networks elsewhere forward. @type {Record<string, string>} */
+const FIRE_NUMBERS = { CN: '119', JP: '119', KR: '119', TW: '119', US: '911', CA: '911', MX: '911', BR: '193', AU: '000', NZ: '111', HK: '999', SG: '995' };
+const FIRE = FIRE_NUMBERS[city.country] ?? '112';
 
 /** @typedef {{name: string, icon?: string, href?: string, run?: () => unknown, done?: string}} Deed `run` does it, or asks first */
 /** @typedef {{since?: string, more?: string, where?: string, who?: string, deeds: Deed[]}} Details */
@@ -105,7 +110,7 @@ const ofAlarm = alarm => ({
   details: () => ({
     more: words.things[alarm.material], where: pointName(alarm.pointId),
     deeds: [
-      ...(alarm.kind === 'fire' ? [{ name: words.callFireBrigade, icon: 'call', href: 'tel:119' }] : []),
+      ...(alarm.kind === 'fire' ? [{ name: words.callFireBrigade(FIRE), icon: 'call', href: `tel:${FIRE}` }] : []),
       { name: words.seePoint, icon: 'pin', href: link({ of: `point:${alarm.pointId}` }, {}) },
     ],
   }),

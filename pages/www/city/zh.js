@@ -79,7 +79,7 @@ export default {
   comesBackToBuyer: (/** @type {string} */ sum) => `顾客拿回 ${sum}。`,
   isCancelled: '订单已取消',
   alarms: { fire: '回收箱着火警报', tilt: '回收箱倒了', door: '回收箱门没关' },
-  callFireBrigade: '叫消防 119',
+  callFireBrigade: (/** @type {string} */ number) => `叫消防 ${number}`,
   seePoint: '看这个点',
   wantsBack: (/** @type {string} */ sum) => (sum ? `申请退 ${sum}` : '申请全部退款'),
   refundReasons: { goodwill: '照顾顾客', late: '送晚了', item_missing: '少了东西', item_damaged: '东西坏了', wrong_item: '送错了', charged_by_mistake: '多收了钱', other: '其他' },

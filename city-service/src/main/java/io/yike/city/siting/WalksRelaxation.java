@@ -3,8 +3,7 @@ package io.yike.city.siting;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/// What everybody has to walk at least,
-        whichever sites are open: "every point must have one site" is no longer asked for, but
+/// What everybody has to walk at least, whichever sites are open: "everybody has one site" is no longer asked for, but
 /// rewarded, and the rewards are bettered step by step.
 final class WalksRelaxation {
 
