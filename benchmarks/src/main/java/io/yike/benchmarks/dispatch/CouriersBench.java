@@ -94,8 +94,7 @@ public final class CouriersBench implements Callable<Integer> {
             out.flush();
         }
         if (plot != null) {
-            Plot.of("couriers, and as many orders", "CPU ms per plan", lines)
-                    .write(plot);
+            Plot.of("couriers, and as many orders", "CPU ms per plan", lines).write(plot);
         }
         return Benchmarks.OK;
     }

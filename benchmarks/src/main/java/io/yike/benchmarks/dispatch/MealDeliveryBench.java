@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
 /// `mdrp`: our policy, the one before it, a plain rolling horizon and nearest-first on the same days.
 @Command(
         name = "mdrp",
-        description = "The assignment of couriers on instances of the Meal Delivery Routing Problem, against the previous"
-                + " policy, a plain rolling horizon and nearest courier first.",
+        description =
+                "The assignment of couriers on instances of the Meal Delivery Routing Problem, against the previous"
+                        + " policy, a plain rolling horizon and nearest courier first.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class MealDeliveryBench implements Callable<Integer> {
@@ -35,8 +36,9 @@ public final class MealDeliveryBench implements Callable<Integer> {
     @Parameters(
             paramLabel = "DIRECTORY",
             arity = "0..1",
-            description = "A directory of instances, each a directory with orders.txt, restaurants.txt, couriers.txt and"
-                    + " instance_parameters.txt; or a single instance.")
+            description =
+                    "A directory of instances, each a directory with orders.txt, restaurants.txt, couriers.txt and"
+                            + " instance_parameters.txt; or a single instance.")
     private @Nullable Path directory;
 
     @Option(

@@ -33,7 +33,10 @@ public final class BacklogBench implements Callable<Integer> {
 
     private static final int CLIENTS = 8;
 
-    @Parameters(paramLabel = "OPEN", arity = "0..*", description = "Open orders, ascending (default: 1000 10000 100000).")
+    @Parameters(
+            paramLabel = "OPEN",
+            arity = "0..*",
+            description = "Open orders, ascending (default: 1000 10000 100000).")
     private List<Integer> sizes = new ArrayList<>();
 
     @Option(names = "--seconds", description = "Seconds of load at each size (default: ${DEFAULT-VALUE}).")
@@ -60,8 +63,7 @@ public final class BacklogBench implements Callable<Integer> {
                 Load load = new Load(platform.addresses(), CLIENTS)) {
             load.place(Duration.ofSeconds(4L * seconds));
             Backlog backlog = Backlog.begin(platform.addresses());
-            out.println(
-                    "| open | orders/s | CPU ms per order | of which order-service | store-service | postgresql |");
+            out.println("| open | orders/s | CPU ms per order | of which order-service | store-service | postgresql |");
             out.println("|---|---|---|---|---|---|");
             for (int open : sizes) {
                 backlog.growTo(open);

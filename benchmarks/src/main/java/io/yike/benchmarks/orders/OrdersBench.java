@@ -32,10 +32,9 @@ import picocli.CommandLine.ParameterException;
 /// PostgreSQL does by itself, and how long an order keeps processors busy.
 @Command(
         name = "orders",
-        description =
-                "Orders accepted and ended per second on the whole platform, relative to pgbench running"
-                        + " the statements of one order on the same PostgreSQL; CPU time per order, by process; and"
-                        + " whether anything was lost, duplicated or oversold.",
+        description = "Orders accepted and ended per second on the whole platform, relative to pgbench running"
+                + " the statements of one order on the same PostgreSQL; CPU time per order, by process; and"
+                + " whether anything was lost, duplicated or oversold.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class OrdersBench implements Callable<Integer> {

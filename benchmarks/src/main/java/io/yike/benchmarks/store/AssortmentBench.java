@@ -46,7 +46,10 @@ public final class AssortmentBench implements Callable<Integer> {
     private static final int PAGE = 50;
     private static final int CATEGORIES = 100;
 
-    @Parameters(paramLabel = "ITEMS", defaultValue = "100000", description = "Items in range (default: ${DEFAULT-VALUE}).")
+    @Parameters(
+            paramLabel = "ITEMS",
+            defaultValue = "100000",
+            description = "Items in range (default: ${DEFAULT-VALUE}).")
     private int items;
 
     @Option(names = "--stores", defaultValue = "50", description = "Number of stores (default: ${DEFAULT-VALUE}).")

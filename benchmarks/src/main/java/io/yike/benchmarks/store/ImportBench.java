@@ -28,9 +28,8 @@ import picocli.CommandLine.ParameterException;
 /// service's and one upsert from there, and how much memory it takes meanwhile.
 @Command(
         name = "import",
-        description =
-                "Import of one item file into store-service, then again with new prices, against COPY and one"
-                        + " upsert on the same PostgreSQL; and the service's memory use.",
+        description = "Import of one item file into store-service, then again with new prices, against COPY and one"
+                + " upsert on the same PostgreSQL; and the service's memory use.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class ImportBench implements Callable<Integer> {

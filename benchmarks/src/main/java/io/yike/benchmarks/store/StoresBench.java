@@ -52,8 +52,7 @@ public final class StoresBench implements Callable<Integer> {
     @Parameters(
             paramLabel = "STORES",
             arity = "0..*",
-            description =
-                    "Numbers of stores (default: 60 6000 280000). 1954000 is the reported national total.")
+            description = "Numbers of stores (default: 60 6000 280000). 1954000 is the reported national total.")
     private List<Integer> sizes = new ArrayList<>();
 
     @Option(names = "--seed", description = "Random seed for the stores (default: ${DEFAULT-VALUE}).")
@@ -160,8 +159,7 @@ public final class StoresBench implements Callable<Integer> {
             none += expected == null ? 1 : 0;
             wrong += Objects.equals(expected, finder.first(wanted)) ? 0 : 1;
         }
-        out.printf(
-                "%,d orders against a full scan: %d wrong; %,d find no store%n", orders.size(), wrong, none);
+        out.printf("%,d orders against a full scan: %d wrong; %,d find no store%n", orders.size(), wrong, none);
         return wrong == 0;
     }
 

@@ -136,8 +136,7 @@ class MedicinesController implements MedicinesApi {
                         ResponseEntity.status(HttpStatus.CREATED).body(wire(lot));
                     case Delivery.CodeTaken() ->
                         throw Refusals.conflict("lot_code_taken", "Another lot has this number", "code");
-                    case Delivery.Expired() ->
-                        throw Refusals.rule("lot_expired", "The lot has expired", "expiresOn");
+                    case Delivery.Expired() -> throw Refusals.rule("lot_expired", "The lot has expired", "expiresOn");
                 });
     }
 
@@ -218,8 +217,8 @@ class MedicinesController implements MedicinesApi {
         String code = wanted.getCode();
         return code == null
                 ? Optional.ofNullable(wanted.getResidentId())
-                        .orElseThrow(() -> Refusals.rule(
-                                "resident_required", "The resident must be specified", "residentId"))
+                        .orElseThrow(() ->
+                                Refusals.rule("resident_required", "The resident must be specified", "residentId"))
                 : codes.use(facilityId, code)
                         .orElseThrow(() -> Refusals.rule("code_wrong", "The code is wrong or expired", "code"));
     }

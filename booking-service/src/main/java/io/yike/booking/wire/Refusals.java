@@ -38,8 +38,8 @@ public final class Refusals {
     }
 
     public static ProblemException stale() {
-        return new ProblemException(new Problem(
-                412, "stale", "The resource has changed since it was read", null, List.of(), null));
+        return new ProblemException(
+                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
     }
 
     public static ProblemException notFound() {

@@ -136,8 +136,8 @@ class ProjectsController implements ProjectsApi {
         return switch (step) {
             case Step.Done(Project project) -> ResponseEntity.ok(json(project));
             case Step.NoSuchProject() -> throw Refusals.notFound();
-            case Step.NotThen() -> throw Refusals.notThen(
-                    "step_not_possible", "The project's state does not allow this step");
+            case Step.NotThen() ->
+                throw Refusals.notThen("step_not_possible", "The project's state does not allow this step");
             case Step.NoSuchSpace() -> throw Refusals.rule("space_unknown", "No such vacant space", "spaceId");
         };
     }

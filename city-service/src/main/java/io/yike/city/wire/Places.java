@@ -40,8 +40,8 @@ public final class Places {
             return null;
         }
         if (latitude == null || longitude == null) {
-            throw Refusals.malformed(latitude == null ? "lat" : "lng", "required",
-                    "must be given together with the other coordinate");
+            throw Refusals.malformed(
+                    latitude == null ? "lat" : "lng", "required", "must be given together with the other coordinate");
         }
         return new Coordinate(latitude, longitude);
     }

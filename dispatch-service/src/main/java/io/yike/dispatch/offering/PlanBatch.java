@@ -209,8 +209,8 @@ public class PlanBatch {
             case PICKUP -> new Stop.Pickup(delivery.id(), place, notTooEarly(delivery, ways));
             case DROPOFF ->
                 new Stop.Dropoff(delivery.id(), place, delivery.errand().promiseAt(), goods(delivery));
-            case BRING_BACK -> throw new IllegalStateException(
-                    "A courier who is returning a bag must not be part of a batch");
+            case BRING_BACK ->
+                throw new IllegalStateException("A courier who is returning a bag must not be part of a batch");
         };
     }
 

@@ -20,8 +20,7 @@ public final class Versions {
     }
 
     public static ProblemException stale() {
-        return new ProblemException(
-                new Problem(412,
-                        "precondition_failed", "The resource has changed since it was read", null, List.of(), null));
+        return new ProblemException(new Problem(
+                412, "precondition_failed", "The resource has changed since it was read", null, List.of(), null));
     }
 }

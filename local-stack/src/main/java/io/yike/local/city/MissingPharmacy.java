@@ -368,7 +368,8 @@ public final class MissingPharmacy implements AutoCloseable {
         var seen = look.get();
         while (!isThere.test(seen)) {
             if (clock.instant().isAfter(end) || !patience.wait(LOOK_AGAIN)) {
-                throw new ApiException(what + " did not reach the expected state within " + PATIENCE.toSeconds() + " s");
+                throw new ApiException(
+                        what + " did not reach the expected state within " + PATIENCE.toSeconds() + " s");
             }
             seen = look.get();
         }

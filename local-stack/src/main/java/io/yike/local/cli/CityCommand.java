@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "city",
-        description =
-                "Runs a planning scenario on the running demo city: finds the best site for a new pharmacy.")
+        description = "Runs a planning scenario on the running demo city: finds the best site for a new pharmacy.")
 final class CityCommand implements Callable<Integer> {
 
     private static final String OPERATOR = "operator";
@@ -28,7 +27,10 @@ final class CityCommand implements Callable<Integer> {
     @Mixin
     private DataOption data = new DataOption();
 
-    @Option(names = "--seed", paramLabel = "S", description = "Random seed for the demo city (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "Random seed for the demo city (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     private final Console console = new Console(System.out);

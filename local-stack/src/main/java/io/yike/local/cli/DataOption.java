@@ -8,10 +8,7 @@ import picocli.CommandLine.Option;
 /// Which stack is meant: each has a folder of its own.
 public final class DataOption {
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "The data folder (default: .yike in the checkout).")
+    @Option(names = "--data", paramLabel = "DIR", description = "The data folder (default: .yike in the checkout).")
     private Path folder = checkout().resolve(".yike");
 
     public DataFolder folder() {

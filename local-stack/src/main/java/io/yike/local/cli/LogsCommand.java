@@ -30,7 +30,11 @@ final class LogsCommand implements Callable<Integer> {
     @Mixin
     private DataOption data = new DataOption();
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "service", description = "The part to show, such as order-service (default: all).")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "service",
+            description = "The part to show, such as order-service (default: all).")
     private @Nullable String part;
 
     @Option(names = "-f", description = "Follows the logs until Ctrl-C.")

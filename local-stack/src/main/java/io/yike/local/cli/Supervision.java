@@ -62,7 +62,8 @@ public record Supervision(DataFolder folder, Console console, Runnable stop) {
     }
 
     private int refuse() throws StartFailed {
-        throw new StartFailed("a stack is already running on the data in " + folder.root() + ": stop it, or choose another folder with --data");
+        throw new StartFailed("a stack is already running on the data in " + folder.root()
+                + ": stop it, or choose another folder with --data");
     }
 
     private interface Guard {

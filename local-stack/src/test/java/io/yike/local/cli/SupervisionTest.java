@@ -61,7 +61,8 @@ class SupervisionTest {
 
             assertThat(code).isEqualTo(Yike.FAILED);
             assertThat(done).isEmpty();
-            assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("yike: a stack is already running on the data in " + root);
+            assertThat(out.toString(StandardCharsets.UTF_8))
+                    .startsWith("yike: a stack is already running on the data in " + root);
         }
     }
 

@@ -83,8 +83,8 @@ class PrivacyController implements PrivacyApi {
         var seen = concerning(erasureId);
         var after = callErasureOff.callOff(erasureId, seen.residentId());
         if (after.state() instanceof State.Begun) {
-            throw new ProblemException(Problem.conflict(
-                    "erasure_begun", "The erasure has started and cannot be cancelled"));
+            throw new ProblemException(
+                    Problem.conflict("erasure_begun", "The erasure has started and cannot be cancelled"));
         }
         return ResponseEntity.ok(view(after));
     }

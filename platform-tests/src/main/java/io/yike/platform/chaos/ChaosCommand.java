@@ -35,7 +35,10 @@ public final class ChaosCommand implements AddedCommand {
     @Option(names = "--minutes", paramLabel = "N", required = true, description = "Minutes of fault injection.")
     private double minutes;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Random seed for the city and faults (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "Random seed for the city and faults (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Option(

@@ -14,7 +14,10 @@ enum Moment {
 
     /// The broker has its event, and its outbox as well: AMQP 0-9-1's `basic.ack` to a publisher, a method frame of 13
     /// bytes, class 60, method 80.
-    CONFIRMED("after publishing an event and before the outbox recorded it", Direction.TO_CLIENT, "\0\0\0\015\0\074\0\120"),
+    CONFIRMED(
+            "after publishing an event and before the outbox recorded it",
+            Direction.TO_CLIENT,
+            "\0\0\0\015\0\074\0\120"),
 
     /// It has taken in an event, and the broker will bring it again: the same frame from a consumer.
     ACKNOWLEDGED("after consuming an event and before acknowledging it", Direction.TO_SERVER, "\0\0\0\015\0\074\0\120"),

@@ -100,7 +100,11 @@ final class Saboteur {
     /// Whether orders were taken while the broker or Redis was away.
     synchronized Invariant ordersGoOn() {
         return new Invariant(
-                1, Harm.STUCK, "Orders are accepted while the broker or Redis is unavailable", absences.get(), stoodStill);
+                1,
+                Harm.STUCK,
+                "Orders are accepted while the broker or Redis is unavailable",
+                absences.get(),
+                stoodStill);
     }
 
     private void strikeAt(Instant due, Planned planned) {
@@ -209,8 +213,8 @@ final class Saboteur {
             absences.incrementAndGet();
             if (scribe.confirmed() == confirmedBefore) {
                 synchronized (this) {
-                    stoodStill.add(
-                            "while " + engine + " was unavailable for " + lasting.toSeconds() + " s no order was accepted");
+                    stoodStill.add("while " + engine + " was unavailable for " + lasting.toSeconds()
+                            + " s no order was accepted");
                 }
             }
         }

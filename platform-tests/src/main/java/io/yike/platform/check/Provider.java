@@ -81,7 +81,8 @@ final class Provider {
                         "The provider holds no money of an order that has ended",
                         authorisations.size(),
                         held),
-                new Invariant(1, Harm.CONTRADICTED, "The provider's captures match the ledger", payments.size(), taken));
+                new Invariant(
+                        1, Harm.CONTRADICTED, "The provider's captures match the ledger", payments.size(), taken));
     }
 
     private List<JsonNode> authorisations() throws IOException {

@@ -57,8 +57,7 @@ public final class StockTaking {
                         + " left, and there are " + now.getValue().there());
             }
         }
-        return new Invariant(
-                2, Harm.OVERSOLD, "Stock equals the initial stock minus sales", looked, violations);
+        return new Invariant(2, Harm.OVERSOLD, "Stock equals the initial stock minus sales", looked, violations);
     }
 
     private static Map<String, Pieces> read(Database stores) throws SQLException {

@@ -41,13 +41,13 @@ public final class FuzzCommand implements AddedCommand {
     @Option(names = "--requests", paramLabel = "N", description = "Number of requests (default: ${DEFAULT-VALUE}).")
     private int requests = 3_000;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "Time limit in seconds (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", paramLabel = "N", description = "Time limit in seconds (default: ${DEFAULT-VALUE}).")
     private int seconds = 90;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Random seed for the city and requests (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "Random seed for the city and requests (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Spec

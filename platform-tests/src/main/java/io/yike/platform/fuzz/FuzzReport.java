@@ -54,7 +54,8 @@ public record FuzzReport(
                 .formatted(sent, operations, took.toMillis() / 1000.0, seed, cutShort ? "; time limit reached" : ""));
         lines.add("responses by status: " + answers);
         lines.add("%s 5xx other than a documented 503: %d".formatted(crashes.isEmpty() ? "✓" : "✗", crashes.size()));
-        lines.add("%s responses that violate the contract: %d".formatted(breaches.isEmpty() ? "✓" : "✗", breaches.size()));
+        lines.add("%s responses that violate the contract: %d"
+                .formatted(breaches.isEmpty() ? "✓" : "✗", breaches.size()));
         kinds(crashes, lines);
         kinds(breaches, lines);
         return lines;

@@ -188,9 +188,11 @@ class StackCheckTest {
                         insert into dispensing values ('%3$s', '%2$s', '%2$s', 1, now(), '2026-11-24', 'keeper');
                         insert into dispensed values ('%3$s', '%1$s', 1);""".formatted(
                                 ORDER, STORE, EVENT)),
-                Arguments.of("A lot's stock equals the quantity received minus the quantity issued", "booking-service", """
-                        insert into lot values ('%s', '%s', 'L-1', '2026-11-24', 10, 9, null, null);""".formatted(
-                                ORDER, STORE)),
+                Arguments.of(
+                        "A lot's stock equals the quantity received minus the quantity issued",
+                        "booking-service",
+                        """
+                        insert into lot values ('%s', '%s', 'L-1', '2026-11-24', 10, 9, null, null);""".formatted(ORDER, STORE)),
                 Arguments.of(
                         "Every unit that is handed out has a booking",
                         "booking-service",
@@ -201,10 +203,10 @@ class StackCheckTest {
                         "No entry of a waiting list is skipped",
                         "booking-service",
                         waiting(STORE, "waiting", "null") + waiting(ORDER, "offered", "'" + EVENT + "'")),
-                Arguments.of("Every journal of the credit ledger sums to zero", "recycling-service", """
+                Arguments.of(
+                        "Every journal of the credit ledger sums to zero", "recycling-service", """
                         insert into ledger_entry values ('%1$s', 1, 'house', 'material', 500, 'CNY'),
-                                                        ('%1$s', 2, 'house', 'other', -499, 'CNY');""".formatted(
-                                EVENT)),
+                                                        ('%1$s', 2, 'house', 'other', -499, 'CNY');""".formatted(EVENT)),
                 Arguments.of(
                         "A resident's credit balance equals the sum of its entries and is never negative",
                         "recycling-service",
@@ -233,12 +235,10 @@ class StackCheckTest {
                         "The waste in a holder's custody equals the weight received minus the weight handed over",
                         "recycling-service",
                         "insert into custody_stock values ('crew', '%s', 'paper', 5);".formatted(EVENT)),
-                Arguments.of(
-                        "A resident's reserved credit is held for open orders",
-                        "recycling-service",
-                        """
+                Arguments.of("A resident's reserved credit is held for open orders", "recycling-service", """
                         insert into order_credit (order_id, resident_id, currency, held, state, held_at)
-                        values ('%1$s', '%1$s', 'CNY', 5, 'held', now());""".formatted(EVENT)),
+                        values ('%1$s', '%1$s', 'CNY', 5, 'held', now());""".formatted(
+                                EVENT)),
                 Arguments.of("Every event of store-service is published", "store-service", """
                         insert into outbox_event (id, partition, type, subject, sequence, occurred_at, data)
                         values ('%s', 1, 'store.offer_made.v1', '%s', 1, now(), '{}');""".formatted(EVENT, ORDER)),
@@ -276,8 +276,7 @@ class StackCheckTest {
         databases.plant("store-service", store(STORE) + routing("completed"));
         databases.plant("dispatch-service", delivery("picked_up", PLATFORM));
 
-        assertThat(broken())
-                .containsExactly("An accepted delivery order has a delivery, and their final states match");
+        assertThat(broken()).containsExactly("An accepted delivery order has a delivery, and their final states match");
     }
 
     @Test

@@ -94,7 +94,8 @@ class FuzzRunTest {
         answer = new Answer(201, "application/json", "{}", false);
 
         assertThat(run(400).breaches())
-                .anySatisfy(breach -> assertThat(breach.fault()).contains("accepted a request that violates the contract"));
+                .anySatisfy(
+                        breach -> assertThat(breach.fault()).contains("accepted a request that violates the contract"));
     }
 
     @Test

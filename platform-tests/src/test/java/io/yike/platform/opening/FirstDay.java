@@ -118,7 +118,8 @@ final class FirstDay {
         keeper.follow("Things").press("Add a room").fill("Name", "Kitchen").press("Add");
         keeper.fill("Per hour", city.typed("4.50")).press("Save").sees("Saved");
 
-        Page page = resident.open("/resident/").follow("Borrow").follow("Kitchen").page();
+        Page page =
+                resident.open("/resident/").follow("Borrow").follow("Kitchen").page();
         // The day after tomorrow is free at any hour of today.
         page.locator(".pick:has(input[name=day])").nth(2).click();
         page.locator(".times .pick").first().click();

@@ -52,12 +52,28 @@ class OpenCityIT {
         try (var browsers = new Browsers()) {
             mail.start();
             var release = UnpackedPackage.in(folder, outputs);
-            assertThat(List.of("README.md", "deploy/server/yike.service", "deploy/server/nginx.conf", "deploy/server/Caddyfile"))
+            assertThat(List.of(
+                            "README.md",
+                            "deploy/server/yike.service",
+                            "deploy/server/nginx.conf",
+                            "deploy/server/Caddyfile"))
                     .allSatisfy(file -> assertThat(release.home().resolve(file)).isNotEmptyFile());
             long begin = System.nanoTime();
             Path data = folder.resolve("city");
-            release.yike("init", "--data", data, "--name", city.name(), "--country", city.country(),
-                            "--streets", city.extract(folder), "--public-url", url, "--port", port)
+            release.yike(
+                            "init",
+                            "--data",
+                            data,
+                            "--name",
+                            city.name(),
+                            "--country",
+                            city.country(),
+                            "--streets",
+                            city.extract(folder),
+                            "--public-url",
+                            url,
+                            "--port",
+                            port)
                     .succeeds();
             edit(data, "\nsmtp:\n", """
 

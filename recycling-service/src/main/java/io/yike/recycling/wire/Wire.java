@@ -75,7 +75,8 @@ public final class Wire {
     public static Opening opening(String field, String opens, String closes) {
         int opensMinute = WireValues.minute(opens);
         if (opensMinute == Opening.MINUTES_PER_DAY) {
-            throw new ProblemException(Problem.malformed(field, "malformed", "An opening period cannot start at 24:00"));
+            throw new ProblemException(
+                    Problem.malformed(field, "malformed", "An opening period cannot start at 24:00"));
         }
         int closesMinute = WireValues.minute(closes);
         return new Opening(opensMinute, closesMinute == 0 ? Opening.MINUTES_PER_DAY : closesMinute);
@@ -121,7 +122,8 @@ public final class Wire {
     }
 
     public static ProblemException stale() {
-        return new ProblemException(new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
+        return new ProblemException(
+                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
     }
 
     /// 422: a rule forbids what stands in this field.

@@ -249,8 +249,9 @@ public class Routings {
             case "declined" -> PassedOver.DECLINED;
             case "expired" -> PassedOver.OFFER_EXPIRED;
             case "withdrawn" -> PassedOver.WITHDRAWN;
-            default -> throw new IllegalStateException(
-                    "An offer that is " + offerState + " gives no reason to skip its store");
+            default ->
+                throw new IllegalStateException(
+                        "An offer that is " + offerState + " gives no reason to skip its store");
         };
     }
 

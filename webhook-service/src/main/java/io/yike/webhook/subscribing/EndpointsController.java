@@ -275,7 +275,8 @@ class EndpointsController implements EndpointsApi {
     }
 
     private static ProblemException stale() {
-        return new ProblemException(new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
+        return new ProblemException(
+                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
     }
 
     private static ProblemException tooManyEndpoints() {

@@ -136,10 +136,10 @@ class FacilitiesController implements FacilitiesApi {
             case Creation.Created(var resource) -> resource;
             case Creation.Denied(var why) ->
                 throw switch (why) {
-                    case PARENT_UNKNOWN -> Refusals.rule(
-                            "parent_unknown", "The parent room does not exist in this facility", "parentId");
-                    case PARENT_NOT_A_ROOM -> Refusals.rule(
-                            "parent_not_a_room", "Only rooms can have parts", "parentId");
+                    case PARENT_UNKNOWN ->
+                        Refusals.rule("parent_unknown", "The parent room does not exist in this facility", "parentId");
+                    case PARENT_NOT_A_ROOM ->
+                        Refusals.rule("parent_not_a_room", "Only rooms can have parts", "parentId");
                     case PARENT_HAS_BOOKINGS ->
                         Refusals.conflict("parent_has_bookings", "The room has upcoming bookings", "parentId");
                 };

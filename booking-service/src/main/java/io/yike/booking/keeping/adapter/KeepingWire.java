@@ -258,8 +258,8 @@ final class KeepingWire {
             spans.add(Span.find(
                             WireValues.instant(field + ".start", window.getStart()),
                             WireValues.instant(field + ".end", window.getEnd()))
-                    .orElseThrow(() -> Refusals.rule(
-                            "blackout_invalid", "The blackout ends before it starts", field + ".end")));
+                    .orElseThrow(() ->
+                            Refusals.rule("blackout_invalid", "The blackout ends before it starts", field + ".end")));
         }
         return new Profile(
                 name,

@@ -82,10 +82,10 @@ class AccessController implements AccessApi {
         // Read first: a mandate that ends in between kills this code.
         Optional<AccessCodes.AccessCode> read = readAccessCode.read(bookingId);
         if (!sight.isOwn(arranged)) {
-            throw new ProblemException(Problem.conflict(
-                    "mandate_required", "The caller has no mandate from the resident")
-                    .withDetail(
-                            "Request one with POST /v1/mandates and confirm it with the code sent to the resident"));
+            throw new ProblemException(
+                    Problem.conflict("mandate_required", "The caller has no mandate from the resident")
+                            .withDetail(
+                                    "Request one with POST /v1/mandates and confirm it with the code sent to the resident"));
         }
         AccessCodes.AccessCode code =
                 read.orElseThrow(() -> Refusals.conflict("no_access_code", "The booking has no valid access code"));
@@ -146,12 +146,16 @@ class AccessController implements AccessApi {
                         booking.id(), WireValues.time(booking.span().end())));
             case Remote.NoCode() -> throw Refusals.conflict("no_access_code", "The booking has no valid access code");
             case Remote.NoLock() -> throw Refusals.conflict("no_lock", "No lock is configured");
-            case Remote.LockRefuses() -> throw Refusals.conflict(
-                    "lock_refuses", "The provider refused to open the lock");
+            case Remote.LockRefuses() ->
+                throw Refusals.conflict("lock_refuses", "The provider refused to open the lock");
             case Remote.Unreachable() ->
                 throw new ProblemException(new Problem(
-                        503, "lock_unreachable", "The lock provider is unavailable; use the access code", null,
-                                List.of(), RETRY));
+                        503,
+                        "lock_unreachable",
+                        "The lock provider is unavailable; use the access code",
+                        null,
+                        List.of(),
+                        RETRY));
         };
     }
 

@@ -48,8 +48,8 @@ final class BookingProblems {
             case BookingRefusal.Unfair(var why) -> refused(why);
             case PaymentRefusal why ->
                 switch (why) {
-                    case PAYMENT_REQUIRED -> Refusals.rule(
-                            "payment_required", "The booking requires a payment", "payment");
+                    case PAYMENT_REQUIRED ->
+                        Refusals.rule("payment_required", "The booking requires a payment", "payment");
                     case PAYMENT_METHOD_NOT_OFFERED ->
                         Refusals.rule(
                                 "payment_method_not_offered", "The payment method is not available", "payment.method");
@@ -111,16 +111,15 @@ final class BookingProblems {
         return switch (why) {
             case RESOURCE_UNKNOWN ->
                 Refusals.rule("resource_unknown", "The resource does not exist here", field + "resourceId");
-            case RESOURCE_TWICE -> Refusals.rule(
-                    "resource_twice", "The resource is listed twice", field + "resourceId");
-            case RESOURCE_RETIRED ->
-                Refusals.rule("resource_retired", "The resource is retired", field + "resourceId");
-            case QUANTITY_TOO_LARGE -> Refusals.rule(
-                    "quantity_too_large", "The quantity exceeds what is available", field + "quantity");
-            case TOO_MANY_PEOPLE -> Refusals.rule(
-                    "too_many_people", "The number of people exceeds the capacity", "people");
-            case GROUP_REQUIRED -> Refusals.rule(
-                    "group_required", "The resource is restricted to certain groups", field + "resourceId");
+            case RESOURCE_TWICE ->
+                Refusals.rule("resource_twice", "The resource is listed twice", field + "resourceId");
+            case RESOURCE_RETIRED -> Refusals.rule("resource_retired", "The resource is retired", field + "resourceId");
+            case QUANTITY_TOO_LARGE ->
+                Refusals.rule("quantity_too_large", "The quantity exceeds what is available", field + "quantity");
+            case TOO_MANY_PEOPLE ->
+                Refusals.rule("too_many_people", "The number of people exceeds the capacity", "people");
+            case GROUP_REQUIRED ->
+                Refusals.rule("group_required", "The resource is restricted to certain groups", field + "resourceId");
         };
     }
 
@@ -161,8 +160,7 @@ final class BookingProblems {
         List<FieldProblem> fields = new ArrayList<>();
         fields.add(new FieldProblem("start", "taken", null));
         next.forEach(span -> fields.add(new FieldProblem("start", "next_free", span.start() + "/" + span.end())));
-        return new ProblemException(
-                Problem.conflict(
-                        "taken", "The resource is already booked at that time", fields.toArray(FieldProblem[]::new)));
+        return new ProblemException(Problem.conflict(
+                "taken", "The resource is already booked at that time", fields.toArray(FieldProblem[]::new)));
     }
 }

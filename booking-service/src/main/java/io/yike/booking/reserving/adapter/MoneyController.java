@@ -86,8 +86,8 @@ class MoneyController implements MoneyApi {
     private static ProblemException refused(DepositRefusal why) {
         return switch (why) {
             case BOOKING_NOT_OVER -> Refusals.conflict("booking_not_over", "The booking is not over");
-            case DEPOSIT_NOT_HELD -> Refusals.conflict(
-                    "deposit_not_held", "The deposit does not exist or is already settled");
+            case DEPOSIT_NOT_HELD ->
+                Refusals.conflict("deposit_not_held", "The deposit does not exist or is already settled");
             case KEEP_TOO_LARGE -> Refusals.rule("keep_too_large", "The amount exceeds the deposit", "keep");
             case DAMAGE_UNKNOWN ->
                 Refusals.rule("damage_unknown", "A damage report of this booking is required", "damageId");
@@ -111,8 +111,8 @@ class MoneyController implements MoneyApi {
                                 Objects.requireNonNullElse(report.getPhotoIds(), List.of()),
                                 currentCaller.get().subject())
                         .map(damage -> ResponseEntity.status(HttpStatus.CREATED).body(wire(damage)))
-                        .orElseThrow(() -> Refusals.rule(
-                                "unit_unknown", "The unit is not part of this booking", "unitId")));
+                        .orElseThrow(
+                                () -> Refusals.rule("unit_unknown", "The unit is not part of this booking", "unitId")));
     }
 
     @Override

@@ -64,11 +64,12 @@ class WaitingController implements WaitingApi {
         return idempotency.once("joinWaitingList", idempotencyKey, wanted, WaitingJson.class, () -> {
             Resource resource = resources
                     .find(wanted.getResourceId())
-                    .orElseThrow(() -> Refusals.rule(
-                            "resource_unknown", "The resource does not exist here", "resourceId"));
+                    .orElseThrow(
+                            () -> Refusals.rule("resource_unknown", "The resource does not exist here", "resourceId"));
             Span span = Span.find(
                             WireValues.instant("start", wanted.getStart()), WireValues.instant("end", wanted.getEnd()))
-                    .orElseThrow(() -> Refusals.rule("end_before_start", "The time range ends before it starts", "end"));
+                    .orElseThrow(
+                            () -> Refusals.rule("end_before_start", "The time range ends before it starts", "end"));
             return switch (waitInLine.join(
                     facilities.find(resource.facilityId()).orElseThrow(),
                     resource,

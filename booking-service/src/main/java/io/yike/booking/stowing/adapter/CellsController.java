@@ -169,8 +169,8 @@ class CellsController implements CellsApi {
                 CellOpeningJson.class,
                 () -> switch (openCell.byCode(facilityId, cellId, opening.getCode())) {
                     case Answer.Open(var hold, var use) -> ResponseEntity.ok(opening(hold, use));
-                    case Answer.Wrong() -> throw Refusals.rule(
-                            "code_wrong", "The code is not currently valid here", "code");
+                    case Answer.Wrong() ->
+                        throw Refusals.rule("code_wrong", "The code is not currently valid here", "code");
                 });
     }
 
@@ -306,8 +306,8 @@ class CellsController implements CellsApi {
             case Remote.Open(var opened) -> ResponseEntity.ok(opening(opened, use));
             case Remote.NoCode() -> throw noCode();
             case Remote.NoLock() -> throw Refusals.conflict("no_lock", "No lock is configured");
-            case Remote.LockRefuses() -> throw Refusals.conflict(
-                    "lock_refuses", "The provider refused to open the lock");
+            case Remote.LockRefuses() ->
+                throw Refusals.conflict("lock_refuses", "The provider refused to open the lock");
             case Remote.Unreachable() ->
                 throw new ProblemException(new Problem(
                         503,
@@ -334,8 +334,8 @@ class CellsController implements CellsApi {
                 .orElseThrow(Refusals::notFound)) {
             case CellDecision.Changed(var hold, var _) -> ResponseEntity.ok(wire(hold));
             case CellDecision.Ignored(var hold) -> ResponseEntity.ok(wire(hold));
-            case CellDecision.Denied() -> throw Refusals.conflict(
-                    "cell_not_held", "The cell is not awaiting a deposit");
+            case CellDecision.Denied() ->
+                throw Refusals.conflict("cell_not_held", "The cell is not awaiting a deposit");
         };
     }
 
@@ -344,8 +344,8 @@ class CellsController implements CellsApi {
         sight.own(holdId);
         return switch (changeCellHold.addCollector(holdId, residentId)) {
             case DONE -> ResponseEntity.ok(wire(holds.find(holdId).orElseThrow(Refusals::notFound)));
-            case TOO_MANY -> throw Refusals.conflict(
-                    "too_many_collectors", "At most ten collectors are allowed", "residentId");
+            case TOO_MANY ->
+                throw Refusals.conflict("too_many_collectors", "At most ten collectors are allowed", "residentId");
             case ENDED -> throw Refusals.conflict("cell_hold_ended", "The hold has ended");
         };
     }

@@ -25,8 +25,7 @@ final class Refusals {
                     case NOT_SEEN_AT_DOOR ->
                         Problem.conflict(code, "No reported position is at the door; an operator will decide");
                     case HAPPENED_AT_INVALID -> rule(code, "The reported time is not valid", "happenedAt");
-                    case PHOTO_OR_CALL_REQUIRED ->
-                        rule(code, "A photo or a call from the door is required", "photoId");
+                    case PHOTO_OR_CALL_REQUIRED -> rule(code, "A photo or a call from the door is required", "photoId");
                     case WRONG_CODE -> rule(code, "The code is wrong", codeField);
                     case CELL_NOT_OPENED -> rule(code, "The cell was not opened", "proof");
                     case CODE_REQUIRED -> rule(code, "The code is missing", codeField);

@@ -33,8 +33,7 @@ class ObjectStoreConfiguration {
     void warnOfKeptPhotos(ApplicationReadyEvent ready) {
         if (ready.getApplicationContext().getBean(ObjectStore.class) instanceof S3ObjectStore bucket
                 && bucket.keepsDeleted().orElse(false)) {
-            log.warn(
-                    "The photo bucket is versioned: deleted photos remain unless a rule expires old versions");
+            log.warn("The photo bucket is versioned: deleted photos remain unless a rule expires old versions");
         }
     }
 

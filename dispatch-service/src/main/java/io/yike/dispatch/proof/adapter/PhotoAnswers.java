@@ -66,8 +66,7 @@ class PhotoAnswers {
             case UploadAnswer.NotAPhoto _ -> throw refused("not_a_photo", "Neither JPEG nor PNG nor WebP");
             case UploadAnswer.Broken _ -> throw refused("photo_broken", "The image is truncated or corrupt");
             case UploadAnswer.TooMany _ ->
-                throw new ProblemException(
-                        Problem.unprocessable("too_many_photos", "The photo limit is reached"));
+                throw new ProblemException(Problem.unprocessable("too_many_photos", "The photo limit is reached"));
             case UploadAnswer.NotUnderWay _ -> throw notUnderWay();
         };
     }

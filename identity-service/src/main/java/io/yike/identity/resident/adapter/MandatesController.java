@@ -71,8 +71,8 @@ class MandatesController implements MandatesApi {
         String holder = holder(caller, wanted.getHolder());
         Contact contact = WireContacts.find(wanted.getContact());
         if (contact != null && wanted.getResidentId() != null) {
-            throw new ProblemException(Problem.malformed(
-                    "contact", "not_allowed", "must not be combined with residentId"));
+            throw new ProblemException(
+                    Problem.malformed("contact", "not_allowed", "must not be combined with residentId"));
         }
         return idempotency.once(
                 "createMandate",
@@ -164,8 +164,9 @@ class MandatesController implements MandatesApi {
                 .toList();
         if (holders.size() != 1) {
             throw new ProblemException(Problem.unprocessable(
-                    "holder_unknown", "The holder must be one of the caller's identities", new FieldProblem(
-                            "holder", "unknown", null)));
+                    "holder_unknown",
+                    "The holder must be one of the caller's identities",
+                    new FieldProblem("holder", "unknown", null)));
         }
         return holders.getFirst();
     }

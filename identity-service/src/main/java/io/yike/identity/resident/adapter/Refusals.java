@@ -16,7 +16,9 @@ final class Refusals {
 
     static Problem codeEnded() {
         return Problem.unprocessable(
-                "code_ended", "The verification code is no longer valid. Request a new one", new FieldProblem("code", "ended", null));
+                "code_ended",
+                "The verification code is no longer valid. Request a new one",
+                new FieldProblem("code", "ended", null));
     }
 
     static Problem codeRequired() {
@@ -34,6 +36,12 @@ final class Refusals {
     }
 
     static Problem tooManyCodes() {
-        return new Problem(429, "rate_limited", "Too many verification codes were requested", null, List.of(), Duration.ofHours(1));
+        return new Problem(
+                429,
+                "rate_limited",
+                "Too many verification codes were requested",
+                null,
+                List.of(),
+                Duration.ofHours(1));
     }
 }

@@ -76,7 +76,8 @@ class SignUpController implements SignUpApi {
             case SigningUp.SignedUp(UUID userId, UUID residentId) ->
                 ResponseEntity.status(HttpStatus.CREATED).body(new SignUpJson(userId, residentId));
             case SigningUp.ContactKnown() ->
-                throw new ProblemException(Problem.conflict("contact_known", "An account already exists for this contact"));
+                throw new ProblemException(
+                        Problem.conflict("contact_known", "An account already exists for this contact"));
             case SigningUp.CodeRefused(boolean isOver) ->
                 throw new ProblemException(isOver ? Refusals.codeEnded() : Refusals.codeWrong());
         };

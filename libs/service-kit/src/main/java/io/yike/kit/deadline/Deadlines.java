@@ -93,8 +93,7 @@ public final class Deadlines {
 
     private static void requireTransaction(String kind) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException(
-                    "Setting or clearing a deadline requires an active transaction: " + kind);
+            throw new IllegalStateException("Setting or clearing a deadline requires an active transaction: " + kind);
         }
     }
 }

@@ -53,8 +53,7 @@ public final class Outbox {
     ///     change
     public void append(OutgoingEvent event) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException(
-                    "Appending an event requires an active transaction: " + event.type());
+            throw new IllegalStateException("Appending an event requires an active transaction: " + event.type());
         }
         var now = clock.instant();
         var told = jdbc.sql("""

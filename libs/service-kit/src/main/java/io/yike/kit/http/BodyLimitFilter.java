@@ -64,8 +64,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     }
 
     private static Problem typeUnknown() {
-        return new Problem(
-                415, "unsupported_media_type", "The media type is not supported", null, List.of(), null);
+        return new Problem(415, "unsupported_media_type", "The media type is not supported", null, List.of(), null);
     }
 
     private static Problem tooLarge() {

@@ -287,7 +287,8 @@ class OrderController implements OrdersApi {
     private static ProblemException termsChanged(CancelQuote quote) {
         Problem problem = Problem.conflict(
                 "terms_changed",
-                        "The amount exceeds the agreed maximum", new FieldProblem("feeAtMost", "terms_changed", null));
+                "The amount exceeds the agreed maximum",
+                new FieldProblem("feeAtMost", "terms_changed", null));
         return new ProblemException(
                 quote instanceof CancelQuote.Possible terms
                         ? problem.withDetail("The fee is " + terms.fee().amount() + " "
@@ -320,8 +321,7 @@ class OrderController implements OrdersApi {
                     case RecordLocker.Choosing.Chosen _ ->
                         ResponseEntity.ok(views.view(orders.find(orderId).orElseThrow(), Sight.EVERYTHING));
                     case RecordLocker.Choosing.NotAsked _ ->
-                        throw new ProblemException(
-                                Problem.conflict("locker_not_asked", "No locker choice is pending"));
+                        throw new ProblemException(Problem.conflict("locker_not_asked", "No locker choice is pending"));
                     case RecordLocker.Choosing.NotOffered _ ->
                         throw Wire.refused(
                                 "locker_not_offered", "The locker is not one of the alternatives", "facilityId");

@@ -101,8 +101,9 @@ final class OrderForms {
     /// 409: the buyer agreed to less.
     static ProblemException tooMuch(Money total) {
         return new ProblemException(Problem.conflict(
-                        "terms_changed", "The amount exceeds the agreed maximum", new FieldProblem(
-                                "totalAtMost", "terms_changed", null))
+                        "terms_changed",
+                        "The amount exceeds the agreed maximum",
+                        new FieldProblem("totalAtMost", "terms_changed", null))
                 .withDetail("The total is " + total.amount() + " " + total.currency() + " in minor units"));
     }
 

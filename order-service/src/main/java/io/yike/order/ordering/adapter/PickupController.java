@@ -118,12 +118,11 @@ class PickupController implements PickupApi {
                 ResponseEntity.ok(views.view(collected, OrderAccess.of(collected, caller)));
             case CollectOrder.Collecting.Forbidden(OrderRefusal refusal) -> throw Decisions.problem(refusal);
             case CollectOrder.Collecting.Locked _ ->
-                throw new ProblemException(Problem.conflict("code_locked", "The pickup code is locked after five wrong attempts"));
+                throw new ProblemException(
+                        Problem.conflict("code_locked", "The pickup code is locked after five wrong attempts"));
             case CollectOrder.Collecting.WrongCode(int triesLeft) ->
                 throw new ProblemException(Problem.unprocessable(
-                                "wrong_code",
-                                "The pickup code is wrong",
-                                new FieldProblem("code", "wrong_code", null))
+                                "wrong_code", "The pickup code is wrong", new FieldProblem("code", "wrong_code", null))
                         .withDetail(triesLeft + " tries left"));
         };
     }

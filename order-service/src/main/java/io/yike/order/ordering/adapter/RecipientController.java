@@ -87,8 +87,8 @@ class RecipientController implements RecipientsApi {
             case Correcting.Corrected(Orders.HandOver now) -> handOver(now);
             case Correcting.Forbidden(OrderRefusal refusal) -> throw Decisions.problem(refusal);
             case Correcting.Stale _ ->
-                throw new ProblemException(new Problem(412,
-                        "stale", "The resource has changed since it was read", null, List.of(), null));
+                throw new ProblemException(
+                        new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
         };
     }
 

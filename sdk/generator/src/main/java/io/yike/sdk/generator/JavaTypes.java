@@ -115,13 +115,14 @@ final class JavaTypes {
             return text.append("}\n").toString();
         }
         text.append("\n    @JsonCreator\n    public ").append(name).append(" {}\n");
-        text.append("\n    /** Creates an instance with the required fields. */\n    public %s%s {\n        this(%s);\n    }\n"
-                .formatted(
-                        name,
-                        parameters(needed).replaceAll("@JsonProperty\\([^)]*\\) ", ""),
-                        components.stream()
-                                .map(component -> component.required() ? component.name() : "null")
-                                .collect(Collectors.joining(", "))));
+        text.append(
+                "\n    /** Creates an instance with the required fields. */\n    public %s%s {\n        this(%s);\n    }\n"
+                        .formatted(
+                                name,
+                                parameters(needed).replaceAll("@JsonProperty\\([^)]*\\) ", ""),
+                                components.stream()
+                                        .map(component -> component.required() ? component.name() : "null")
+                                        .collect(Collectors.joining(", "))));
         String all = components.stream().map(Component::name).collect(Collectors.joining(", "));
         components.stream()
                 .filter(component -> !component.required())

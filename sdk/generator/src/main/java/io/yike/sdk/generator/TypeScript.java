@@ -126,8 +126,7 @@ final class TypeScript {
             });
             text.append("}\n");
         });
-        return text.append(
-                        "\n/** All API operations, in groups. */\nexport interface Operations {\n")
+        return text.append("\n/** All API operations, in groups. */\nexport interface Operations {\n")
                 .append(String.join("", members))
                 .append("}\n")
                 .toString();

@@ -216,8 +216,7 @@ class ImportsController {
     }
 
     private static ProblemException keyReused() {
-        return new ProblemException(
-                Problem.unprocessable(
-                        "idempotency_key_reused", "The Idempotency-Key was used with a different request"));
+        return new ProblemException(Problem.unprocessable(
+                "idempotency_key_reused", "The Idempotency-Key was used with a different request"));
     }
 }
