@@ -17,6 +17,7 @@ import io.yike.city.rules.Rules.Tier;
 import io.yike.city.walking.CityMap.Pace;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
+import io.yike.city.rules.Rules.Words;
 import io.yike.contracts.city.api.CirclesApi;
 import io.yike.contracts.city.model.CircleCategoryJson;
 import io.yike.contracts.city.model.CircleEditJson;
@@ -79,7 +80,7 @@ class CirclesController implements CirclesApi {
         currentCaller.get().require(Role.OPERATOR);
         return ResponseEntity.ok(json(gradeCircles.draw(new Circle(
                 circleId,
-                new WireValues(edit.getName().getZh(), edit.getName().getEn()),
+                new Words(edit.getName().getZh(), edit.getName().getEn()),
                 Places.coordinate(edit.getPoint()),
                 edit.getMinutes()))));
     }
@@ -94,9 +95,9 @@ class CirclesController implements CirclesApi {
     }
 
     private static String row(Present present, Rules rules) {
-        WireValues name = rules.find(present.category())
+        Words name = rules.find(present.category())
                 .map(Rules.Category::name)
-                .orElse(new WireValues(present.category(), present.category()));
+                .orElse(new Words(present.category(), present.category()));
         return "%s,%s,%s,%s,%d\r\n"
                 .formatted(
                         present.category(),

@@ -12,6 +12,11 @@ record Installation(Path root) {
 
     static final String LIBRARIES = "libraries";
 
+    /// Parts run in folders of their own, where a relative path would mean something else.
+    Installation {
+        root = root.toAbsolutePath().normalize();
+    }
+
     private boolean isPacked() {
         return Files.isDirectory(root.resolve(SERVICES));
     }
