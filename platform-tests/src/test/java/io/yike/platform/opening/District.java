@@ -34,8 +34,11 @@ record District(
             41.144,
             -8.612,
             "912 345 67",
-            "Código de barras;Descrição;Preço;Stock\r\n5601234567892;Pão de água;1,20;40\r\n"
-                    + "5601234567885;Café moído;3,49;12\r\n",
+            """
+            Código de barras;Descrição;Preço;Stock\r
+            5601234567892;Pão de água;1,20;40\r
+            5601234567885;Café moído;3,49;12\r
+            """,
             Charset.forName("windows-1252"),
             "Pão de água");
 

@@ -135,9 +135,11 @@ class OpenCityIT {
     }
 
     private static void assertRefusals(UnpackedPackage release, Path data, int port) throws Exception {
-        for (String demo : List.of("up", "chaos", "fuzz")) {
+        for (String demo : List.of("up", "fuzz")) {
             assertThat(release.yike(demo, "--data", data).fails()).contains("holds a real city");
         }
+        assertThat(release.yike("chaos", "--minutes", 1, "--data", data).fails())
+                .contains("holds a real city");
         try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThat(release.yike("serve", "--data", data).fails()).contains("server.port");
         }
