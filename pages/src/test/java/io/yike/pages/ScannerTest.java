@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ScannerTest extends PageTest {
 
     /// A key each millisecond, however busy this machine is.
-    private static final String SCAN = """
+    static final String SCAN = """
             code => { const began = performance.now();
               for (const [number, key] of [...code, 'Enter'].entries()) {
                 const place = document.activeElement;

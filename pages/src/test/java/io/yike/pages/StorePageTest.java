@@ -239,8 +239,7 @@ class StorePageTest extends PageTest {
     void findsWhatTheScannerReads() {
         Page page = store("#/stock");
         assertThat(page.locator(".stock li").first()).isVisible();
-        page.keyboard().type("eggs-10");
-        page.keyboard().press("Enter");
+        page.evaluate(ScannerTest.SCAN, "eggs-10");
 
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("鸡蛋 10 枚");
         page.getByLabel("店里有几件").fill("24");
@@ -260,8 +259,7 @@ class StorePageTest extends PageTest {
         });
         Page page = store("#/stock");
         assertThat(page.locator(".stock li").first()).isVisible();
-        page.keyboard().type("36000291452");
-        page.keyboard().press("Enter");
+        page.evaluate(ScannerTest.SCAN, "36000291452");
 
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("鸡蛋 10 枚");
     }

@@ -25,7 +25,7 @@ public record InstalledEngines(Optional<Path> postgres, Optional<Path> redis) {
     public static InstalledEngines find() {
         // Only the embedded major version: PostgreSQL cannot open the data folder of another.
         Optional<Path> postgres = Stream.concat(
-                        Executables.find("postgres").stream(),
+                        Executables.findAll("postgres"),
                         Stream.of("/usr/lib/postgresql/%d", "/usr/pgsql-%d")
                                 .map(folder -> Path.of(folder.formatted(PostgresServer.VERSION), "bin", "postgres")))
                 .filter(program -> Files.isExecutable(program.resolveSibling("initdb")))
@@ -33,7 +33,7 @@ public record InstalledEngines(Optional<Path> postgres, Optional<Path> redis) {
                 .map(program -> program.resolveSibling("..").normalize())
                 .findFirst();
         Optional<Path> redis = Stream.of("redis-server", "valkey-server")
-                .flatMap(name -> Executables.find(name).stream())
+                .flatMap(Executables::findAll)
                 .filter(program -> version(program) >= REDIS_6_2)
                 .findFirst();
         return new InstalledEngines(postgres, redis);

@@ -14,11 +14,15 @@ public final class Executables {
 
     /// Looks where the shell looks, and in the folders of system programs, which are not on every user's path.
     public static Optional<Path> find(String name) {
+        return findAll(name).findFirst();
+    }
+
+    /// Every program of that name, in the same order.
+    public static Stream<Path> findAll(String name) {
         var path = Optional.ofNullable(System.getenv("PATH")).orElse("");
         return Stream.concat(Arrays.stream(path.split(File.pathSeparator)), Stream.of("/usr/sbin", "/sbin", "/usr/bin"))
                 .filter(folder -> !folder.isBlank())
                 .map(folder -> Path.of(folder, name))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));
     }
 }

@@ -27,7 +27,6 @@ public record DataFolder(Path root) {
             "services",
             "programs",
             "training",
-            "cache",
             "restoring",
             "restore.unfinished",
             "folder.properties",

@@ -57,7 +57,7 @@ class AccountsScriptTest {
     @CsvSource({
         "'', '', YIKE_AMQP_PASSWORD is not set",
         "tooshort, '', YIKE_AMQP_PASSWORD is not set",
-        "aaaaaaaaaaaaaaaaaaaaaaaa, '', YIKE_AMQP_PASSWORD repeats",
+        "aaaaaaaaaaaaaaaaaaaaaaaa, '', YIKE_AMQP_PASSWORD has too few distinct",
         "my-Password-0123456789abc, '', YIKE_AMQP_PASSWORD is a default",
         "7d3e91b6f0a2c85b41e9d6f3, tooshort, YIKE_AMQP_BRIDGE_PASSWORD is not set",
         "7d3e91b6f0a2c85b41e9d6f3, 7d3e91b6f0a2c85b41e9d6f3, YIKE_AMQP_BRIDGE_PASSWORD is the services'",
