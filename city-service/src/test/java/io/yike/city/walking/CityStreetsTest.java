@@ -37,7 +37,7 @@ class CityStreetsTest {
             assertThat(streets.get().ground().isEstimate()).isTrue();
             clock.advance(Duration.ofSeconds(6));
         }
-        assertThat(output.getAll()).containsOnlyOnce("holds no streets that can be read");
+        assertThat(output.getAll()).containsOnlyOnce("contains no readable streets");
 
         Files.writeString(file, ONE_STREET);
         assertThat(streets.get().ground().isEstimate()).isFalse();

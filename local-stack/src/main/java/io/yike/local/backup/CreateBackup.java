@@ -38,6 +38,9 @@ public record CreateBackup(Path checkout, Map<String, String> environment, Activ
         settings.flatMap(Settings::streets)
                 .filter(streets -> !CityFiles.includes(data, streets))
                 .ifPresent(streets -> activity.note("warning: " + streets + " is outside map/ and is not backed up"));
+        if (environment.containsKey("YIKE_OBJECTS_DIR")) {
+            activity.note("warning: photos in YIKE_OBJECTS_DIR are not backed up; copy that folder yourself");
+        }
         try (var backup = new BackupWriter(target, activity)) {
             var files = new CityFiles(data);
             var written = new TreeMap<String, Manifest.Database>();

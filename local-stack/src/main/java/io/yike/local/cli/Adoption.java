@@ -5,17 +5,23 @@ import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Databases;
 import io.yike.local.stack.FolderKind;
 import io.yike.local.stack.Narrator;
+import io.yike.local.stack.Secrets;
 import io.yike.local.stack.StartFailed;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.json.JsonMapper;
 
-/// Inspects the data of `yike up` before `yike init --adopt` turns it into a real city.
+/// Prepares the data of `yike up` when `yike init --adopt` turns it into a real city.
 final class Adoption {
 
     private Adoption() {}
@@ -41,6 +47,56 @@ final class Adoption {
                     "the data in " + data.root() + " has amounts in " + found + "; a city has one currency");
         }
         return found.stream().findAny();
+    }
+
+    /// Revokes what the demo printed or served: its clients and logins, the operator client's secret, and the
+    /// key of its sandbox provider. Repeating this is harmless.
+    ///
+    /// @return how many clients and logins were disabled
+    static int revokeDemoCredentials(DataFolder data, Narrator narrator) throws IOException, StartFailed {
+        int disabled;
+        try (var databases = Databases.open(DataOption.checkout(), data, Map.of(), narrator)) {
+            disabled = disable(Objects.requireNonNull(databases.byService().get("identity-service")), demoIds(data));
+        } catch (SQLException e) {
+            throw new StartFailed("cannot disable the demo's logins in " + data.root() + ": " + e.getMessage());
+        }
+        data.secrets().remove("operator", "payment-provider");
+        return disabled;
+    }
+
+    /// The ids of the demo's clients, and the names of its logins.
+    private static List<String> demoIds(DataFolder data) throws IOException {
+        var ids = new ArrayList<String>();
+        Path city = data.of("demo").resolve("city.json");
+        if (Files.exists(city)) {
+            JsonMapper.shared()
+                    .readTree(city)
+                    .path("clients")
+                    .forEach(client -> ids.add(client.path("id").asString("")));
+        }
+        Secrets.in(data.of("demo").resolve("platform.properties"))
+                .find("clientId")
+                .ifPresent(ids::add);
+        return ids;
+    }
+
+    /// identity-service is not running, and must not accept these credentials even once when it starts.
+    private static int disable(DatabaseAddress identity, List<String> ids) throws SQLException {
+        if (ids.isEmpty()) {
+            return 0;
+        }
+        int disabled = 0;
+        try (var connection = DriverManager.getConnection(identity.jdbcUrl(), identity.user(), identity.password())) {
+            for (String sql : List.of(
+                    "UPDATE client SET disabled = true, version = version + 1 WHERE id = ANY (?)",
+                    "UPDATE user_account SET disabled = true, version = version + 1 WHERE username = ANY (?)")) {
+                try (var statement = connection.prepareStatement(sql)) {
+                    statement.setArray(1, connection.createArrayOf("text", ids.toArray()));
+                    disabled += statement.executeUpdate();
+                }
+            }
+        }
+        return disabled;
     }
 
     /// Quotes do not count: earlier releases requested one in CNY at every start.

@@ -101,6 +101,12 @@ final class InitCommand implements Callable<Integer> {
             throw new StartFailed(
                     "--currency is %s, but the amounts in %s are in %s".formatted(money, folder.root(), stored.get()));
         }
+        if (adopt) {
+            int disabled = Adoption.revokeDemoCredentials(folder, new Console(System.out));
+            out.printf(
+                    "Disabled %d clients and logins of the demo, and replaced the operator client's secret.%n",
+                    disabled);
+        }
         write(folder, extract, money);
         if (stored.isPresent()) {
             FolderKind.CITY.record(folder, stored.get());
@@ -220,8 +226,9 @@ final class InitCommand implements Callable<Integer> {
             out.println("Yike has no typical prices for " + money + ": review the section tariffs in the settings.");
         }
         if (FolderKind.hasDemoCity(folder)) {
-            out.println("The demo's stores, couriers and logins are still in this data. Retire them on the operator's"
-                    + " page before residents use the city.");
+            out.println(
+                    "The demo's stores and couriers are still in this data. Close them on the operator's page before"
+                            + " residents use the city.");
         }
         out.println("Next:");
         out.println("  1. To let residents sign up, fill in the section smtp in the settings.");

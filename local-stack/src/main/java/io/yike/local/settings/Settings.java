@@ -84,6 +84,13 @@ public final class Settings {
         return find(Setting.STREETS).map(folder::resolve);
     }
 
+    /// Checked at a start only: a backup or a restore must not fail for a map outside the data folder.
+    public void requireReadableStreets() {
+        streets().filter(file -> !Files.isReadable(file)).ifPresent(file -> {
+            throw new InvalidSettings(FILE + ": map.streets names " + file + ", which cannot be read");
+        });
+    }
+
     /// Each setting that has a value, under the name of its environment variable.
     public Map<String, String> variables() {
         var variables = new LinkedHashMap<String, String>();
@@ -166,9 +173,6 @@ public final class Settings {
                 != find(Setting.ROUTING_URL).isEmpty()) {
             problems.add(FILE + ": routing.url and a routing.engine other than built-in must be set together");
         }
-        streets()
-                .filter(file -> !Files.isReadable(file))
-                .ifPresent(file -> problems.add(FILE + ": map.streets names " + file + ", which cannot be read"));
         try {
             int digits = city().currencyDigits();
             amounts.forEach((amount, text) -> {

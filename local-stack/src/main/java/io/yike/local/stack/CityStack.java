@@ -54,6 +54,7 @@ public final class CityStack {
     /// @throws StartFailed if a part is not healthy; what runs by then goes on until [#stop()]
     /// @throws InvalidSettings before anything is started
     public GatewayClient start(Layout layout) throws IOException, StartFailed {
+        settings.requireReadableStreets();
         var services = new EnumMap<Service, List<URI>>(Service.class);
         URI gateway = ServicePrograms.exactly(settings.port(), Setting.PORT.key(), ports);
         services.put(Service.GATEWAY, List.of(gateway));

@@ -54,6 +54,7 @@ record DemoVariables(PaymentProviderPart payments, DataFolder data, Map<String, 
                     toProvider.apply(URI.create(payments.address())).toString());
             variables.put("YIKE_PAYMENT_PROVIDER_KEY", payments.key());
         }
+        variables.put("YIKE_CURRENCY", LocalStack.currency(environment));
         variables.replaceAll(environment::getOrDefault);
         for (String name : new String[] {"YIKE_OTLP_ENDPOINT", "YIKE_ISSUER_URI", "YIKE_OBJECTS_DIR"}) {
             if (environment.containsKey(name)) {

@@ -9,6 +9,7 @@ import io.yike.local.settings.Setting;
 import io.yike.local.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.Map;
@@ -20,6 +21,9 @@ import java.util.Optional;
 /// @param prefix of the names of databases and roles
 /// @param description for the operator
 record Postgres(PostgresServer server, Optional<PostgresEngine> engine, String prefix, String description) {
+
+    /// Without it, removing `postgresql.url` would silently open an empty city.
+    private static final String EXTERNAL_MARKER = "postgresql.external";
 
     private static final int POOL = 10;
     private static final String INVALID_PASSWORD = "28P01";
@@ -37,7 +41,12 @@ record Postgres(PostgresServer server, Optional<PostgresEngine> engine, String p
     static Postgres of(Settings settings, Binaries binaries, DataFolder data, Secrets secrets, Ports ports)
             throws IOException, StartFailed {
         Optional<String> url = settings.find(Setting.POSTGRESQL);
+        Path marker = data.of(EXTERNAL_MARKER);
         if (url.isEmpty()) {
+            if (Files.exists(marker)) {
+                throw new StartFailed("postgresql.url is not set, but this city's data is on the server at "
+                        + Files.readString(marker) + ". Set it again, or delete " + marker + " to use a local one.");
+            }
             return local(binaries, data, secrets, ports.take(5432), 1);
         }
         if (Files.exists(data.of("postgresql"))) {
@@ -50,6 +59,7 @@ record Postgres(PostgresServer server, Optional<PostgresEngine> engine, String p
         } catch (SQLException e) {
             throw new StartFailed("postgresql.url: cannot use the server at " + server + ": " + e.getMessage());
         }
+        Files.writeString(marker, server.toString());
         return new Postgres(
                 server, Optional.empty(), settings.get(Setting.POSTGRESQL_PREFIX), server + ", from postgresql.url");
     }

@@ -57,6 +57,12 @@ public final class Secrets {
         return Optional.ofNullable(kept.getProperty(name)).filter(secret -> !secret.isBlank());
     }
 
+    /// Deletes secrets. One that is needed later is generated again.
+    public synchronized void remove(String... names) {
+        Stream.of(names).forEach(kept::remove);
+        save();
+    }
+
     /// Generates each secret of a real city that is still missing.
     public void generateAll() {
         Stream.concat(

@@ -120,7 +120,21 @@ class InitCommandTest {
                     var statement = connection.createStatement()) {
                 statement.execute("CREATE TABLE orders AS SELECT 'EUR'::char(3) AS currency");
             }
+            var identity = Objects.requireNonNull(databases.byService().get("identity-service"));
+            try (var connection =
+                            DriverManager.getConnection(identity.jdbcUrl(), identity.user(), identity.password());
+                    var statement = connection.createStatement()) {
+                statement.execute(Files.readString(
+                        Path.of("../identity-service/src/main/resources/db/migration/V001__identity.sql")));
+                statement.execute("""
+                        INSERT INTO subject (id, kind, page_id, roles_from, created_at)
+                        SELECT id, 'client', gen_random_uuid(), 'memberships', now() FROM unnest('{demo,own}'::text[]) id;
+                        INSERT INTO client (id, name, secret_hash) SELECT id, id, 'hash' FROM subject""");
+            }
         }
+        Files.createDirectories(earlier.of("demo"));
+        Files.writeString(earlier.of("demo").resolve("platform.properties"), "clientId=demo");
+        String printed = earlier.secrets().get("operator");
         String secret = earlier.secrets().get("order-database");
 
         assertThat(FolderKind.of(earlier)).isEqualTo(FolderKind.UNKNOWN);
@@ -132,6 +146,8 @@ class InitCommandTest {
         assertThat(init("--adopt", "--name", "Porto", "--country", "PT")).isZero();
 
         assertThat(FolderKind.of(earlier)).isEqualTo(FolderKind.CITY);
+        assertThat(output.toString()).contains("Disabled 1 clients");
+        assertThat(earlier.secrets().get("operator")).isNotEqualTo(printed);
         assertThat(FolderKind.currency(earlier)).contains("EUR");
         assertThat(earlier.secrets().get("order-database")).isEqualTo(secret);
     }

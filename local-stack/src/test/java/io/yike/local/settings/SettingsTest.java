@@ -58,7 +58,7 @@ class SettingsTest {
                 "smtp: [|invalid YAML"
             })
     void namesTheKeyOfABadSetting(String line, String message) {
-        assertThatThrownBy(() -> read(OSLO + line))
+        assertThatThrownBy(() -> read(OSLO + line).requireReadableStreets())
                 .isInstanceOf(InvalidSettings.class)
                 .hasMessageContaining(message);
     }

@@ -45,6 +45,10 @@ class PostgresTest {
                 assertThatThrownBy(() -> Databases.open(Path.of(".."), city("braga", url), Map.of(), console))
                         .hasMessageContaining("postgresql.prefix");
             }
+            Path settings = porto.of(Settings.FILE);
+            Files.writeString(settings, Files.readString(settings).replaceFirst("postgresql:.*", ""));
+            assertThatThrownBy(() -> Databases.open(Path.of(".."), porto, Map.of(), console))
+                    .hasMessageContaining("postgresql.url is not set");
             assertThat(porto.of("postgresql")).doesNotExist();
         }
     }
