@@ -59,7 +59,9 @@ function view() {
   const [first, ...others] = orders.filter(order => !isOver(order)).reverse();
   const isAgain = again && !again.isRefused;
   const isOffered = { borrow: canBorrow(), away: canRecycle(), buy: true, help: true, codes: true };
-  const four = html`<nav class="four" aria-label=${words.whatToDo}>${(me.isAgent ? FOR_AGENTS : FOUR).filter(([name]) => isOffered[name]).map(([name, path, picture]) => html`<a href=${path}>${icon(picture)}<span>${words[name]}</span></a>`)}</nav>
+  // All tiles appear at once: a late one would move another from under the finger.
+  const isKnown = isOffered.borrow !== undefined && isOffered.away !== undefined;
+  const four = html`<nav class="four" aria-label=${words.whatToDo}>${(me.isAgent ? FOR_AGENTS : FOUR).filter(([name]) => isKnown && isOffered[name]).map(([name, path, picture]) => html`<a href=${path}>${icon(picture)}<span>${words[name]}</span></a>`)}</nav>
     ${isOffered.borrow === false && isOffered.away === false ? html`<p class="soft soon">${words.moreToCome}</p>` : nothing}
     <p class="tongue">${languageSwitch()}</p>`;
   return {
