@@ -21,7 +21,7 @@ class BenchmarksTest {
                         "Usage: yike bench",
                         "ranking",
                         "assortment",
-                        "nearest-able-store",
+                        "nearest eligible store",
                         "mdrp",
                         "couriers",
                         "routes",
