@@ -126,7 +126,9 @@ class OrderMessages {
                         : new Window(placed.window().start(), placed.window().end()),
                 placed.placedAt(),
                 placed.quotedStoreId(),
-                placed.onlyStoreId());
+                placed.onlyStoreId(),
+                placed.roundId(),
+                placed.programmeId());
     }
 
     private static RoutedOrder.Line line(OrderedLine line) {

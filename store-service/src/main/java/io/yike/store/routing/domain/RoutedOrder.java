@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param window null for as soon as possible
 /// @param quotedStoreId the store whose prices the buyer was quoted; null if not known
 /// @param onlyStoreId the only candidate of a routed order; null if any store may fulfil it
+/// @param roundId the group-buying round of the order; null for none
+/// @param programmeId the programme under which the order was placed; null for none
 public record RoutedOrder(
         UUID id,
         Fulfilment fulfilment,
@@ -31,7 +33,9 @@ public record RoutedOrder(
         @Nullable Window window,
         Instant placedAt,
         @Nullable UUID quotedStoreId,
-        @Nullable UUID onlyStoreId) {
+        @Nullable UUID onlyStoreId,
+        @Nullable UUID roundId,
+        @Nullable UUID programmeId) {
 
     public RoutedOrder {
         lines = List.copyOf(lines);

@@ -67,6 +67,9 @@ public final class FieldVisibility {
         known(EnumSet.of(WHOLE, BUYER), "travelBasis roadMetres straightLineSeconds");
         // The store that the buyer named.
         known(EnumSet.of(WHOLE, BUYER), "onlyStoreId");
+        // A store sees its own round, but never the reason for a discount.
+        known(EnumSet.of(WHOLE, BUYER, STORE), "roundId");
+        known(EnumSet.of(WHOLE, BUYER), "programmeId");
         // What the seller pays for the delivery, and what the courier earns.
         known(EnumSet.of(WHOLE, BUYER), "deliveryTariff");
         known(EnumSet.of(CARRIER), "courierPay");
