@@ -69,6 +69,11 @@ channels:
     messages:
       OrderReturned: {$ref: '#/components/messages/OrderReturned'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  RoundClosed:
+    address: round.closed.v1
+    messages:
+      RoundClosed: {$ref: '#/components/messages/RoundClosed'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   OrderRefunded:
     address: order.refunded.v1
     messages:
@@ -576,6 +581,11 @@ operations:
     description: order-service publishes `order.returned.v1`.
     channel: {$ref: '#/channels/OrderReturned'}
     tags: [{name: order-service}]
+  orderSendsRoundClosed:
+    action: send
+    description: order-service publishes `round.closed.v1`.
+    channel: {$ref: '#/channels/RoundClosed'}
+    tags: [{name: order-service}]
   orderSendsOrderRefunded:
     action: send
     description: order-service publishes `order.refunded.v1`.
@@ -758,6 +768,12 @@ operations:
     action: receive
     description: store-service consumes `order.authorised.v1`.
     channel: {$ref: '#/channels/OrderAuthorised'}
+    tags: [{name: store-service}]
+    bindings: {$ref: '#/components/operationBindings/store'}
+  storeReceivesRoundClosed:
+    action: receive
+    description: store-service accepts the orders of a round that goes ahead.
+    channel: {$ref: '#/channels/RoundClosed'}
     tags: [{name: store-service}]
     bindings: {$ref: '#/components/operationBindings/store'}
   storeReceivesOrderCompleted:
@@ -951,6 +967,12 @@ operations:
     action: receive
     description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/OrderReturned'}
+    tags: [{name: webhook-service}]
+    bindings: {$ref: '#/components/operationBindings/webhook'}
+  webhookReceivesRoundClosed:
+    action: receive
+    description: webhook-service delivers the event to the parties it concerns.
+    channel: {$ref: '#/channels/RoundClosed'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesOrderRefunded:
@@ -2021,6 +2043,19 @@ components:
               properties:
                 type: {const: order.returned.v1}
                 data: {$ref: './events/order.returned.v1.schema.json'}
+    RoundClosed:
+      name: round.closed.v1
+      title: A round was closed
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: round.closed.v1}
+                data: {$ref: './events/round.closed.v1.schema.json'}
     OrderRefunded:
       name: order.refunded.v1
       title: The order was refunded

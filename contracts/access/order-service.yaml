@@ -48,6 +48,22 @@ order-service:
     own: {store: is the rated store, chain: one of its stores may}
   removeRatingText:
     any: {operator: moderates public text}
+  openRound:
+    own: {store: is the store, chain: one of its stores may}
+    any: {operator: organises emergency supply with a store}
+  listRounds:
+    public: neighbours see a round before they log in, and it names no buyer
+  getRound:
+    public: its link is shared with people who have no account, and it names no buyer
+  callRoundOff:
+    own: {store: is the round's store, chain: one of its stores may}
+    any: {operator: acts for a store that cannot supply}
+  getRoundSheet:
+    own: {store: is the round's store, chain: one of its stores may}
+    any: {operator: oversees all orders}
+  exportRoundSheet:
+    own: {store: is the round's store, chain: one of its stores may}
+    any: {operator: oversees all orders}
   getInvoiceRequest:
     own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter or accepted by it, agent: has a mandate from the resident, chain: one of its stores may}
     any: {operator: oversees all orders}

@@ -96,6 +96,9 @@ store-service:
   markReady:
     own: {store: accepted the offer, chain: the offer went to a store of the chain}
     any: {operator: acts for a store whose POS is down}
+  markRoundReady:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: acts for a store whose POS is down}
   listReturnedBags:
     own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: acts for a store whose POS is down}

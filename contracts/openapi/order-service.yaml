@@ -31,6 +31,8 @@ tags:
     description: Refunds granted by an operator or by a rule.
   - name: Ratings
     description: Buyers' ratings of completed orders, and the stores' replies.
+  - name: Rounds
+    description: Group buying. A store collects orders for one time window, and supplies them only if there are enough.
   - name: Invoices
     description: The details that a store needs to issue an invoice.
   - name: Settlements
@@ -116,7 +118,7 @@ paths:
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
-        '409': {$ref: '#/components/responses/IdempotencyConflict'}
+        '409': {$ref: '#/components/responses/QuotingConflict'}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422': {$ref: '#/components/responses/BasketRefused'}
@@ -842,6 +844,197 @@ paths:
       responses:
         '204':
           description: The text is removed.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds:
+    post:
+      tags: [Rounds]
+      operationId: openRound
+      summary: Open a round
+      description: >-
+        Allowed for the store, its chain and operators. Buyers join by placing an order with `roundId`. Such an order holds its stock and its payment, and
+        stays `placed` until the round closes. With enough orders the round goes ahead, and the store accepts them automatically. Otherwise every order is
+        cancelled free of charge with the reason `round_too_small`. A round cannot be edited.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewRound'}
+            example:
+              storeId: 0199b3a0-0000-7000-8000-00000000000a
+              title: Navel oranges from the orchard
+              skus: ['6901234567892']
+              closesAt: '2026-11-23T12:00:00Z'
+              window: {start: '2026-11-24T09:00:00Z', end: '2026-11-24T11:00:00Z'}
+              fewestOrders: 20
+              mostOrders: 100
+              place: East gate of Plane Tree Estate
+      responses:
+        '201':
+          description: The round is open.
+          headers:
+            Location: {description: The URL of the round., schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Round'}
+              examples:
+                open: {$ref: '#/components/examples/OpenRound'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/IdempotencyConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `store_unknown`: not the caller's store, or not confirmed. `round_limits_not_possible`: `mostOrders` is below `fewestOrders`.
+            `round_closes_in_the_past`. `round_closes_too_late`: it closes less than two hours before its window. `item_not_carried`: the store does not sell
+            the item online. `round_not_serviceable`: the store could not take an order for this window and point, for example outside its opening hours;
+            `detail` gives the reason. `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`, `idempotency_key_reused`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              examples:
+                round_closes_too_late:
+                  value: {type: 'urn:yike:problem:round_closes_too_late', title: A round must close at least two hours before its window, status: 422, code: round_closes_too_late, fields: [{field: closesAt, code: round_closes_too_late}]}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [Rounds]
+      operationId: listRounds
+      summary: List rounds, newest first
+      description: Needs no token. Without `storeId`, it lists only rounds that are open.
+      security: []
+      parameters:
+        - name: lat
+          in: query
+          description: 'Latitude, in degrees. With `lng`, only rounds whose `point` is within about 2 km. Default: anywhere.'
+          schema: {type: number, format: double, minimum: -90, maximum: 90}
+          example: 31.2311
+        - name: lng
+          in: query
+          description: Longitude of the same point, in degrees.
+          schema: {type: number, format: double, minimum: -180, maximum: 180}
+          example: 121.4752
+        - name: datum
+          in: query
+          description: 'Geodetic datum of `lat` and `lng`. Default: `wgs84`.'
+          schema: {type: string, maxLength: 5, pattern: '^(wgs84|gcj02|bd09)$'}
+        - name: storeId
+          in: query
+          description: 'Only the rounds of this store, in every state. Default: all stores.'
+          schema: {type: string, format: uuid}
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page of rounds.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RoundPage'}
+              example: {items: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds/{roundId}:
+    parameters:
+      - {$ref: '#/components/parameters/RoundId'}
+    get:
+      tags: [Rounds]
+      operationId: getRound
+      summary: Read a round
+      description: Needs no token. It counts the orders and names no buyer.
+      security: []
+      responses:
+        '200':
+          description: The round.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Round'}
+              examples:
+                open: {$ref: '#/components/examples/OpenRound'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds/{roundId}/call-off:
+    parameters:
+      - {$ref: '#/components/parameters/RoundId'}
+    post:
+      tags: [Rounds]
+      operationId: callRoundOff
+      summary: Cancel a round
+      description: >-
+        Allowed for the store, its chain and operators, also after the round went ahead. Shortly after the response, every order that has not ended is
+        cancelled free of charge, with the reason `round_called_off` and the fault `store`. The request is idempotent.
+      responses:
+        '200':
+          description: The round, now `called_off`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Round'}
+              examples:
+                open: {$ref: '#/components/examples/OpenRound'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: "`round_over`: the round's window has ended."
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:round_over', title: The window of the round has ended, status: 409, code: round_over}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds/{roundId}/sheet:
+    parameters:
+      - {$ref: '#/components/parameters/RoundId'}
+    get:
+      tags: [Rounds]
+      operationId: getRoundSheet
+      summary: Read the packing sheet of a round
+      description: >-
+        Allowed for the store, its chain and operators. The sheet is computed from the orders at each request. It leaves out orders that are `cancelled` or
+        `unfulfilled`, or whose payment is pending.
+      responses:
+        '200':
+          description: The totals by item, and the bags.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RoundSheet'}
+              example:
+                roundId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38
+                totals: [{sku: '6901234567892', name: Navel oranges 2.5 kg, quantity: 2}]
+                bags: [{orderId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b03, number: 1, state: accepted, fulfilment: pickup, lines: [{sku: '6901234567892', name: Navel oranges 2.5 kg, quantity: 2}]}]
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds/{roundId}/sheet-export:
+    parameters:
+      - {$ref: '#/components/parameters/RoundId'}
+    get:
+      tags: [Rounds]
+      operationId: exportRoundSheet
+      summary: Export the packing sheet of a round as CSV
+      description: >-
+        Has a row for each total of `getRoundSheet`, and then one for each line of each bag. The column `row` is `total` or `bag`. `due` is in major units,
+        on the first row of a bag. The encoding is UTF-8 with a byte order mark.
+      responses:
+        '200':
+          description: The CSV file.
+          content:
+            text/csv:
+              schema: {type: string}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -2322,6 +2515,13 @@ components:
       description: The id of the rating.
       schema: {type: string, format: uuid}
       example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b0c
+    RoundId:
+      name: roundId
+      in: path
+      required: true
+      description: The id of the round.
+      schema: {type: string, format: uuid}
+      example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38
     PayeeStoreId:
       name: storeId
       in: path
@@ -2389,10 +2589,22 @@ components:
           examples:
             idempotency_key_in_progress:
               value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress, fields: [{field: Idempotency-Key, code: in_progress}]}
+    QuotingConflict:
+      description: >-
+        `round_full`: the round has `mostOrders` orders. `round_closed`: the round takes no more orders. `idempotency_key_in_progress`: a request with this
+        key is still in progress.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          examples:
+            round_full:
+              value: {type: 'urn:yike:problem:round_full', title: The round is full, status: 409, code: round_full, fields: [{field: roundId, code: round_full}]}
+            idempotency_key_in_progress:
+              value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress, fields: [{field: Idempotency-Key, code: in_progress}]}
     PlacingConflict:
       description: >-
         `terms_changed`: the total exceeds `totalAtMost`; `detail` gives the total. `idempotency_key_in_progress`: a request with this key is still in
-        progress.
+        progress. `round_full`: the round has `mostOrders` orders. `round_closed`: the round takes no more orders.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2414,6 +2626,7 @@ components:
         The basket violates a rule: `duplicate_sku`, `price_required`, `platform_only`, `discount_too_large`, `currency_mismatch`, `amount_too_large`,
         `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`, `window_not_possible`, `window_in_the_past`,
         `window_too_far_ahead`, `window_too_short`, `window_too_long`, `platform_unknown`, `store_unknown`, `resident_unknown`, `resident_required`; or
+        `round_unknown`, `round_mismatch`, `item_not_in_round`; or
         `idempotency_key_reused`.
       content:
         application/problem+json:
@@ -2436,7 +2649,8 @@ components:
         `store_not_payable_online`: that store has no confirmed merchant id, `payment_token_required`, `payment_token_not_possible`. Appliance take-back: `take_back_not_possible`,
         `take_back_line_unknown`, `take_back_more_than_new`, `take_back_new_one_too_cheap`. Quote: `quote_unknown`, `quote_expired`, `quote_not_serviceable`,
         `quote_for_another_basket`, `quote_used`. Test orders: `sandbox_not_possible`: not enabled for this platform, or the outcome is impossible for this
-        order. Idempotency: `idempotency_key_reused`.
+        order. Rounds: `round_unknown`, `round_mismatch`: the kind, store or window is not the round's, `item_not_in_round`.
+        Idempotency: `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2500,6 +2714,23 @@ components:
         total: {amount: 1700, currency: CNY}
         createdAt: '2026-11-23T10:00:00Z'
         expiresAt: '2026-11-23T10:10:00Z'
+    OpenRound:
+      value:
+        roundId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38
+        storeId: 0199b3a0-0000-7000-8000-00000000000a
+        storeName: Corner Shop Nanjing Road
+        title: Navel oranges from the orchard
+        skus: ['6901234567892']
+        state: open
+        closesAt: '2026-11-23T12:00:00Z'
+        window: {start: '2026-11-24T09:00:00Z', end: '2026-11-24T11:00:00Z'}
+        fewestOrders: 20
+        mostOrders: 100
+        orders: 17
+        placesLeft: 83
+        place: East gate of Plane Tree Estate
+        point: {lat: 31.2304, lng: 121.4737}
+        openedAt: '2026-11-22T02:00:00Z'
     PlacedOrder:
       value:
         orderId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b03
@@ -2602,6 +2833,7 @@ components:
         residentId: {type: string, format: uuid, description: The resident that the quote is for. Required for agents.}
         storeId: {type: string, format: uuid, description: Counter orders only.}
         onlyStoreId: {type: string, format: uuid, description: 'Routed quotes only. This store is the only candidate, also for the order that uses the quote. Default: the best store.'}
+        roundId: {type: string, format: uuid, description: "The round to join. `onlyStoreId` and `window` then default to the round's, and so does the destination of a pickup. Every line must be one of its `skus`, and in stock in full. Default: none."}
         exceptStoreIds: {type: array, maxItems: 20, items: {type: string, format: uuid}, description: 'Routed quotes without `onlyStoreId` only. Stores to leave out, such as those that declined the basket. The order that uses the quote goes only to the quoted store. Default: none.'}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines:
@@ -2652,6 +2884,7 @@ components:
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         storeId: {type: string, format: uuid, description: 'The store that the quote is for. Pass it as `onlyStoreId` to order from this store only. Absent if not serviceable.'}
         storeName: {type: string, description: The name of that store.}
+        roundId: {type: string, format: uuid, description: The round that the quote is for. Absent if there is none or the basket is not serviceable.}
         checkoutWays: {type: array, items: {type: string}, description: 'Present only if the city has checkouts paid directly to the store: the ways to pay that this store takes, such as `wechat_h5`. Empty if it takes payment at the door only. An order with a checkout must then use a quote and name its store.'}
         distanceMetres: {type: integer, format: int32, minimum: 0, description: 'The straight-line distance from the store to the destination, in metres.'}
         travelBasis: {$ref: '#/components/schemas/TravelBasis'}
@@ -2698,6 +2931,7 @@ components:
         residentId: {type: string, format: uuid, description: "The resident that the order is for, if registered: one of the platform's own residents, or one who has given a mandate (`/v1/mandates`). Required for agents. Optional for residents who order for themselves."}
         storeId: {type: string, format: uuid, description: Counter orders only. The store where the order is placed.}
         onlyStoreId: {type: string, format: uuid, description: 'Routed orders only. This store is the only candidate, and the order is `unfulfilled` if it declines. With a quote, it must be the store of the quote. Default: the store of a quote that named or left out stores, or else any store.'}
+        roundId: {type: string, format: uuid, description: "The round to join. `onlyStoreId` and `window` then default to the round's, and so does the destination of a pickup. Every line must be one of its `skus`, and in stock in full. Default: none."}
         reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The buyer's own reference for the order.}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines:
@@ -2944,6 +3178,7 @@ components:
         storeId: {type: string, format: uuid, description: The store that has the current offer or accepted the order.}
         storeName: {type: string, description: The name of the store.}
         onlyStoreId: {type: string, format: uuid, description: The only store that may fulfil the order. Absent if any store may.}
+        roundId: {type: string, format: uuid, description: 'The round that the order has joined, if any. The order stays `placed` until that round closes.'}
         exceptStoreIds: {type: array, items: {type: string, format: uuid}, description: "The stores that the order's quote left out. To find the next store, request a quote without these and `onlyStoreId`. Absent if there are none, and for the store."}
         quoteId: {type: string, format: uuid, description: 'The quote that the order was placed with, if any.'}
         reference: {type: string, description: The buyer's own reference for the order.}
@@ -3253,6 +3488,75 @@ components:
         count: {type: integer, format: int64, description: The number of all ratings of the store.}
         averageStars: {type: number, format: double, description: 'The mean of all ratings of the store, rounded to one decimal. Absent if there are none.'}
         nextCursor: {type: string, description: Absent on the last page.}
+    NewRound:
+      type: object
+      additionalProperties: false
+      required: [storeId, title, skus, closesAt, window, fewestOrders, mostOrders]
+      properties:
+        storeId: {type: string, format: uuid, description: The store that supplies the orders.}
+        title: {type: string, minLength: 1, maxLength: 80, pattern: '^[\s\S]*\S[\s\S]*$', description: The public title.}
+        skus: {type: array, minItems: 1, maxItems: 40, items: {$ref: '#/components/schemas/Sku'}, description: 'The items that buyers can order, at the prices and from the stock of the store.'}
+        closesAt: {type: string, format: date-time, description: When the round stops taking orders. At least two hours before the window starts.}
+        window: {$ref: '#/components/schemas/TimeWindow', description: 'When the orders are handed out or delivered. It must start within the opening hours, end within 7 days, and last 10 minutes to 24 hours.'}
+        fewestOrders: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The round goes ahead if it has this many authorised orders when it closes.}
+        mostOrders: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of orders.}
+        place: {type: string, minLength: 1, maxLength: 120, pattern: '^[\s\S]*\S[\s\S]*$', description: "Where pickup orders are handed out, such as an estate's gate. Default: at the store."}
+        point: {$ref: '#/components/schemas/GeoPoint', description: "The location of `place`, within the store's delivery area. Default: the store's location."}
+    RoundState:
+      type: string
+      description: '`open`: it takes orders until `closesAt`. `going_ahead`: it closed with enough orders. `called_off`: its orders are cancelled.'
+      enum: [open, going_ahead, called_off]
+    Round:
+      type: object
+      required: [roundId, storeId, storeName, title, skus, state, closesAt, window, fewestOrders, mostOrders, orders, placesLeft, point, openedAt]
+      properties:
+        roundId: {type: string, format: uuid, description: The id of the round.}
+        storeId: {type: string, format: uuid, description: The store that supplies the orders.}
+        storeName: {type: string, description: The name of the store when the round opened.}
+        title: {type: string, description: The public title.}
+        skus: {type: array, items: {$ref: '#/components/schemas/Sku'}, description: 'The items that buyers can order. `listProducts` returns their names and prices, with `onlyStoreId`, `skus` and `includeKept`.'}
+        state: {$ref: '#/components/schemas/RoundState'}
+        reason: {$ref: '#/components/schemas/Reason', description: '`round_too_small` or `round_called_off`. Present only if the round is `called_off`.'}
+        closesAt: {type: string, format: date-time, description: When the round stops taking orders.}
+        window: {$ref: '#/components/schemas/TimeWindow', description: When the orders are handed out or delivered.}
+        fewestOrders: {type: integer, format: int32, description: The number of orders that the round needs.}
+        mostOrders: {type: integer, format: int32, description: The maximum number of orders.}
+        orders: {type: integer, format: int32, description: 'The orders that count: authorised, and neither cancelled nor unfulfilled. For a round that is `called_off`, their number at that time.'}
+        placesLeft: {type: integer, format: int32, description: 'How many more orders can join. An order whose payment is pending holds a place. 0 unless the round is `open`.'}
+        place: {type: string, description: Where pickup orders are handed out. Absent if that is the store.}
+        point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of `place`, or of the store.'}
+        openedAt: {type: string, format: date-time, description: When the round was opened.}
+    RoundPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Round'}, description: The rounds on this page.}
+        nextCursor: {type: string, description: Absent on the last page.}
+    RoundSheet:
+      type: object
+      required: [roundId, totals, bags]
+      properties:
+        roundId: {type: string, format: uuid, description: The id of the round.}
+        totals: {type: array, items: {$ref: '#/components/schemas/RoundSheetLine'}, description: 'The sum of all bags for each item, sorted by SKU.'}
+        bags: {type: array, items: {$ref: '#/components/schemas/RoundBag'}, description: 'One bag for each order, sorted by number and then by the time of ordering.'}
+    RoundBag:
+      type: object
+      required: [orderId, state, fulfilment, lines]
+      properties:
+        orderId: {type: string, format: uuid, description: The id of the order.}
+        number: {type: integer, format: int32, description: "The order's short number. Absent until the round goes ahead."}
+        state: {$ref: '#/components/schemas/OrderState'}
+        fulfilment: {$ref: '#/components/schemas/Fulfilment'}
+        lines: {type: array, items: {$ref: '#/components/schemas/RoundSheetLine'}, description: 'The goods as ordered or, after acceptance, as the store supplies them.'}
+        due: {$ref: '#/components/schemas/Money', description: The amount that the buyer pays at the pickup. Absent if the store collects nothing.}
+    RoundSheetLine:
+      type: object
+      required: [sku, name, quantity]
+      properties:
+        sku: {$ref: '#/components/schemas/Sku'}
+        name: {type: string, description: The store's name for the item.}
+        quantity: {type: integer, format: int32, description: 'The number of units, or of portions of an item that is sold by weight.'}
+        weightGrams: {type: integer, format: int64, description: The weight of all portions in grams. Present only for an item that is sold by weight.}
     InvoiceDetails:
       type: object
       additionalProperties: false

@@ -47,6 +47,8 @@ tags:
     description: The products and sellers that a shop shows, also before login.
   - name: Offers
     description: Orders offered to a store, and the store's responses.
+  - name: RoundOffers
+    description: The accepted orders of a group-buying round.
   - name: ReturnedBags
     description: Bags that came back or were not collected, and their return to stock.
   - name: Routings
@@ -1172,6 +1174,35 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422': {$ref: '#/components/responses/NotThen'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/rounds/{roundId}/ready:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+      - name: roundId
+        in: path
+        required: true
+        description: The id of the round.
+        schema: {type: string, format: uuid}
+        example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38
+    post:
+      tags: [RoundOffers]
+      operationId: markRoundReady
+      summary: Mark all accepted orders of a round as ready
+      description: >-
+        Has the effect of `markReady` on each `accepted` offer of the round. Report missing goods and weights first. If the request fails halfway, repeat it.
+        A round that is unknown or has not gone ahead has no such offers.
+      responses:
+        '200':
+          description: The offers are ready.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RoundReadiness'}
+              example: {marked: 20}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/returned-bags:
@@ -2369,6 +2400,12 @@ components:
         promiseAt: {type: string, format: date-time, description: The time promised to the buyer.}
         number: {type: integer, format: int32, minimum: 1, description: "The order's short number, which starts at 1 each day in each store. Absent until the offer is accepted."}
         ageRestricted: {type: boolean, description: 'True if the bag has alcohol or tobacco. Otherwise absent.'}
+        roundId: {type: string, format: uuid, description: 'The round of the order, if any. Such an offer is accepted automatically when the round goes ahead, and does not count against `loadCap`.'}
+    RoundReadiness:
+      type: object
+      required: [marked]
+      properties:
+        marked: {type: integer, format: int32, description: The number of offers that this request marked as ready.}
     OfferPage:
       type: object
       required: [items]

@@ -36,6 +36,7 @@ yike:
       - order.unfulfilled.v1
       - order.returned.v1
       - order.refunded.v1
+      - round.closed.v1
       - store.offer_made.v1
       - store.offer_accepted.v1
       - store.offer_declined.v1

@@ -74,6 +74,7 @@ class EventSchemasTest {
                     case "outlet" -> "outletId";
                     case "project" -> "projectId";
                     case "circle" -> "gradingId";
+                    case "round" -> "roundId";
                     case "wish" -> "answerId";
                     case "store" -> type.contains(".listed") ? "storeId" : "orderId";
                     case "recycling" ->

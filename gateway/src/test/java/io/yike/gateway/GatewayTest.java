@@ -252,6 +252,7 @@ class GatewayTest {
                 "/v1/services/recycling-service/payment-notices/stripe",
                 "/v1/deliveries/1/photos/2/content?signature=x",
                 "/v1/circles/north-gate",
+                "/v1/rounds/1",
                 "/v1/wishes"
             })
     void letsPublicPathsPassWithoutAToken(String path) {

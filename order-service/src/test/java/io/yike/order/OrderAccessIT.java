@@ -28,7 +28,7 @@ import org.springframework.context.annotation.Import;
 
 /// Who may do what to quotes, orders and statements, each tried as everybody else.
 @Import(PlayedWallet.Offered.class)
-class OrderAccessIT extends MoneyJourney {
+class OrderAccessIT extends RoundJourney {
 
     private static final Map<String, Object> POINT = Map.of("lat", 31.2304, "lng", 121.4737);
 
@@ -64,6 +64,7 @@ class OrderAccessIT extends MoneyJourney {
         refunds(walk);
         claims(walk);
         ratings(walk);
+        rounds(walk);
         invoices(walk);
         checkouts(walk);
         handOvers(walk);
@@ -395,6 +396,37 @@ class OrderAccessIT extends MoneyJourney {
                 .as(Role.OPERATOR, () -> by(operator).delete(rating() + "/text"));
     }
 
+    private void rounds(AccessWalk walk) {
+        organisers(walk, Role.STORE, store);
+        organisers(walk, Role.OPERATOR, operator);
+        walk.on("listRounds")
+                .free("storeId", "every store's rounds are public")
+                .asThePublic(() -> by(resident).get("/v1/rounds?storeId=" + STORE))
+                .on("getRound")
+                .asThePublic(() -> by(resident).get(round()));
+        walk.on("createQuote").free("roundId", "anyone may join a round");
+        walk.on("placeOrder").free("roundId", "anyone may join a round");
+    }
+
+    private void organisers(AccessWalk walk, Role role, Caller caller) {
+        walk.on("openRound")
+                .as(role, () -> {
+                    OwnersCall call = by(caller).post("/v1/rounds", newRound(1, 5));
+                    return role == Role.OPERATOR ? call : call.naming("storeId", NEXT_STORE);
+                })
+                .on("callRoundOff")
+                .as(role, () -> by(caller).post(round() + "/call-off"))
+                .on("getRoundSheet")
+                .as(role, () -> by(caller).get(round() + "/sheet"))
+                .on("exportRoundSheet")
+                .as(role, () -> by(caller).get(round() + "/sheet-export"));
+    }
+
+    /// Returns the path of a new round.
+    private String round() {
+        return "/v1/rounds/" + openRound(newRound(1, 5));
+    }
+
     /// Returns the path of a new rating.
     private String rating() {
         return "/v1/ratings/"
@@ -578,6 +610,7 @@ class OrderAccessIT extends MoneyJourney {
         stores.stubFor(get(urlPathEqualTo("/v1/stores"))
                 .withQueryParam("cursor", equalTo("next"))
                 .willReturn(okJson("{\"items\": [{\"id\": \"%s\"}]}".formatted(STORE))));
+        organisers(walk, Role.CHAIN, chain);
         String account = "/v1/accounts/" + SHOP;
         walk.on("listOrders")
                 .as(

@@ -102,6 +102,31 @@ class OrderApiIT extends Journey {
                         .post("/v1/erasures", Map.of("residentId", UUID.randomUUID())));
 
         assertThat(erasure.status()).isEqualTo(409);
+
+        Map<String, Object> round = Map.of(
+                "storeId",
+                STORE,
+                "title",
+                "Tea",
+                "skus",
+                List.of("tea"),
+                "closesAt",
+                in(-60),
+                "window",
+                Map.of("start", in(9000), "end", in(9900)),
+                "fewestOrders",
+                1,
+                "mostOrders",
+                1);
+        Answer opened = whileInProgress(
+                operator,
+                "openRound",
+                "round-key-1",
+                () -> api.as(operator)
+                        .withHeader("Idempotency-Key", "round-key-1")
+                        .post("/v1/rounds", round));
+
+        assertThat(opened.status()).isEqualTo(409);
     }
 
     @Test

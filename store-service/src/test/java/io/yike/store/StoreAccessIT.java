@@ -277,6 +277,11 @@ class StoreAccessIT {
             city().leaveUncollected(offered.orderId(), offered.storeId());
             return call.post("/v1/offers/" + offered.offerId() + "/restock", Map.of("lines", List.of()));
         });
+        answerers(
+                walk,
+                "markRoundReady",
+                (call, offered) ->
+                        call.post("/v1/stores/" + offered.storeId() + "/rounds/" + UUID.randomUUID() + "/ready"));
         answerers(walk, "markReady", (call, offered) -> {
             api.as(operator).post("/v1/offers/" + offered.offerId() + "/accept");
             return call.post("/v1/offers/" + offered.offerId() + "/ready");

@@ -119,7 +119,7 @@ class PlatformRoutes {
                         ORDERS,
                         Access.PUBLIC,
                         predicate -> predicate
-                                .path("/v1/ratings", "/v1/delivery-fee")
+                                .path("/v1/ratings", "/v1/delivery-fee", "/v1/rounds", "/v1/rounds/*")
                                 .and()
                                 .method(GET, HEAD)));
         add(routes, stream("order-events", ORDERS, "/v1/orders/*/events"));
@@ -137,6 +137,7 @@ class PlatformRoutes {
                                         "/v1/orders/**",
                                         "/v1/pickup-code-lookups",
                                         "/v1/ratings/**",
+                                        "/v1/rounds/**",
                                         "/v1/invoice-requests",
                                         "/v1/settlements/**",
                                         "/v1/accounts/**",

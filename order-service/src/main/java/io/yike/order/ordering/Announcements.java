@@ -76,7 +76,10 @@ final class Announcements {
             case OrderEvent.Accepted accepted -> new Fact(OrderAccepted.TYPE, accepted(order, accepted.acceptance()));
             case OrderEvent.Repacked repacked -> new Fact(OrderAccepted.TYPE, accepted(order, repacked.acceptance()));
             case OrderEvent.Ready ready ->
-                new Fact(OrderReady.TYPE, new OrderReady(id, ready.storeId(), ready.readyAt()));
+                new Fact(
+                        OrderReady.TYPE,
+                        new OrderReady(id, ready.storeId(), ready.readyAt())
+                                .roundId(order.agreement().roundId()));
             case OrderEvent.Completed completed ->
                 new Fact(
                         OrderCompleted.TYPE,
@@ -144,6 +147,7 @@ final class Announcements {
                 .residentId(order.buyer().residentId())
                 .storeId(order.takenAt())
                 .onlyStoreId(order.agreement().onlyStoreId())
+                .roundId(order.agreement().roundId())
                 .pricedBy(as(OrderPlaced.PricedBy.class, order.buyer().pricedBy()))
                 .destination(pointOrNull(order.destination()))
                 .window(windowOrNull(order.window()))

@@ -91,6 +91,9 @@ public record OrderDraft(
         if (takeBack != null) {
             return new PlacingRefusal(Rule.TAKE_BACK_NOT_POSSIBLE, "takeBack");
         }
+        if (agreement.roundId() != null) {
+            return new PlacingRefusal(Rule.SANDBOX_NOT_POSSIBLE, "roundId");
+        }
         boolean canGoSo = switch (run.course()) {
             case NO_COURIER -> basket.fulfilment() == Fulfilment.DELIVERY;
             case ACCEPTED_IN_PART ->

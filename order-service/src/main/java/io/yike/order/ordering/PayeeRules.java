@@ -31,7 +31,11 @@ class PayeeRules {
         boolean payee = paysStore(draft);
         return quoted != null && (payee || namesStore(draft, quoted))
                 ? new NamedStore(
-                        quoted.id(), quoted.name(), payee, quoted.choice().except())
+                        quoted.id(),
+                        quoted.name(),
+                        payee,
+                        quoted.choice().except(),
+                        draft.agreement().roundId())
                 : draft.agreement().namedStore();
     }
 

@@ -31,6 +31,8 @@ import io.yike.order.quoting.domain.StorePriceLimit;
 import io.yike.order.renewing.TakeBack;
 import io.yike.order.renewing.TakeBackWish;
 import io.yike.order.renewing.TakeOldBack;
+import io.yike.order.rounds.Rounds;
+import io.yike.order.rounds.domain.JoinRefusal;
 import io.yike.payments.Money;
 import io.yike.payments.paidfirst.CheckoutOffer;
 import io.yike.payments.paidfirst.PaidFirst;
@@ -39,6 +41,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -52,6 +55,7 @@ public class PlaceOrder {
 
     private final Orders orders;
     private final Quotes quotes;
+    private final Rounds rounds;
     private final LockerDrops lockerDrops;
     private final InvoiceRequests invoices;
     private final BeginPayment beginPayment;
@@ -72,6 +76,7 @@ public class PlaceOrder {
     PlaceOrder(
             Orders orders,
             Quotes quotes,
+            Rounds rounds,
             LockerDrops lockerDrops,
             InvoiceRequests invoices,
             BeginPayment beginPayment,
@@ -88,6 +93,7 @@ public class PlaceOrder {
             OrderSettings settings) {
         this.orders = orders;
         this.quotes = quotes;
+        this.rounds = rounds;
         this.lockerDrops = lockerDrops;
         this.invoices = invoices;
         this.beginPayment = beginPayment;
@@ -147,6 +153,11 @@ public class PlaceOrder {
         }
         if (draft.payBy() == PaymentMethod.NOTHING && total.isPositive()) {
             return new PlacingRefusal(Rule.PAYMENT_METHOD_NOT_POSSIBLE, "payment.method");
+        }
+        UUID roundId = draft.agreement().roundId();
+        JoinRefusal noPlace = roundId == null ? null : rounds.lock(roundId).joinRefusal(now);
+        if (noPlace != null) {
+            return new Placing.NotJoined(noPlace);
         }
         CancellationRates rates = quote.map(held -> terms.keptRates(held.cancellation(), platformId))
                 .orElseGet(() -> terms.currentRates(platformId));
@@ -209,6 +220,10 @@ public class PlaceOrder {
                 new OrderState.Placed());
         List<OrderEvent> events = List.of(new OrderEvent.Placed(now, Actor.of(draft.buyer())));
         Order saved = orders.add(order, draft.contacts(), events);
+        UUID roundId = agreement.roundId();
+        if (roundId != null) {
+            rounds.join(roundId, saved.id());
+        }
         Payment payment = payBy == PaymentMethod.NOTHING
                 ? null
                 : beginPayment.begin(saved.id(), paidBy(saved, payBy), saved.total(), token(draft), now);
@@ -270,6 +285,9 @@ public class PlaceOrder {
         if (named != null
                 && quote.findStore().filter(store -> !store.id().equals(named)).isPresent()) {
             return new PlacingRefusal(Rule.QUOTE_FOR_ANOTHER_BASKET, "onlyStoreId");
+        }
+        if (!Objects.equals(quote.findRoundId().orElse(null), draft.agreement().roundId())) {
+            return new PlacingRefusal(Rule.QUOTE_FOR_ANOTHER_BASKET, "roundId");
         }
         return orders.isQuoteUsed(quote.id()) ? new PlacingRefusal(Rule.QUOTE_USED, "quoteId") : null;
     }

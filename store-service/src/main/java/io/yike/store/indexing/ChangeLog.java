@@ -37,7 +37,8 @@ public class ChangeLog {
 
     private static final String STORES = """
             SELECT store.*, (SELECT count(*) FROM offer
-                              WHERE offer.store_id = store.id AND offer.state IN ('open', 'accepted')) AS open_orders
+                              WHERE offer.store_id = store.id AND offer.state IN ('open', 'accepted')
+                                AND offer.round_id IS NULL) AS open_orders
               FROM store
              WHERE store.confirmed_by IS NOT NULL
             """;

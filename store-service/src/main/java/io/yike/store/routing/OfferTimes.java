@@ -4,6 +4,7 @@ import io.yike.store.ranking.Candidate;
 import io.yike.store.ranking.Wanted;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Store;
+import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.RoutedOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,18 @@ record OfferTimes(Duration lead, Duration answerWithin) {
         Instant usual = now.plus(answerWithin);
         Instant preparation = order.onlyStoreId() == null ? null : preparationFrom(order, candidate);
         return preparation != null && preparation.isAfter(usual) ? preparation : usual;
+    }
+
+    /// Returns the time to pack an order that is accepted automatically. An order of a round is accepted when
+    /// the round closes, and need not be ready before it is due to leave.
+    static Duration preparation(RoutedOrder order, Offer offer, Store store) {
+        Duration usual = store.profile().preparation();
+        Wanted.Window window = order.window();
+        if (order.roundId() == null || window == null) {
+            return usual;
+        }
+        Duration untilDue = Duration.between(offer.offeredAt(), window.start().minusSeconds(offer.travelSeconds()));
+        return untilDue.compareTo(usual) > 0 ? untilDue : usual;
     }
 
     /// A store that is still busy, paused or closed when the offer is due would lose the order.

@@ -45,19 +45,20 @@ final class RoutingFacts {
     record Fact(String type, Object data) {}
 
     /// A store was offered the order.
-    static Fact offerMade(Offer offer, String storeName, List<Candidate> candidates) {
+    static Fact offerMade(Offer offer, String storeName, List<Candidate> candidates, @Nullable UUID roundId) {
         return new Fact(
                 StoreOfferMade.TYPE,
                 new StoreOfferMade(
-                        offer.orderId(),
-                        offer.id(),
-                        offer.storeId(),
-                        storeName,
-                        offer.attempt(),
-                        offer.offeredAt(),
-                        Objects.requireNonNull(offer.expiresAt()),
-                        offer.promiseAt(),
-                        candidates(candidates)));
+                                offer.orderId(),
+                                offer.id(),
+                                offer.storeId(),
+                                storeName,
+                                offer.attempt(),
+                                offer.offeredAt(),
+                                Objects.requireNonNull(offer.expiresAt()),
+                                offer.promiseAt(),
+                                candidates(candidates))
+                        .roundId(roundId));
     }
 
     /// The store accepted, whole or in part.

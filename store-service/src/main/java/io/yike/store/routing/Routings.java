@@ -72,14 +72,14 @@ public class Routings {
             WITH offered AS (
                 INSERT INTO offer (id, order_id, store_id, attempt, state, automatic, lines, accepted_lines, reason,
                                    travel_seconds, courier_seconds, offered_at, expires_at, answered_at, ready_at,
-                                   promise_at, age_restricted, number_day, number)
+                                   promise_at, age_restricted, number_day, number, round_id)
                 VALUES (:id, :order, :offerStore, :attempt, :offerState, :automatic, CAST(:lines AS jsonb),
                         CAST(:packed AS jsonb), :offerReason, :travel, :courier, :offeredAt, :expiresAt, :answeredAt,
-                        :readyAt, :promiseAt, :ageRestricted, CAST(:numberDay AS date), :number))
+                        :readyAt, :promiseAt, :ageRestricted, CAST(:numberDay AS date), :number, :round))
             """;
 
     private static final String OFFERED_ORDERS = "SELECT " + OfferRows.COLUMNS + """
-                 , routing.kind, routing.fulfilment, routing.window_start, routing.window_end
+                 , routing.kind, routing.fulfilment, routing.window_start, routing.window_end, routing.round_id
               FROM offer JOIN routing USING (order_id)
             """;
 
@@ -189,6 +189,7 @@ public class Routings {
     void offer(Routing routing, Offer made, List<Candidate> candidates, List<Fact> facts, Instant now) {
         JdbcClient.StatementSpec statement = answer(jdbc.sql(OFFERED + CHANGED), made)
                 .param("offerStore", made.storeId())
+                .param("round", routing.order().roundId())
                 .param("attempt", made.attempt())
                 .param("automatic", made.automatic())
                 .param("ageRestricted", made.ageRestricted())
@@ -338,12 +339,11 @@ public class Routings {
                 .list();
     }
 
-    /// Offered or accepted and not yet ready.
+    /// Offered or accepted and not yet ready, without the orders of rounds.
     public int load(UUID storeId) {
-        return jdbc.sql("SELECT count(*) FROM offer WHERE store_id = :store AND state IN ('open', 'accepted')")
-                .param("store", storeId)
-                .query(Integer.class)
-                .single();
+        return jdbc.sql("""
+                        SELECT count(*) FROM offer
+                         WHERE store_id = :store AND state IN ('open', 'accepted') AND round_id IS NULL""").param("store", storeId).query(Integer.class).single();
     }
 
     private OfferedOrder offered(Row row) throws SQLException {
@@ -351,7 +351,8 @@ public class Routings {
                 offers.offer(row),
                 row.text("kind").equals("counter"),
                 constant(Fulfilment.class, row.text("fulfilment")),
-                window(row));
+                window(row),
+                row.findUuid("round_id").orElse(null));
     }
 
     private static @Nullable Window window(Row row) throws SQLException {

@@ -61,6 +61,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public class SeekStore {
 
     private final Routings routings;
+    private final RoundRoutings rounds;
     private final OrderNumbers numbers;
     private final Candidates kept;
     private final Stores stores;
@@ -79,6 +80,7 @@ public class SeekStore {
 
     SeekStore(
             Routings routings,
+            RoundRoutings rounds,
             OrderNumbers numbers,
             Candidates kept,
             Stores stores,
@@ -94,6 +96,7 @@ public class SeekStore {
             StoreSearch search,
             PlatformTransactionManager transactions) {
         this.routings = routings;
+        this.rounds = rounds;
         this.numbers = numbers;
         this.kept = kept;
         this.stores = stores;
@@ -246,7 +249,7 @@ public class SeekStore {
         UUID orderId = routing.order().id();
         Store store = stores.lock(held.storeId()).orElseThrow();
         List<Candidate> candidates = kept.list(orderId);
-        PassedOver against = reasonAgainst(store, now);
+        PassedOver against = reasonAgainst(routing.order(), store, now);
         // No other store can take an order that names this one, so it goes before the load cap.
         if (against != null
                 && (against != PassedOver.LOAD_CAP || routing.order().onlyStoreId() == null)) {
@@ -323,7 +326,6 @@ public class SeekStore {
                 .find(candidate.storeId())
                 .map(outlet -> times.offerAt(order, candidate, outlet.store()))
                 .orElse(null);
-        boolean later = offerAt != null && offerAt.isAfter(now);
         // Done before locking the store, because concurrent orders for the same store wait for that lock.
         search.over(routing);
         RestrictionRules rules = restricted.rules();
@@ -332,7 +334,13 @@ public class SeekStore {
             return PassedOver.STORE_CLOSED;
         }
         Store store = locked.get();
-        PassedOver reason = later ? null : reasonAgainst(store, now);
+        UUID roundId = order.roundId();
+        if (roundId != null) {
+            // The order waits for its round instead of a time: ConfirmRound brings the deadline forward.
+            offerAt = rounds.isConfirmed(roundId) ? null : seeking.routeUntil();
+        }
+        boolean later = offerAt != null && offerAt.isAfter(now);
+        PassedOver reason = later ? null : reasonAgainst(order, store, now);
         if (reason != null) {
             return reason;
         }
@@ -378,7 +386,11 @@ public class SeekStore {
         return null;
     }
 
-    private @Nullable PassedOver reasonAgainst(Store store, Instant now) {
+    /// A store agreed to the orders of a round when it opened the round.
+    private @Nullable PassedOver reasonAgainst(RoutedOrder order, Store store, Instant now) {
+        if (order.roundId() != null) {
+            return null;
+        }
         return switch (store.availability().stateAt(now)) {
             case BUSY -> PassedOver.STORE_BUSY;
             case PAUSED -> PassedOver.STORE_PAUSED;
@@ -446,14 +458,16 @@ public class SeekStore {
                 early ? Objects.requireNonNull(order.window()).start() : promise,
                 ageRestricted,
                 null);
-        Fact made = RoutingFacts.offerMade(offer, store.profile().name(), candidates);
-        if (store.profile().autoAccept()) {
+        Fact made = RoutingFacts.offerMade(offer, store.profile().name(), candidates, order.roundId());
+        if (store.profile().autoAccept() || order.roundId() != null) {
+            // A round's bags are numbered with the other orders of the day on which they are handed out.
+            Instant numberedAt = order.roundId() == null ? now : offer.promiseAt();
             Offer accepted = offer.accepted(
                     offer.asOffered(),
-                    store.profile().preparation(),
+                    OfferTimes.preparation(order, offer, store),
                     true,
                     order.window(),
-                    numbers.next(store, now),
+                    numbers.next(store, numberedAt),
                     now);
             Routing taken = routing.offering(new Accepted(store.id(), offer.id()));
             routings.offer(

@@ -67,7 +67,7 @@ class MessageTexts {
         String language = supported(wantedLanguage);
         Locale locale = Locale.of(language, city.country());
         ZonedDateTime time = notification.time().atZone(city.zone());
-        String key = notification.moment().key();
+        String key = notification.key();
         String title = find(language, key + ".title");
 
         Map<String, String> values = new HashMap<>();

@@ -47,9 +47,9 @@ class Messages {
         Amount amount = notification.amount();
         jdbc.sql("""
                         insert into message (id, event_id, party, moment, subject, path, place, shown_time, amount,
-                            currency, ends_at, due_at, created_at)
+                            currency, ends_at, due_at, created_at, variant)
                         values (:id, :eventId, :party, :moment, :subject, :path, :place, :time, :amount,
-                            :currency, :endsAt, :now, :now)
+                            :currency, :endsAt, :now, :now, :variant)
                         on conflict (event_id, party) do nothing
                         """)
                 .param("id", message.id())
@@ -58,6 +58,7 @@ class Messages {
                 .param("moment", WireValues.word(notification.moment()))
                 .param("subject", notification.subject())
                 .param("path", notification.path())
+                .param("variant", notification.variant())
                 .param("place", notification.place())
                 .param("time", Row.utc(notification.time()))
                 .param("amount", amount == null ? null : amount.minorUnits())
@@ -192,6 +193,7 @@ class Messages {
                         WireValues.constant(Moment.class, row.text("moment")),
                         row.uuid("subject"),
                         row.text("path"),
+                        row.findText("variant").orElse(null),
                         row.findText("place").orElse(null),
                         row.instant("shown_time"),
                         currency.isPresent() ? new Amount(row.number("amount"), currency.get()) : null,

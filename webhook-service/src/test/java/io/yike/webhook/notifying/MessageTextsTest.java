@@ -91,6 +91,30 @@ class MessageTextsTest {
         assertThat(read(Moment.CELL_OPENED, Map.of("use", "collect"))).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ORDER_CANCELLED, reason, round_too_small, Too few neighbours joined",
+        "ORDER_CANCELLED, reason, round_called_off, The store cancelled the group buy",
+        "ROUND_CLOSED, reason, round_too_small, closed with too few orders",
+        "ORDER_READY, roundId, 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38, when and where to collect it"
+    })
+    void hasItsOwnTextsForRounds(Moment moment, String field, String value, String english) throws IOException {
+        Notification notification = read(moment, Map.of(field, value)).orElseThrow();
+
+        assertThat(PORTO.write(notification, "en").body()).contains(english);
+        assertThat(MessageTexts.LANGUAGES)
+                .allSatisfy(language ->
+                        assertThat(PORTO.write(notification, language).title()).hasSizeBetween(1, 20));
+    }
+
+    @Test
+    void notifiesAStoreNeitherOfEachOrderOfARoundNorOfItsOwnCancellation() throws IOException {
+        assertThat(read(Moment.STORE_OFFER_MADE, Map.of("roundId", UUID.randomUUID())))
+                .isEmpty();
+        assertThat(read(Moment.ROUND_CLOSED, Map.of("reason", "round_called_off")))
+                .isEmpty();
+    }
+
     @Test
     void spendsAnSmsOnlyOnTheseMoments() {
         assertThat(Arrays.stream(Moment.values()).filter(moment -> moment.uses(Channel.SMS)))

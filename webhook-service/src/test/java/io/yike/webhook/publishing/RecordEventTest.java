@@ -208,6 +208,7 @@ class RecordEventTest {
                 "ORDER_PLACED",
                 "ORDER_ACCEPTED",
                 "STORE_COUNTER_RESERVED",
+                "ROUND_CLOSED",
                 "DELIVERY_OFFERED",
                 "WEBHOOK_ENDPOINT_.*",
                 "BOOKING_.*",

@@ -51,6 +51,7 @@ import io.yike.order.tracking.OrderSight.Sight;
 import io.yike.order.wire.Baskets;
 import io.yike.order.wire.Buyers;
 import io.yike.order.wire.ChainStores;
+import io.yike.order.wire.RoundWishes;
 import io.yike.order.wire.Wire;
 import io.yike.payments.Money;
 import java.net.URI;
@@ -83,6 +84,7 @@ class OrderController implements OrdersApi {
     private final OrderAccess sight;
     private final OrderViews views;
     private final JudgeBasket judgeBasket;
+    private final RoundWishes roundWishes;
     private final PriceOrder priceOrder;
     private final RecordLocker recordLocker;
     private final Buyers buyers;
@@ -100,6 +102,7 @@ class OrderController implements OrdersApi {
             OrderAccess sight,
             OrderViews views,
             JudgeBasket judgeBasket,
+            RoundWishes roundWishes,
             PriceOrder priceOrder,
             RecordLocker recordLocker,
             Buyers buyers,
@@ -115,6 +118,7 @@ class OrderController implements OrdersApi {
         this.sight = sight;
         this.views = views;
         this.judgeBasket = judgeBasket;
+        this.roundWishes = roundWishes;
         this.priceOrder = priceOrder;
         this.recordLocker = recordLocker;
         this.buyers = buyers;
@@ -137,26 +141,26 @@ class OrderController implements OrdersApi {
     }
 
     private ResponseEntity<OrderJson> place(Caller caller, String idempotencyKey, PlaceOrderRequestJson request) {
-        BasketRules.Verdict verdict = judgeBasket.judge(OrderForms.wish(caller, request));
-        Supplier<OrderDraft> draft = draft(caller, request, verdict);
+        Supplier<OrderDraft> draft = draft(caller, request, OrderForms.wish(caller, request));
         return idempotency.once("placeOrder", idempotencyKey, request, OrderJson.class, () -> switch (placeOrder.place(
                 draft.get())) {
             case Placing.Placed placed ->
                 ResponseEntity.created(URI.create("/v1/orders/" + placed.order().id()))
                         .body(views.view(placed));
             case Placing.CostsMore(Money total) -> throw OrderForms.tooMuch(total);
+            case Placing.NotJoined notJoined -> throw RoundWishes.refused(notJoined.refusal());
             case PlacingRefusal refusal -> throw OrderForms.refused(refusal);
         });
     }
 
     /// Makes the remote calls now, but defers any refusal until the returned supplier is called.
-    private Supplier<OrderDraft> draft(Caller caller, PlaceOrderRequestJson request, BasketRules.Verdict verdict) {
+    private Supplier<OrderDraft> draft(Caller caller, PlaceOrderRequestJson request, BasketRules.Wish wish) {
         try {
-            Wanted wanted = Baskets.accepted(verdict);
+            Wanted wanted = Baskets.accepted(judgeBasket.judge(roundWishes.of(wish, request.getRoundId())));
             Buyer buyer = buyers.of(caller, wanted, request.getPlatformId(), request.getResidentId());
             return switch (priceOrder.price(wanted, buyer, request.getQuoteId(), request.getSandbox() != null)) {
                 case PriceOrder.Price.Known price -> {
-                    OrderDraft draft = OrderForms.draft(request, buyer, price);
+                    OrderDraft draft = OrderForms.draft(request, buyer, price, wanted.stores());
                     yield () -> draft;
                 }
                 case PriceOrder.Price.Forbidden(BasketRefusal refusal) -> throw Baskets.refused(refusal);

@@ -51,13 +51,14 @@ final class OrderForms {
                 new StoreChoice(request.getOnlyStoreId(), List.of()));
     }
 
-    static OrderDraft draft(PlaceOrderRequestJson request, Buyer buyer, PriceOrder.Price.Known price) {
+    static OrderDraft draft(
+            PlaceOrderRequestJson request, Buyer buyer, PriceOrder.Price.Known price, StoreChoice stores) {
         var recipient = request.getRecipient();
         var invoice = request.getInvoice();
         var payer = request.getPayer();
         var destination = request.getDestination();
         var unreachable = request.getUnreachable();
-        UUID onlyStoreId = request.getOnlyStoreId();
+        UUID onlyStoreId = stores.only();
         return new OrderDraft(
                 buyer,
                 price.basket(),
@@ -87,7 +88,9 @@ final class OrderForms {
                         null,
                         null,
                         new QuotedTerms(price.storeId(), null, null),
-                        onlyStoreId == null ? null : new NamedStore(onlyStoreId, null, false, List.of()),
+                        onlyStoreId == null
+                                ? null
+                                : new NamedStore(onlyStoreId, null, false, List.of(), stores.roundId()),
                         request.getAgeConfirmed()),
                 price.deliveryFee(),
                 price.metres(),

@@ -171,6 +171,7 @@ class OrderViews {
                         WireValues.time(order.updatedAt()))
                 .platformId(order.buyer().platformId())
                 .onlyStoreId(order.agreement().onlyStoreId())
+                .roundId(order.agreement().roundId())
                 .ageConfirmed(order.agreement().isAgeConfirmed() ? Boolean.TRUE : null)
                 .reference(order.reference());
         order.state().findStoreId().ifPresent(view::storeId);

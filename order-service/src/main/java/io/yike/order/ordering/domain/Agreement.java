@@ -52,6 +52,10 @@ public record Agreement(
         return namedStore == null ? null : namedStore.id();
     }
 
+    public @Nullable UUID roundId() {
+        return namedStore == null ? null : namedStore.roundId();
+    }
+
     /// The store that the buyer pays directly; null if there is none.
     public @Nullable UUID payeeStoreId() {
         return namedStore != null && namedStore.payee() ? namedStore.id() : null;

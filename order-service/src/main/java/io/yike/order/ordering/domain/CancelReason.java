@@ -9,5 +9,9 @@ public enum CancelReason {
     ITEM_SOLD_OUT,
     STORE_CLOSED,
     STORE_TOO_BUSY,
-    OTHER
+    OTHER,
+    /// Set only by a round that closed with too few orders.
+    ROUND_TOO_SMALL,
+    /// Set only by a round that its store cancelled.
+    ROUND_CALLED_OFF
 }

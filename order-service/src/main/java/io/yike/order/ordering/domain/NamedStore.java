@@ -9,7 +9,13 @@ import org.jspecify.annotations.Nullable;
 /// @param name as in the order's quote; null without a quote
 /// @param payee whether the buyer pays this store directly
 /// @param except the stores that the order's quote left out
-public record NamedStore(UUID id, @Nullable String name, boolean payee, List<UUID> except) {
+/// @param roundId the store's round that the order has joined; null for none
+public record NamedStore(
+        UUID id,
+        @Nullable String name,
+        boolean payee,
+        List<UUID> except,
+        @Nullable UUID roundId) {
 
     public NamedStore {
         except = List.copyOf(except);

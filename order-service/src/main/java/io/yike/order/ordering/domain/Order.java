@@ -249,14 +249,25 @@ public record Order(
         return switch (state) {
             case OrderState.Waiting _ -> new Decision.Early("not accepted yet");
             case OrderState.Accepted accepted
-            when accepted.acceptance().storeId().equals(storeId) ->
-                changed(
-                        new OrderState.Ready(accepted.acceptance(), readyAt),
+            when accepted.acceptance().storeId().equals(storeId) -> {
+                Instant from = readyFrom(accepted.acceptance(), readyAt);
+                yield changed(
+                        new OrderState.Ready(accepted.acceptance(), from),
                         now,
-                        new OrderEvent.Ready(readyAt, Actor.store(storeId), storeId, readyAt));
+                        new OrderEvent.Ready(readyAt, Actor.store(storeId), storeId, from));
+            }
             case OrderState.Accepted _ -> new Decision.Ignored("another store has accepted the order");
             case OrderState.Ready _, OrderState.Ended _ -> late();
         };
+    }
+
+    /// A round may be packed days early. The timeouts for a courier run from the time that the bag is ready,
+    /// so a delivery of a round is not ready before it is due to leave.
+    private Instant readyFrom(Acceptance acceptance, Instant packedAt) {
+        boolean waitsForWindow = fulfilment == Fulfilment.DELIVERY && agreement.roundId() != null;
+        return waitsForWindow && packedAt.isBefore(acceptance.expectedReadyAt())
+                ? acceptance.expectedReadyAt()
+                : packedAt;
     }
 
     /// Handles a pickup after the resident has shown the code at the store.

@@ -31,6 +31,7 @@ import io.yike.order.quoting.domain.StoreChoice;
 import io.yike.order.quoting.domain.Wanted;
 import io.yike.order.wire.Baskets;
 import io.yike.order.wire.Buyers;
+import io.yike.order.wire.RoundWishes;
 import io.yike.order.wire.Wire;
 import java.net.URI;
 import java.time.Duration;
@@ -47,6 +48,7 @@ class QuoteController implements QuotesApi {
     private static final Duration TRY_AGAIN = Duration.ofSeconds(2);
 
     private final JudgeBasket judgeBasket;
+    private final RoundWishes roundWishes;
     private final QuoteBasket quoteBasket;
     private final Quotes quotes;
     private final Buyers buyers;
@@ -58,6 +60,7 @@ class QuoteController implements QuotesApi {
 
     QuoteController(
             JudgeBasket judgeBasket,
+            RoundWishes roundWishes,
             QuoteBasket quoteBasket,
             Quotes quotes,
             Buyers buyers,
@@ -69,6 +72,7 @@ class QuoteController implements QuotesApi {
         this.directPayments = directPayments;
         this.sandbox = sandbox;
         this.judgeBasket = judgeBasket;
+        this.roundWishes = roundWishes;
         this.quoteBasket = quoteBasket;
         this.quotes = quotes;
         this.buyers = buyers;
@@ -107,7 +111,7 @@ class QuoteController implements QuotesApi {
 
     private Supplier<Quote> ask(Caller caller, QuoteRequestJson request) {
         try {
-            Wanted wanted = Baskets.accepted(judgeBasket.judge(Baskets.wish(
+            var wish = Baskets.wish(
                     Buyers.pricedBy(caller, request.getKind()),
                     request.getKind(),
                     request.getFulfilment(),
@@ -118,7 +122,8 @@ class QuoteController implements QuotesApi {
                     request.getWindow(),
                     new StoreChoice(
                             request.getOnlyStoreId(),
-                            Objects.requireNonNullElse(request.getExceptStoreIds(), List.of())))));
+                            Objects.requireNonNullElse(request.getExceptStoreIds(), List.of())));
+            Wanted wanted = Baskets.accepted(judgeBasket.judge(roundWishes.of(wish, request.getRoundId())));
             Buyer buyer = buyers.of(caller, wanted, request.getPlatformId(), request.getResidentId());
             boolean test = Boolean.TRUE.equals(request.getTest());
             if (test && !sandbox.mayTest(buyer.platformId())) {
@@ -166,6 +171,7 @@ class QuoteController implements QuotesApi {
         quote.findStore()
                 .ifPresent(store ->
                         wire.storeId(store.id()).storeName(store.name()).ageRestricted(store.ageRestricted()));
+        quote.findRoundId().ifPresent(wire::roundId);
         return switch (quote.answer()) {
             case Answer.NotServiceable(String reason) -> wire.reason(reason);
             case Answer.Serviceable serviceable ->

@@ -19,6 +19,7 @@ import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.Missing;
 import io.yike.order.quoting.domain.PricedBy;
 import io.yike.order.quoting.domain.StorePriceLimit;
+import io.yike.order.quoting.domain.Substitution;
 import io.yike.order.quoting.domain.Wanted;
 import io.yike.order.quoting.domain.WantedLine;
 import io.yike.order.quoting.domain.Window;
@@ -122,9 +123,11 @@ class StoreServiceability implements Serviceability {
     /// What the buyer named is the most they pay, unless they stand at the counter. A platform sells at its own prices,
     /// and says by itself what a store may ask.
     private WantedLineJson line(Wanted wanted, WantedLine line) {
+        // A round holds a line in full or not at all.
+        Substitution substitution = wanted.stores().roundId() == null ? line.substitution() : Substitution.REFUSED;
         WantedLineJson asked = new WantedLineJson(line.sku(), line.quantity())
                 .weightGrams(line.weightGrams())
-                .substitution(WantedLineJson.SubstitutionEnum.fromValue(WireValues.word(line.substitution())));
+                .substitution(WantedLineJson.SubstitutionEnum.fromValue(WireValues.word(substitution)));
         Money named = line.named();
         Money own = wanted.pricedBy() == PricedBy.PLATFORM ? line.storePriceAtMost() : named;
         if (wanted.storeId() != null) {
@@ -166,6 +169,7 @@ class StoreServiceability implements Serviceability {
         List<UUID> except = wanted.stores().except();
         return question.onlyStoreId(wanted.stores().only())
                 .exceptStoreIds(except.isEmpty() ? null : except)
+                .includeKept(wanted.stores().roundId() == null ? null : Boolean.TRUE)
                 .test(test ? Boolean.TRUE : null);
     }
 }

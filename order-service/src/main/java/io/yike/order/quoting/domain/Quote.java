@@ -61,6 +61,10 @@ public record Quote(
         return answer instanceof Answer.Serviceable quoted ? Optional.ofNullable(quoted.store()) : Optional.empty();
     }
 
+    public Optional<UUID> findRoundId() {
+        return findStore().map(store -> store.choice().roundId());
+    }
+
     public boolean isAgeRestricted() {
         return findStore().map(QuotedStore::ageRestricted).orElse(false);
     }

@@ -8,12 +8,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param only the only candidate; null for all stores
 /// @param except the stores that are left out
-public record StoreChoice(@Nullable UUID only, List<UUID> except) {
+/// @param roundId the round that the basket joins at the store `only`; null for none
+public record StoreChoice(
+        @Nullable UUID only, List<UUID> except, @Nullable UUID roundId) {
 
     /// Any store may fulfil the basket.
     public static final StoreChoice ANY = new StoreChoice(null, List.of());
 
     public StoreChoice {
         except = List.copyOf(except);
+    }
+
+    public StoreChoice(@Nullable UUID only, List<UUID> except) {
+        this(only, except, null);
     }
 }

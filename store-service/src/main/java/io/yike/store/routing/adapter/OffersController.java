@@ -250,6 +250,7 @@ class OffersController implements OffersApi {
                 .kind(offered.counter() ? OfferJson.KindEnum.COUNTER : OfferJson.KindEnum.ROUTED)
                 .fulfilment(FulfilmentJson.fromValue(word(offered.fulfilment())))
                 .automatic(offer.automatic())
+                .roundId(offered.roundId())
                 .number(offer.number() == null ? null : offer.number().value())
                 .ageRestricted(offer.ageRestricted() ? Boolean.TRUE : null)
                 .lines(offer.lines().stream()

@@ -9,11 +9,13 @@ import io.yike.contracts.event.OrderReturned;
 import io.yike.contracts.event.OrderUnfulfilled;
 import io.yike.contracts.event.OrderedLine;
 import io.yike.contracts.event.Point;
+import io.yike.contracts.event.RoundClosed;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
 import io.yike.payments.Money;
 import io.yike.store.ranking.Wanted.Fulfilment;
 import io.yike.store.ranking.Wanted.Window;
+import io.yike.store.routing.ConfirmRound;
 import io.yike.store.routing.EndRouting;
 import io.yike.store.routing.EndRouting.Ended;
 import io.yike.store.routing.StartRouting;
@@ -92,6 +94,18 @@ class OrderMessages {
                 OrderCompleted::orderId,
                 event -> outcome(
                         endRouting.complete(event.data().orderId(), event.data().completedAt())));
+    }
+
+    /// The orders of a round that was called off arrive as `order.cancelled.v1`.
+    @Bean
+    EventHandler<RoundClosed> roundClosed(ConfirmRound confirmRound) {
+        return EventHandler.of(RoundClosed.TYPE, RoundClosed.class, RoundClosed::roundId, event -> {
+            if (event.data().state() != RoundClosed.State.GOING_AHEAD) {
+                return EventOutcome.ignored("the round was called off");
+            }
+            confirmRound.confirm(event.data().roundId(), event.data().storeId());
+            return EventOutcome.applied();
+        });
     }
 
     @Bean

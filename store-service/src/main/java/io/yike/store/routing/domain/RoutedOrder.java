@@ -73,8 +73,9 @@ public record RoutedOrder(
     public SortedMap<String, Need> needs() {
         SortedMap<String, Need> needs = new TreeMap<>();
         for (Line line : lines) {
-            Need need =
-                    Need.ofLine(line.quantity(), line.grams(), line.changeable(), limit(line), line.limitByDefault());
+            // A round holds a line in full or not at all, so that its packing sheet equals the reserved stock.
+            boolean mayLack = line.changeable() && roundId == null;
+            Need need = Need.ofLine(line.quantity(), line.grams(), mayLack, limit(line), line.limitByDefault());
             needs.merge(line.sku(), need, Need::plus);
         }
         return needs;

@@ -8,6 +8,7 @@ import java.util.Optional;
 /// An occasion for a notification. Each has the name of its event type.
 public enum Moment {
     STORE_OFFER_MADE(App.STORE),
+    ROUND_CLOSED(App.STORE),
     DELIVERY_OFFERED(App.COURIER),
     BOOKING_REQUESTED(App.KEEPER),
     CELL_OPENED(App.RESIDENT),
@@ -70,6 +71,7 @@ public enum Moment {
                         EventType.STORE_OFFER_DECLINED,
                         EventType.STORE_OFFER_EXPIRED,
                         EventType.ORDER_CANCELLED);
+            case ROUND_CLOSED -> List.of(EventType.ROUND_CLOSED);
             case DELIVERY_OFFERED -> List.of(EventType.DELIVERY_ASSIGNED);
             case BOOKING_REQUESTED, BOOKING_OFFERED, BOOKING_REMINDED ->
                 List.of(

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +13,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param subject the order, delivery, booking, cell hold or pickup that it is about
 /// @param path the page that it opens
-/// @param place the name of the store or locker
+/// @param variant the suffix of its texts' keys; null for the moment's usual texts
+/// @param place the name of the store, locker or round
 /// @param time the time that its text names
 /// @param endsAt an unsent message is dropped at this time
 public record Notification(
         Moment moment,
         UUID subject,
         String path,
+        @Nullable String variant,
         @Nullable String place,
         Instant time,
         @Nullable Amount amount,
@@ -27,6 +30,7 @@ public record Notification(
     private static final Duration NEWS_LASTS = Duration.ofHours(2);
     private static final Duration MONEY_LASTS = Duration.ofDays(1);
     private static final Duration RECALL_LASTS = Duration.ofDays(3);
+    private static final Set<String> ROUND_FAILURES = Set.of("round_too_small", "round_called_off");
 
     /// Money in minor units.
     public record Amount(long minorUnits, String currency) {}
@@ -38,6 +42,9 @@ public record Notification(
         boolean isWanted = switch (moment) {
             case CELL_OPENED -> "drop".equals(event.data().get("use"));
             case ORDER_READY -> isPickup;
+            // A store gets one message for a round, and none for each of its orders.
+            case STORE_OFFER_MADE -> event.data().get("roundId") == null;
+            case ROUND_CLOSED -> !"round_called_off".equals(event.data().get("reason"));
             case ORDER_CANCELLED -> !"resident".equals(event.data().get("fault"));
             default -> true;
         };
@@ -50,17 +57,33 @@ public record Notification(
         Instant time = time(moment, event);
         Instant endsAt = switch (moment) {
             case ORDER_UNFULFILLED, ORDER_READY, BOOKING_OVERDUE -> event.time().plus(NEWS_LASTS);
-            case ORDER_REFUNDED, ORDER_CANCELLED -> event.time().plus(MONEY_LASTS);
+            case ORDER_REFUNDED, ORDER_CANCELLED, ROUND_CLOSED -> event.time().plus(MONEY_LASTS);
             case MEDICINE_RECALLED -> event.time().plus(RECALL_LASTS);
             default -> time;
         };
         String place = switch (moment) {
             case STORE_OFFER_MADE -> text(data, "storeName");
             case CELL_OPENED -> text(data, "facilityName");
+            case ROUND_CLOSED -> text(data, "title");
             default -> null;
         };
         Amount amount = moment == Moment.ORDER_REFUNDED ? amount(object(data, "refunded")) : null;
-        return new Notification(moment, subject, path(moment, subject, data), place, time, amount, endsAt);
+        return new Notification(
+                moment, subject, path(moment, subject, data), variant(moment, data), place, time, amount, endsAt);
+    }
+
+    /// Returns the key of its texts, without `.title` or `.body`.
+    public String key() {
+        return variant == null ? moment.key() : moment.key() + "." + variant;
+    }
+
+    private static @Nullable String variant(Moment moment, Map<String, ?> data) {
+        return switch (moment) {
+            case ORDER_CANCELLED, ROUND_CLOSED ->
+                data.get("reason") instanceof String reason && ROUND_FAILURES.contains(reason) ? reason : null;
+            case ORDER_READY -> data.get("roundId") == null ? null : "round";
+            default -> null;
+        };
     }
 
     private static Instant time(Moment moment, PublicEvent event) {
@@ -72,13 +95,15 @@ public record Notification(
             case RECYCLING_PICKUP_REMINDED -> Instant.parse(text(object(data, "window"), "start"));
             case BOOKING_OVERDUE -> Instant.parse(text(data, "end"));
             case ORDER_LOCKER_CHOICE_WANTED -> Instant.parse(text(data, "until"));
-            case ORDER_UNFULFILLED, ORDER_READY, MEDICINE_RECALLED, ORDER_REFUNDED, ORDER_CANCELLED -> event.time();
+            case ORDER_UNFULFILLED, ORDER_READY, MEDICINE_RECALLED, ORDER_REFUNDED, ORDER_CANCELLED, ROUND_CLOSED ->
+                event.time();
         };
     }
 
     private static String path(Moment moment, UUID subject, Map<String, ?> data) {
         return switch (moment) {
             case STORE_OFFER_MADE -> "/store/?store=" + text(data, "storeId") + "#/";
+            case ROUND_CLOSED -> "/store/?store=" + text(data, "storeId") + "#/rounds/" + subject;
             case DELIVERY_OFFERED -> "/courier/#/";
             case BOOKING_REQUESTED -> "/keeper/?house=" + text(data, "facilityId") + "#/ask/" + subject;
             case CELL_OPENED -> "/resident/codes/";

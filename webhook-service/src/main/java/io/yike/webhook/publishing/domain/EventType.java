@@ -19,6 +19,7 @@ public enum EventType {
     ORDER_REFUNDED("order.refunded.v1", Concern.ORDER),
     ORDER_LOCKER_CHOICE_WANTED("order.locker_choice_wanted.v1", Concern.ORDER),
     ORDER_REDIRECTED("order.redirected.v1", Concern.ORDER),
+    ROUND_CLOSED("round.closed.v1", Concern.COUNTER),
     STORE_OFFER_MADE("store.offer_made.v1", Concern.ORDER),
     STORE_OFFER_ACCEPTED("store.offer_accepted.v1", Concern.ORDER),
     STORE_OFFER_DECLINED("store.offer_declined.v1", Concern.ORDER),
@@ -94,7 +95,7 @@ public enum EventType {
     public enum Concern {
         /// Whoever bought the order, and the store that the event names.
         ORDER("platform", "resident", "store"),
-        /// The store at whose counter the order was taken.
+        /// Only the store: the order was taken at its counter, or the round is its own.
         COUNTER("store"),
         /// Whoever bought the order, the store that fills it, and the courier who is at it with their fleet.
         DELIVERY("platform", "resident", "store", "fleet", "courier"),

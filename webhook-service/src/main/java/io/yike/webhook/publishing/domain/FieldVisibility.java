@@ -69,6 +69,7 @@ public final class FieldVisibility {
         known(EnumSet.of(WHOLE, BUYER), "onlyStoreId");
         // A store sees its own round, but never the reason for a discount.
         known(EnumSet.of(WHOLE, BUYER, STORE), "roundId");
+        known(EnumSet.of(WHOLE), "orders closedAt");
         known(EnumSet.of(WHOLE, BUYER), "programmeId");
         // What the seller pays for the delivery, and what the courier earns.
         known(EnumSet.of(WHOLE, BUYER), "deliveryTariff");

@@ -1,0 +1,68 @@
+package io.yike.order.rounds;
+
+import io.yike.kit.deadline.Deadlines;
+import io.yike.order.rounds.domain.Round;
+import io.yike.order.rounds.domain.RoundState;
+import io.yike.order.rounds.domain.RoundTerms;
+import java.time.Instant;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Opens, closes and cancels rounds, in the caller's transaction.
+///
+/// The transaction in which a round fails cancels no order. It sets a deadline for each, so every order is
+/// cancelled in a transaction of its own, and a crash or a failure in between loses none of them.
+@Component
+public class ChangeRound {
+
+    /// The deadline of a round at its closing time.
+    public static final String CLOSING = "round-closing";
+
+    /// The deadline of an order whose round closed with too few orders.
+    public static final String ORDER_TOO_SMALL = "round-order-too-small";
+
+    /// The deadline of an order whose round the store cancelled.
+    public static final String ORDER_CALLED_OFF = "round-order-called-off";
+
+    private final Rounds rounds;
+    private final Deadlines deadlines;
+
+    ChangeRound(Rounds rounds, Deadlines deadlines) {
+        this.rounds = rounds;
+        this.deadlines = deadlines;
+    }
+
+    public Round open(UUID id, RoundTerms terms, Instant now) {
+        Round round = Round.opened(id, terms, now);
+        rounds.add(round);
+        deadlines.set(CLOSING, id.toString(), terms.closesAt());
+        return round;
+    }
+
+    /// Does nothing unless the round is open.
+    public void close(UUID id, Instant now) {
+        Round round = rounds.lock(id);
+        if (round.state() == RoundState.OPEN) {
+            save(round.closed(), now);
+        }
+    }
+
+    /// Returns the round unchanged if it has already failed or its window has ended.
+    public Round callOff(UUID id, Instant now) {
+        Round round = rounds.lock(id);
+        if (round.state().hasFailed() || !now.isBefore(round.terms().window().end())) {
+            return round;
+        }
+        deadlines.clear(CLOSING, id.toString());
+        return save(round.calledOff(), now);
+    }
+
+    private Round save(Round round, Instant now) {
+        rounds.saveClosed(round, now);
+        if (round.state().hasFailed()) {
+            String kind = round.state() == RoundState.TOO_SMALL ? ORDER_TOO_SMALL : ORDER_CALLED_OFF;
+            rounds.orderIds(round.id()).forEach(orderId -> deadlines.set(kind, orderId.toString(), now));
+        }
+        return round;
+    }
+}

@@ -1,0 +1,176 @@
+package io.yike.order.rounds;
+
+import io.yike.contracts.event.RoundClosed;
+import io.yike.kit.event.Outbox;
+import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.jdbc.Row;
+import io.yike.kit.page.Cursor;
+import io.yike.kit.wire.WireValues;
+import io.yike.order.quoting.domain.Window;
+import io.yike.order.rounds.domain.Round;
+import io.yike.order.rounds.domain.RoundState;
+import io.yike.order.rounds.domain.RoundTerms;
+import io.yike.order.wire.Rows;
+import io.yike.travel.Coordinate;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Stores rounds and the orders that joined them. The counts are always read from the orders.
+@Repository
+public class Rounds {
+
+    private static final int NEARBY_METRES = 2_000;
+    private static final double METRES_PER_DEGREE = 111_195;
+
+    /// The orders that hold a place in the round `r`.
+    private static final String PLACES = """
+            from round_order joined join orders o on o.id = joined.order_id
+            where joined.round_id = r.id and o.state not in ('cancelled', 'unfulfilled')
+            """;
+
+    private static final String COUNTED = """
+            select r.*, counts.* from chosen r, lateral (
+                select count(*)::int as places, (count(*) filter (where o.state <> 'placed'))::int as authorised
+            """ + PLACES + ") counts order by r.opened_at desc, r.id desc";
+
+    private final JdbcClient jdbc;
+    private final Outbox outbox;
+
+    Rounds(JdbcClient jdbc, Outbox outbox) {
+        this.jdbc = jdbc;
+        this.outbox = outbox;
+    }
+
+    void add(Round round) {
+        RoundTerms terms = round.terms();
+        jdbc.sql("""
+                insert into round (id, store_id, store_name, title, items, closes_at, window_start, window_end,
+                    fewest_orders, most_orders, place, latitude, longitude, opened_at, state)
+                values (:id, :storeId, :storeName, :title, :items::jsonb, :closesAt, :start, :end,
+                    :fewest, :most, :place, :latitude, :longitude, :openedAt, 'open')
+                """)
+                .param("id", round.id())
+                .param("storeId", terms.storeId())
+                .param("storeName", terms.storeName())
+                .param("title", terms.title())
+                .param("items", Rows.json(terms.items()))
+                .param("closesAt", Row.utc(terms.closesAt()))
+                .param("start", Row.utc(terms.window().start()))
+                .param("end", Row.utc(terms.window().end()))
+                .param("fewest", terms.fewestOrders())
+                .param("most", terms.mostOrders())
+                .param("place", terms.place())
+                .param("latitude", terms.point().latitude())
+                .param("longitude", terms.point().longitude())
+                .param("openedAt", Row.utc(round.openedAt()))
+                .update();
+    }
+
+    /// Saves the new state of a locked round together with its event.
+    void saveClosed(Round round, Instant now) {
+        jdbc.sql("update round set state = :state, orders_at_close = :orders, sequence = :sequence where id = :id")
+                .param("id", round.id())
+                .param("state", WireValues.word(round.state()))
+                .param("orders", round.orders())
+                .param("sequence", round.sequence())
+                .update();
+        RoundClosed closed = new RoundClosed(
+                        round.id(),
+                        round.terms().storeId(),
+                        round.terms().title(),
+                        round.state().hasFailed() ? RoundClosed.State.CALLED_OFF : RoundClosed.State.GOING_AHEAD,
+                        round.orders(),
+                        now)
+                .reason(round.reason());
+        outbox.append(new OutgoingEvent(RoundClosed.TYPE, round.id().toString(), round.sequence(), closed));
+    }
+
+    public Optional<Round> find(UUID id) {
+        return jdbc.sql("with chosen as (select * from round where id = :id) " + COUNTED)
+                .param("id", id)
+                .query(Row.to(Rounds::round))
+                .optional();
+    }
+
+    /// Locks the round until the transaction ends. The orders are counted by a second statement, whose
+    /// snapshot has the order of the transaction that held the lock before.
+    public Round lock(UUID id) {
+        jdbc.sql("select id from round where id = :id for no key update")
+                .param("id", id)
+                .query(UUID.class)
+                .single();
+        return find(id).orElseThrow();
+    }
+
+    /// Adds a new order to a locked round. The database rejects an order beyond `mostOrders`.
+    public void join(UUID id, UUID orderId) {
+        jdbc.sql("insert into round_order (order_id, round_id) values (:orderId, :id)")
+                .param("orderId", orderId)
+                .param("id", id)
+                .update();
+        jdbc.sql("update round r set places_at_last_join = (select count(*) " + PLACES + ") where r.id = :id")
+                .param("id", id)
+                .update();
+    }
+
+    /// Returns the orders that hold a place.
+    public List<UUID> orderIds(UUID id) {
+        return jdbc.sql("select unnest(array(select o.id " + PLACES + ")) as id from round r where r.id = :id")
+                .param("id", id)
+                .query(Row.to(row -> row.uuid("id")))
+                .list();
+    }
+
+    /// Lists all rounds of a store, or else the open rounds of all stores, newest first.
+    ///
+    /// @param near null for anywhere
+    public List<Round> list(
+            @Nullable UUID storeId, @Nullable Coordinate near, @Nullable Cursor after, int limit, Instant now) {
+        String scope = storeId == null ? "state = 'open' and closes_at > :now" : "store_id = :storeId";
+        return jdbc.sql("with chosen as (select * from round where " + scope + """
+
+                    and (:latitude::float8 is null or (latitude - :latitude) ^ 2
+                        + ((longitude - :longitude::float8) * cosd(latitude)) ^ 2 <= :degrees ^ 2)
+                    and (:afterAt::timestamptz is null or (opened_at, id) < (:afterAt, :afterId::uuid))
+                order by opened_at desc, id desc limit :limit)
+                """ + COUNTED)
+                .param("storeId", storeId)
+                .param("now", Row.utc(now))
+                .param("latitude", near == null ? null : near.latitude())
+                .param("longitude", near == null ? null : near.longitude())
+                .param("degrees", NEARBY_METRES / METRES_PER_DEGREE)
+                .param("afterAt", after == null ? null : Row.utc(after.at()))
+                .param("afterId", after == null ? null : after.id())
+                .param("limit", limit)
+                .query(Row.to(Rounds::round))
+                .list();
+    }
+
+    private static Round round(Row row) throws SQLException {
+        RoundState state = WireValues.constant(RoundState.class, row.text("state"));
+        return new Round(
+                row.uuid("id"),
+                new RoundTerms(
+                        row.uuid("store_id"),
+                        row.text("store_name"),
+                        row.text("title"),
+                        List.of(Rows.read(row.text("items"), RoundTerms.Item[].class)),
+                        row.instant("closes_at"),
+                        new Window(row.instant("window_start"), row.instant("window_end")),
+                        row.integer("fewest_orders"),
+                        row.integer("most_orders"),
+                        row.findText("place").orElse(null),
+                        new Coordinate(row.real("latitude"), row.real("longitude"))),
+                row.instant("opened_at"),
+                state,
+                row.integer(state.hasFailed() ? "orders_at_close" : "authorised"),
+                row.integer("places"),
+                row.number("sequence"));
+    }
+}

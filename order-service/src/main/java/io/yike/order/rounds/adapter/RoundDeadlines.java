@@ -1,0 +1,45 @@
+package io.yike.order.rounds.adapter;
+
+import io.yike.kit.deadline.DeadlineHandler;
+import io.yike.order.ordering.CancelOrder;
+import io.yike.order.ordering.domain.Actor;
+import io.yike.order.ordering.domain.CancelReason;
+import io.yike.order.ordering.domain.Fault;
+import io.yike.order.rounds.ChangeRound;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// Closes rounds, and cancels the orders of those that failed. An order that has ended stays as it is.
+@Configuration(proxyBeanMethods = false)
+class RoundDeadlines {
+
+    private record Handler(String kind, BiConsumer<UUID, Instant> action) implements DeadlineHandler {
+
+        @Override
+        public void on(String id, Instant now) {
+            action.accept(UUID.fromString(id), now);
+        }
+    }
+
+    @Bean
+    DeadlineHandler roundCloses(ChangeRound changeRound) {
+        return new Handler(ChangeRound.CLOSING, changeRound::close);
+    }
+
+    @Bean
+    DeadlineHandler roundIsTooSmall(CancelOrder cancelOrder) {
+        return new Handler(
+                ChangeRound.ORDER_TOO_SMALL,
+                (id, _) -> cancelOrder.cancel(id, CancelReason.ROUND_TOO_SMALL, Fault.NOBODY, Actor.SYSTEM, null));
+    }
+
+    @Bean
+    DeadlineHandler roundIsCalledOff(CancelOrder cancelOrder) {
+        return new Handler(
+                ChangeRound.ORDER_CALLED_OFF,
+                (id, _) -> cancelOrder.cancel(id, CancelReason.ROUND_CALLED_OFF, Fault.STORE, Actor.SYSTEM, null));
+    }
+}

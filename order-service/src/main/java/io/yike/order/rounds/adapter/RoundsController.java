@@ -1,0 +1,209 @@
+package io.yike.order.rounds.adapter;
+
+import io.yike.contracts.order.api.RoundsApi;
+import io.yike.contracts.order.model.NewRoundJson;
+import io.yike.contracts.order.model.RoundJson;
+import io.yike.contracts.order.model.RoundPageJson;
+import io.yike.contracts.order.model.RoundSheetJson;
+import io.yike.contracts.order.model.RoundStateJson;
+import io.yike.contracts.order.model.TimeWindowJson;
+import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.id.Ids;
+import io.yike.kit.idempotency.Idempotency;
+import io.yike.kit.page.Cursor;
+import io.yike.kit.page.Page;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
+import io.yike.kit.security.Caller;
+import io.yike.kit.security.CurrentCaller;
+import io.yike.kit.security.Role;
+import io.yike.kit.wire.WireValues;
+import io.yike.order.ordering.Orders;
+import io.yike.order.ordering.domain.PackingSheet;
+import io.yike.order.rounds.ChangeRound;
+import io.yike.order.rounds.Rounds;
+import io.yike.order.rounds.domain.Round;
+import io.yike.order.rounds.domain.RoundTerms;
+import io.yike.order.wire.ChainStores;
+import io.yike.order.wire.Wire;
+import io.yike.travel.Coordinate;
+import io.yike.travel.Datum;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class RoundsController implements RoundsApi {
+
+    private final Rounds rounds;
+    private final ChangeRound changeRound;
+    private final RoundForms forms;
+    private final Orders orders;
+    private final ChainStores chainStores;
+    private final CurrentCaller currentCaller;
+    private final Idempotency idempotency;
+    private final TransactionTemplate transaction;
+    private final Ids ids;
+    private final Clock clock;
+
+    RoundsController(
+            Rounds rounds,
+            ChangeRound changeRound,
+            RoundForms forms,
+            Orders orders,
+            ChainStores chainStores,
+            CurrentCaller currentCaller,
+            Idempotency idempotency,
+            TransactionTemplate transaction,
+            Ids ids,
+            Clock clock) {
+        this.rounds = rounds;
+        this.changeRound = changeRound;
+        this.forms = forms;
+        this.orders = orders;
+        this.chainStores = chainStores;
+        this.currentCaller = currentCaller;
+        this.idempotency = idempotency;
+        this.transaction = transaction;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    @Override
+    public ResponseEntity<RoundJson> openRound(String idempotencyKey, NewRoundJson request) {
+        if (!actsFor(request.getStoreId(), organiser())) {
+            throw RoundForms.storeUnknown();
+        }
+        UUID id = ids.next();
+        Supplier<RoundTerms> terms = terms(id, request);
+        return idempotency.once(
+                "openRound",
+                idempotencyKey,
+                request,
+                RoundJson.class,
+                () -> ResponseEntity.created(URI.create("/v1/rounds/" + id))
+                        .body(view(changeRound.open(id, terms.get(), clock.instant()))));
+    }
+
+    /// Makes the remote calls now, but defers a refusal, so that a retry gets its original response.
+    private Supplier<RoundTerms> terms(UUID id, NewRoundJson request) {
+        try {
+            RoundTerms terms = forms.terms(id, request, clock.instant());
+            return () -> terms;
+        } catch (ProblemException | ServiceUnavailable refused) {
+            return () -> {
+                throw refused;
+            };
+        }
+    }
+
+    @Override
+    public ResponseEntity<RoundPageJson> listRounds(
+            @Nullable Double lat,
+            @Nullable Double lng,
+            @Nullable String datum,
+            @Nullable UUID storeId,
+            @Nullable String cursor,
+            Integer limit) {
+        if ((lat == null) != (lng == null)) {
+            throw new ProblemException(
+                    Problem.malformed(lat == null ? "lat" : "lng", "required", "lat and lng go together"));
+        }
+        Coordinate near = lat == null || lng == null
+                ? null
+                : (datum == null ? Datum.WGS84 : WireValues.constant(Datum.class, datum)).toWgs84(lat, lng);
+        Page<Round> page = Page.of(
+                limit,
+                most -> rounds.list(storeId, near, Page.after(cursor), most, clock.instant()),
+                round -> new Cursor(round.openedAt(), round.id()));
+        return ResponseEntity.ok(new RoundPageJson(page.map(this::view)).nextCursor(page.nextCursor()));
+    }
+
+    @Override
+    public ResponseEntity<RoundJson> getRound(UUID roundId) {
+        return ResponseEntity.ok(
+                view(rounds.find(roundId).orElseThrow(() -> new ProblemException(Problem.notFound()))));
+    }
+
+    @Override
+    public ResponseEntity<RoundJson> callRoundOff(UUID roundId) {
+        UUID id = own(roundId).id();
+        Round round = Objects.requireNonNull(transaction.execute(_ -> changeRound.callOff(id, clock.instant())));
+        if (!round.state().hasFailed()) {
+            throw new ProblemException(Problem.conflict("round_over", "The window of the round has ended"));
+        }
+        return ResponseEntity.ok(view(round));
+    }
+
+    @Override
+    public ResponseEntity<RoundSheetJson> getRoundSheet(UUID roundId) {
+        return ResponseEntity.ok(sheet(own(roundId)));
+    }
+
+    @Override
+    public ResponseEntity<String> exportRoundSheet(UUID roundId) {
+        return ResponseEntity.ok()
+                .contentType(new MediaType("text", "csv", StandardCharsets.UTF_8))
+                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"round-" + roundId + ".csv\"")
+                .body(SheetViews.csv(sheet(own(roundId))));
+    }
+
+    private RoundSheetJson sheet(Round round) {
+        return SheetViews.view(
+                round,
+                PackingSheet.of(orders.findAll(rounds.orderIds(round.id())).values()));
+    }
+
+    private Round own(UUID roundId) {
+        Caller caller = organiser();
+        return rounds.find(roundId)
+                .filter(round -> actsFor(round.terms().storeId(), caller))
+                .orElseThrow(() -> new ProblemException(Problem.notFound()));
+    }
+
+    private Caller organiser() {
+        currentCaller.get().require(Role.STORE, Role.CHAIN, Role.OPERATOR);
+        return chainStores.expand(currentCaller.get());
+    }
+
+    private static boolean actsFor(UUID storeId, Caller caller) {
+        return caller.has(Role.OPERATOR) || caller.is(Role.STORE, storeId);
+    }
+
+    private RoundJson view(Round round) {
+        RoundTerms terms = round.terms();
+        RoundStateJson state = switch (round.state()) {
+            case OPEN -> RoundStateJson.OPEN;
+            case GOING_AHEAD -> RoundStateJson.GOING_AHEAD;
+            case TOO_SMALL, CALLED_OFF -> RoundStateJson.CALLED_OFF;
+        };
+        return new RoundJson(
+                        round.id(),
+                        terms.storeId(),
+                        terms.storeName(),
+                        terms.title(),
+                        terms.items().stream().map(RoundTerms.Item::sku).toList(),
+                        state,
+                        WireValues.time(terms.closesAt()),
+                        new TimeWindowJson(
+                                WireValues.time(terms.window().start()),
+                                WireValues.time(terms.window().end())),
+                        terms.fewestOrders(),
+                        terms.mostOrders(),
+                        round.orders(),
+                        round.placesLeft(clock.instant()),
+                        Wire.point(terms.point()),
+                        WireValues.time(round.openedAt()))
+                .reason(round.reason())
+                .place(terms.place());
+    }
+}

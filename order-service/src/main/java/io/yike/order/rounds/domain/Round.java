@@ -1,0 +1,50 @@
+package io.yike.order.rounds.domain;
+
+import java.time.Instant;
+import java.util.Locale;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A group-buying round with the current counts of its orders.
+///
+/// @param orders the authorised orders; for a round that has failed, their number at that time
+/// @param placesTaken also counts the orders whose payment is pending
+/// @param sequence the number of events published so far
+public record Round(
+        UUID id, RoundTerms terms, Instant openedAt, RoundState state, int orders, int placesTaken, long sequence) {
+
+    public static Round opened(UUID id, RoundTerms terms, Instant now) {
+        return new Round(id, terms, now, RoundState.OPEN, 0, 0, 0);
+    }
+
+    /// Returns null if another order can join. A round is closed from `closesAt`, even if its deadline is
+    /// late.
+    public @Nullable JoinRefusal joinRefusal(Instant now) {
+        if (state != RoundState.OPEN || !now.isBefore(terms.closesAt())) {
+            return JoinRefusal.ROUND_CLOSED;
+        }
+        return placesTaken < terms.mostOrders() ? null : JoinRefusal.ROUND_FULL;
+    }
+
+    public int placesLeft(Instant now) {
+        return joinRefusal(now) == null ? terms.mostOrders() - placesTaken : 0;
+    }
+
+    /// Returns the round after its closing time.
+    public Round closed() {
+        return in(orders >= terms.fewestOrders() ? RoundState.GOING_AHEAD : RoundState.TOO_SMALL);
+    }
+
+    public Round calledOff() {
+        return in(RoundState.CALLED_OFF);
+    }
+
+    /// Returns the reason code of the round and of its cancelled orders, or null if it has not failed.
+    public @Nullable String reason() {
+        return state.hasFailed() ? "round_" + state.name().toLowerCase(Locale.ROOT) : null;
+    }
+
+    private Round in(RoundState next) {
+        return new Round(id, terms, openedAt, next, orders, placesTaken, sequence + 1);
+    }
+}

@@ -1,0 +1,43 @@
+package io.yike.order.rounds.domain;
+
+import io.yike.order.quoting.domain.Window;
+import io.yike.travel.Coordinate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// What a store offers in a round. The terms never change.
+///
+/// @param place where pickup orders are handed out; null for the store
+/// @param point the location of that place
+public record RoundTerms(
+        UUID storeId,
+        String storeName,
+        String title,
+        List<Item> items,
+        Instant closesAt,
+        Window window,
+        int fewestOrders,
+        int mostOrders,
+        @Nullable String place,
+        Coordinate point) {
+
+    /// The least time that a store has between the close and the window.
+    public static final Duration PACKING_TIME = Duration.ofHours(2);
+
+    public RoundTerms {
+        items = List.copyOf(items);
+    }
+
+    /// An item of the round.
+    ///
+    /// @param name the store's name for it, because the names in order lines are the buyers' own text
+    public record Item(String sku, String name) {}
+
+    public Optional<Item> findItem(String sku) {
+        return items.stream().filter(item -> item.sku().equals(sku)).findFirst();
+    }
+}

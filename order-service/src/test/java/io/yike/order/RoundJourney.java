@@ -1,0 +1,65 @@
+package io.yike.order;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.testing.Answer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+
+/// Opens rounds at a store that sells tea and water.
+abstract class RoundJourney extends MoneyJourney {
+
+    /// Shorter than the time that a buyer has to pay a checkout.
+    protected static final Duration OPEN_FOR = Duration.ofMinutes(5);
+
+    @BeforeEach
+    void theStoreSellsTeaAndWater() {
+        stores.stubFor(get(urlPathEqualTo("/v1/sellers/" + STORE)).willReturn(okJson("""
+                {"storeId": "%s", "name": "Corner shop", "point": {"lat": 31.2310, "lng": 121.4740}}
+                """.formatted(STORE))));
+        stores.stubFor(get(urlPathEqualTo("/v1/products")).willReturn(okJson("""
+                {"items": [{"id": "1", "name": "Drinks", "sizes": [
+                  {"sku": "tea", "name": "=Tea, green", "unit": "piece"},
+                  {"sku": "water", "name": "矿泉水", "unit": "piece"}]}]}
+                """)));
+    }
+
+    protected Map<String, Object> newRound(int fewest, int most) {
+        Instant closesAt = clock.instant().plus(OPEN_FOR).truncatedTo(ChronoUnit.SECONDS);
+        return Map.of(
+                "storeId",
+                STORE,
+                "title",
+                "Tea from the hills",
+                "skus",
+                List.of("tea", "water"),
+                "closesAt",
+                closesAt.toString(),
+                "window",
+                window(closesAt.plus(Duration.ofHours(2)), Duration.ofMinutes(10)),
+                "fewestOrders",
+                fewest,
+                "mostOrders",
+                most,
+                "place",
+                "East gate");
+    }
+
+    protected static Map<String, Object> window(Instant start, Duration length) {
+        return Map.of("start", start.toString(), "end", start.plus(length).toString());
+    }
+
+    protected UUID openRound(Map<String, Object> round) {
+        Answer opened = api.as(store).post("/v1/rounds", round);
+        assertThat(opened.status()).as(opened.body()).isEqualTo(201);
+        return UUID.fromString(opened.text("/roundId"));
+    }
+}

@@ -1,0 +1,389 @@
+package io.yike.order;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.matchingJsonPath;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.yike.kit.security.Role;
+import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.Tokens;
+import io.yike.order.rounds.Rounds;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Import;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.JsonNode;
+
+/// Group buying, over real HTTP, bus and database. store-service's `RoundsIT` has the stock and the load cap.
+@Import(PlayedWallet.Offered.class)
+class RoundsIT extends RoundJourney {
+
+    private static final Map<String, Object> CASH = Map.of("method", "cash");
+    private static final Map<String, Object> TOKEN = Map.of("method", "provider", "token", "tok_good");
+    private static final Map<String, Object> WALLET = Map.of("method", "provider", "checkout", true);
+
+    @Autowired
+    private PlayedWallet wallet;
+
+    @Autowired
+    private Rounds rounds;
+
+    @Autowired
+    private TransactionTemplate transaction;
+
+    @Test
+    void refundsNineteenOfTwentyOrdersOnceAlthoughTheWorkBreaksOffHalfway() {
+        UUID roundId = openRound(newRound(20, 30));
+        List<UUID> byToken = joinAll(roundId, TOKEN, 9);
+        List<UUID> inCash = joinAll(roundId, CASH, 8);
+        List<UUID> byWallet = joinAll(roundId, WALLET, 2);
+        List<String> checkouts = byWallet.stream().map(this::payAtWallet).toList();
+        await(() -> round(roundId), round -> round.path("orders").asInt() == 19);
+        List<UUID> all =
+                Stream.of(byToken, inCash, byWallet).flatMap(List::stream).toList();
+        List<UUID> interrupted = List.of(byToken.getFirst(), byToken.getLast(), inCash.getFirst(), byWallet.getFirst());
+
+        // The payment is the last thing that a cancellation writes, so everything before it is rolled back.
+        jdbc.sql("""
+                create function abort_cancellation() returns trigger language plpgsql as $$
+                begin raise exception 'aborted by the test'; end $$;
+                create trigger abort_cancellation before update on payment for each row
+                when (new.order_id in ('%s', '%s', '%s', '%s')) execute function abort_cancellation()
+                """.formatted(interrupted.toArray())).update();
+        try {
+            clock.advance(OPEN_FOR);
+            all.stream().filter(id -> !interrupted.contains(id)).forEach(id -> awaitState(id, "cancelled"));
+            assertThat(interrupted)
+                    .allMatch(id -> order(id).path("state").asString().equals("placed"));
+        } finally {
+            jdbc.sql("drop function abort_cancellation cascade").update();
+        }
+        clock.advance(Duration.ofMinutes(1));
+
+        for (UUID orderId : all) {
+            JsonNode order = awaitField(orderId, "/payment/status", "released");
+            assertThat(order.path("reason").asString()).isEqualTo("round_too_small");
+            assertThat(order.path("fault").asString()).isEqualTo("nobody");
+            assertThat(fen(published.await("order.cancelled.v1", orderId).path("data"), "refunded"))
+                    .isEqualTo(2500);
+            assertThat(timeline(orderId)).containsOnlyOnce("order.cancelled");
+            assertThat(shares(orderId)).isEmpty();
+        }
+        assertThat(byToken)
+                .allSatisfy(id -> assertThat(PlayedProvider.of(id).effects())
+                        .hasSize(2)
+                        .last()
+                        .isEqualTo("void"));
+        assertThat(wallet.refunds.stream().map(refund -> refund.checkout().reference()))
+                .containsOnlyOnceElementsOf(checkouts);
+        assertThat(round(roundId).path("state").asString()).isEqualTo("called_off");
+        JsonNode closed = published.await("round.closed.v1", roundId).path("data");
+        assertThat(closed.path("reason").asString()).isEqualTo("round_too_small");
+        assertThat(closed.path("orders").asInt()).isEqualTo(19);
+    }
+
+    @Test
+    void givesTheLastPlaceToOneOfFiftyAndFreesItWhenTheyLeave() throws InterruptedException {
+        UUID roundId = openRound(newRound(1, 2));
+        place(joining(roundId, CASH));
+        List<Callable<Answer>> racers = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            ApiClient resident = api.as(Tokens.caller(Role.RESIDENT, "resident:" + UUID.randomUUID()));
+            racers.add(() ->
+                    await(() -> resident.post("/v1/orders", joining(roundId, CASH)), answer -> answer.status() < 429));
+        }
+
+        List<Answer> answers;
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            answers = threads.invokeAll(racers).stream().map(Future::resultNow).toList();
+        }
+
+        List<Answer> won =
+                answers.stream().filter(answer -> answer.status() == 201).toList();
+        assertThat(won).hasSize(1);
+        assertThat(answers.stream().filter(answer -> answer.status() == 409).map(Answer::code))
+                .hasSize(49)
+                .containsOnly("round_full");
+        assertThat(asPlatform().post("/v1/quotes", quoting(roundId)).code()).isEqualTo("round_full");
+        UUID other = place(pickup());
+        assertThatThrownBy(() -> transaction.executeWithoutResult(_ -> rounds.join(roundId, other)))
+                .hasMessageContaining("round_is_not_oversold");
+
+        asOperator().post("/v1/orders/" + won.getFirst().text("/orderId") + "/cancel", Map.of("reason", "other"));
+
+        assertThat(round(roundId).path("placesLeft").asInt()).isOne();
+        place(joining(roundId, CASH));
+    }
+
+    @Test
+    void doesNotCountAPaymentThatIsPendingAtTheClose() {
+        UUID roundId = openRound(newRound(20, 20));
+        joinAll(roundId, CASH, 19);
+        UUID twentieth = place(joining(roundId, WALLET));
+        await(() -> round(roundId), round -> round.path("orders").asInt() == 19);
+        assertThat(round(roundId).path("placesLeft").asInt()).isZero();
+
+        clock.advance(OPEN_FOR);
+
+        assertThat(awaitState(twentieth, "cancelled").path("reason").asString()).isEqualTo("round_too_small");
+        assertThat(round(roundId).path("orders").asInt()).isEqualTo(19);
+    }
+
+    @Test
+    void goesAheadAndStaysSoWhenABuyerLeavesForAFee() {
+        UUID roundId = openRound(newRound(2, 5));
+        List<UUID> orders = joinAll(roundId, TOKEN, 3);
+        await(() -> round(roundId), round -> round.path("orders").asInt() == 3);
+        assertThat(fen(leave(orders.get(0)), "fee")).isZero();
+
+        clock.advance(OPEN_FOR);
+        assertThat(published.await("round.closed.v1", roundId).at("/data/state").asString())
+                .isEqualTo("going_ahead");
+        accept(orders.get(1), offer(orders.get(1), STORE, 1));
+        awaitState(orders.get(1), "accepted");
+
+        assertThat(fen(leave(orders.get(1)), "fee")).isEqualTo(500);
+        assertThat(round(roundId).path("state").asString()).isEqualTo("going_ahead");
+        assertThat(asPlatform().post("/v1/orders", joining(roundId, CASH)).code())
+                .isEqualTo("round_closed");
+
+        clock.advance(Duration.ofMinutes(131));
+        assertThat(callOff(roundId).code()).isEqualTo("round_over");
+    }
+
+    @Test
+    void cancelsEveryOrderAtTheStoresFaultWhenItCallsARoundOff() {
+        UUID roundId = openRound(newRound(1, 5));
+        UUID delivered = placeAuthorised(with(delivery(), "roundId", roundId));
+        clock.advance(OPEN_FOR);
+        published.await("round.closed.v1", roundId);
+        String due = in(7000);
+        tellStore(
+                "store.offer_accepted.v1",
+                delivered,
+                with(whole(delivered, offer(delivered, STORE, 1)), "readyAt", due));
+        storeSaysReady(delivered);
+        JsonNode ready = published.await("order.ready.v1", delivered).path("data");
+        assertThat(Instant.parse(ready.path("readyAt").asString()))
+                .as("the wait for a courier starts when the bag is due")
+                .isEqualTo(Instant.parse(due));
+
+        assertThat(callOff(roundId).text("/reason")).isEqualTo("round_called_off");
+        assertThat(callOff(roundId).status()).isEqualTo(200);
+
+        JsonNode order = awaitField(delivered, "/payment/status", "released");
+        assertThat(order.path("reason").asString()).isEqualTo("round_called_off");
+        assertThat(order.path("fault").asString()).isEqualTo("store");
+    }
+
+    @Test
+    void readsTheSheetFromTheOrdersThatHoldStock() {
+        UUID roundId = openRound(newRound(1, 10));
+        List<UUID> orders = joinAll(roundId, CASH, 4);
+        place(joining(roundId, WALLET));
+        await(() -> round(roundId), round -> round.path("orders").asInt() == 4);
+        assertThat(totals(roundId)).containsExactly("=Tea, green 8", "矿泉水 24");
+
+        leave(orders.get(0));
+        tellStore(
+                "store.routing_failed.v1",
+                orders.get(1),
+                Map.of("orderId", orders.get(1), "reason", "item_sold_out", "candidates", List.of()));
+        awaitState(orders.get(1), "unfulfilled");
+        assertThat(totals(roundId)).containsExactly("=Tea, green 4", "矿泉水 12");
+
+        UUID reduced = orders.get(3);
+        var lines = List.of(line(1, "tea", 2, "as_ordered", 600), line(2, "water", 1, "reduced", 180));
+        tellStore(
+                "store.offer_accepted.v1",
+                reduced,
+                with(offerAccepted(reduced, offer(reduced, STORE, 1), lines), "number", 7));
+        awaitState(reduced, "accepted");
+
+        assertThat(api.as(store)
+                        .get("/v1/rounds/" + roundId + "/sheet-export")
+                        .body()
+                        .lines())
+                .containsExactly(
+                        "\uFEFFrow,number,orderId,state,fulfilment,sku,name,quantity,weightGrams,due",
+                        "total,,,,,tea,\"'=Tea, green\",4,,",
+                        "total,,,,,water,矿泉水,7,,",
+                        "bag,7," + reduced + ",accepted,pickup,tea,\"'=Tea, green\",2,,15.00",
+                        "bag,7," + reduced + ",accepted,pickup,water,矿泉水,1,,",
+                        "bag,," + orders.get(2) + ",placed,pickup,tea,\"'=Tea, green\",2,,25.00",
+                        "bag,," + orders.get(2) + ",placed,pickup,water,矿泉水,6,,");
+    }
+
+    @Test
+    void quotesAndPlacesAnOrderOnTheRoundsTerms() {
+        UUID roundId = openRound(newRound(1, 10));
+        Answer quote = asPlatform().post("/v1/quotes", quoting(roundId));
+        assertThat(quote.text("/roundId")).isEqualTo(roundId.toString());
+        stores.verify(postRequestedFor(urlPathEqualTo("/v1/serviceability"))
+                .withRequestBody(matchingJsonPath("$[?(@.includeKept == true)]"))
+                .withRequestBody(matchingJsonPath("$.lines[?(@.sku == 'water' && @.substitution == 'refused')]")));
+        Map<String, Object> quoted = with(joining(roundId, CASH), "quoteId", quote.text("/quoteId"));
+        Map<String, Object> outside = with(
+                with(without(quoted, "roundId"), "window", round(roundId).path("window")),
+                "destination",
+                Map.of("point", round(roundId).path("point")));
+        assertThat(refusal("/v1/orders", outside)).isEqualTo("quote_for_another_basket roundId");
+
+        UUID orderId = place(quoted);
+
+        JsonNode placed = published.await("order.placed.v1", orderId).path("data");
+        assertThat(placed.path("roundId").asString()).isEqualTo(roundId.toString());
+        assertThat(placed.path("onlyStoreId").asString()).isEqualTo(STORE.toString());
+        assertThat(order(orderId).path("window")).isEqualTo(round(roundId).path("window"));
+        assertThat(order(orderId).path("roundId").asString()).isEqualTo(roundId.toString());
+    }
+
+    @Test
+    void refusesAnOrderThatDoesNotFitTheRound() {
+        UUID roundId = openRound(with(newRound(1, 10), "skus", List.of("tea")));
+        Map<String, Object> order = joining(roundId, CASH);
+
+        assertThat(refusal("/v1/orders", order)).isEqualTo("item_not_in_round lines[1].sku");
+        assertThat(refusal("/v1/orders", with(order, "onlyStoreId", NEXT_STORE)))
+                .isEqualTo("round_mismatch onlyStoreId");
+        assertThat(refusal("/v1/orders", with(order, "window", window(clock.instant(), Duration.ofHours(1)))))
+                .isEqualTo("round_mismatch window");
+        assertThat(refusal("/v1/quotes", quoting(UUID.randomUUID()))).isEqualTo("round_unknown roundId");
+    }
+
+    @Test
+    void refusesARoundThatNoOrderCouldJoin() {
+        Map<String, Object> round = newRound(1, 10);
+        Instant now = clock.instant();
+
+        assertThat(refused(newRound(3, 2))).isEqualTo("round_limits_not_possible");
+        assertThat(refused(with(round, "closesAt", in(-1)))).isEqualTo("round_closes_in_the_past");
+        assertThat(refused(with(round, "closesAt", in(600)))).isEqualTo("round_closes_too_late");
+        assertThat(refused(with(round, "window", window(now.plus(Duration.ofDays(8)), Duration.ofHours(1)))))
+                .isEqualTo("window_too_far_ahead");
+        assertThat(refused(with(round, "skus", List.of("tea", "gold")))).isEqualTo("item_not_carried");
+        assertThat(asOperator()
+                        .post("/v1/rounds", with(round, "storeId", UUID.randomUUID()))
+                        .code())
+                .isEqualTo("store_unknown");
+        stores.stubFor(post(urlPathEqualTo("/v1/serviceability"))
+                .willReturn(okJson("{\"serviceable\": false, \"reason\": \"store_closed\", \"candidates\": []}")));
+        assertThat(refused(round)).isEqualTo("round_not_serviceable");
+    }
+
+    @Test
+    void showsVisitorsTheOpenRoundsNearbyAndAllRoundsOfAStore() {
+        Map<String, Object> atTheGate = with(newRound(1, 10), "point", Map.of("lat", 40.0, "lng", 116.0));
+        UUID open = openRound(atTheGate);
+        UUID calledOff = openRound(atTheGate);
+        callOff(calledOff);
+
+        assertThat(listed("lat=40.01&lng=116.01")).containsExactly(open.toString());
+        assertThat(listed("lat=40.02&lng=116.0")).isEmpty();
+        assertThat(listed("limit=2&storeId=" + STORE)).containsExactly(calledOff.toString(), open.toString());
+        assertThat(api.anonymous().get("/v1/rounds?lat=40").status()).isEqualTo(400);
+        assertThat(api.anonymous().get("/v1/rounds/" + UUID.randomUUID()).status())
+                .isEqualTo(404);
+    }
+
+    private static Map<String, Object> quoting(UUID roundId) {
+        return with(with(basket(), "fulfilment", "pickup"), "roundId", roundId);
+    }
+
+    private static Map<String, Object> joining(UUID roundId, Map<String, Object> payment) {
+        return with(quoting(roundId), "payment", payment);
+    }
+
+    private List<UUID> joinAll(UUID roundId, Map<String, Object> payment, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(_ -> place(joining(roundId, payment)))
+                .toList();
+    }
+
+    /// Returns the reference of the paid checkout.
+    private String payAtWallet(UUID orderId) {
+        String path = "/v1/orders/" + orderId + "/checkouts";
+        asPlatform().post(path, Map.of("way", "wechat_native"));
+        String reference = await(() -> asPlatform().get(path).text("/items/0/action/text"), text -> !text.isEmpty());
+        wallet.paid.put(
+                reference, Objects.requireNonNull(wallet.opened.get(reference)).amount());
+        ApiClient.of("checkouts", api.base())
+                .post(
+                        "/v1/services/order-service/payment-notices/wechatpay",
+                        "reference=" + reference + PlayedWallet.SIGNATURE,
+                        "application/x-www-form-urlencoded");
+        return reference;
+    }
+
+    private JsonNode round(UUID roundId) {
+        return api.anonymous().get("/v1/rounds/" + roundId).json();
+    }
+
+    private List<String> listed(String query) {
+        return api.anonymous()
+                .get("/v1/rounds?" + query)
+                .json()
+                .path("items")
+                .valueStream()
+                .map(round -> round.path("roundId").asString())
+                .toList();
+    }
+
+    private List<String> totals(UUID roundId) {
+        return api.as(store)
+                .get("/v1/rounds/" + roundId + "/sheet")
+                .json()
+                .path("totals")
+                .valueStream()
+                .map(line -> line.path("name").asString() + " "
+                        + line.path("quantity").asInt())
+                .toList();
+    }
+
+    private JsonNode leave(UUID orderId) {
+        Answer cancelled = asPlatform().post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "changed_mind"));
+        assertThat(cancelled.status()).as(cancelled.body()).isEqualTo(200);
+        return cancelled.json();
+    }
+
+    private Answer callOff(UUID roundId) {
+        return api.as(store).post("/v1/rounds/" + roundId + "/call-off");
+    }
+
+    private String refused(Map<String, Object> round) {
+        return api.as(store).post("/v1/rounds", round).code();
+    }
+
+    private String refusal(String path, Map<String, Object> request) {
+        Answer answer = asPlatform().post(path, request);
+        return answer.code() + " " + answer.text("/fields/0/field");
+    }
+
+    private static <T> T await(Supplier<T> read, Predicate<T> done) {
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(50))
+                .until(read::get, done);
+    }
+}
