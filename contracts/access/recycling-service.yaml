@@ -22,6 +22,20 @@ recycling-service:
   getSigningKey:
     own: {device: is the device}
     any: {operator: installs the key on the device}
+  createSensorNetwork:
+    any: {operator: maintains the sensor networks}
+  listSensorNetworks:
+    any: {operator: maintains the sensor networks}
+  getSensorNetwork:
+    any: {operator: maintains the sensor networks}
+  editSensorNetwork:
+    any: {operator: maintains the sensor networks}
+  removeSensorNetwork:
+    any: {operator: maintains the sensor networks}
+  rotateSensorNetworkSecret:
+    any: {operator: maintains the sensor networks}
+  receiveSensorUplink:
+    public: a network server has no token; it sends its network's secret
   listRefusedTelemetry:
     any: {operator: maintains bridges and devices}
   listAlarms:

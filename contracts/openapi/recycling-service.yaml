@@ -28,6 +28,10 @@ tags:
     description: Recycling points, the materials they accept, fill levels and fill forecasts.
   - name: Telemetry
     description: Device readings and the alarms they raise.
+  - name: SensorNetworks
+    description: Network servers, such as ChirpStack and The Things Stack, that report for fill-level sensors.
+  - name: SensorUplinks
+    description: The messages of those network servers.
   - name: DropOffs
     description: Opening a bin with a code; recording, correcting and reviewing weigh-ins.
   - name: Credit
@@ -111,7 +115,7 @@ paths:
       summary: List recycling points, newest first
       description: >-
         Any token. A stream (the bin for one material) whose last reading is older than 30 minutes is `unknown`, never
-        empty.
+        empty. For a sensor, its network's `staleAfterMinutes` applies instead.
       parameters:
         - {name: material, in: query, description: 'Return only points that accept this material. Default: all points.', schema: {$ref: '#/components/schemas/Material'}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
@@ -219,7 +223,8 @@ paths:
       summary: Register a device for a bin
       description: >-
         Role `operator`. The bin's previous device is retired, and its readings are rejected from then on. Afterwards,
-        create a client with the party `device:ID` in identity-service.
+        create a client with the party `device:ID` in identity-service. A device with `sensor` needs no client, because
+        its network reports for it. Such a device does not open the bin and does not weigh for credit.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -348,6 +353,188 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/DeviceRetired'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/sensor-networks:
+    post:
+      tags: [SensorNetworks]
+      operationId: createSensorNetwork
+      summary: Create a sensor network
+      description: >-
+        Role `operator`. The response has the network's secret, which no other operation returns. Afterwards, connect
+        each sensor to its bin with `registerDevice`.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewSensorNetwork'}
+            example: {name: District LoRaWAN, preset: chirpstack, staleAfterMinutes: 180}
+      responses:
+        '201':
+          description: The ID and secret of the new network.
+          headers:
+            Location: {description: URL of the created resource., schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SensorNetworkSecret'}
+              examples:
+                shown: {$ref: '#/components/examples/SensorNetworkSecret'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/KeyInProgress'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [SensorNetworks]
+      operationId: listSensorNetworks
+      summary: List sensor networks, oldest first
+      description: Role `operator`. Removed networks are not listed.
+      responses:
+        '200':
+          description: The networks, without `unknownDevices`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SensorNetworkList'}
+              example: {items: [{networkId: 01937f3c-0000-7000-8000-00000000bd01, name: District LoRaWAN, preset: chirpstack, mapping: {deviceId: /deviceInfo/devEui, time: /time, distanceMillimetres: /object/distance}, staleAfterMinutes: 180, sensorCount: 0, createdAt: '2026-11-20T08:00:00Z'}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/sensor-networks/{networkId}:
+    parameters:
+      - {$ref: '#/components/parameters/SensorNetworkId'}
+    get:
+      tags: [SensorNetworks]
+      operationId: getSensorNetwork
+      summary: Get a sensor network with its unknown devices
+      description: Role `operator`.
+      responses:
+        '200':
+          description: The network.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SensorNetwork'}
+              examples:
+                shown: {$ref: '#/components/examples/SensorNetwork'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [SensorNetworks]
+      operationId: editSensorNetwork
+      summary: Update a sensor network
+      description: Role `operator`. The mapping applies to later messages. The secret does not change.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewSensorNetwork'}
+            example: {name: District LoRaWAN, preset: chirpstack, mapping: {deviceId: /deviceInfo/devEui, time: /time, distanceMillimetres: /object/distance}, staleAfterMinutes: 720}
+      responses:
+        '200':
+          description: The updated resource.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SensorNetwork'}
+              examples:
+                shown: {$ref: '#/components/examples/SensorNetwork'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    delete:
+      tags: [SensorNetworks]
+      operationId: removeSensorNetwork
+      summary: Remove a sensor network
+      description: >-
+        Role `operator`. The secret stops working, and the network's sensors are retired. Their readings are kept.
+        Repeating the request changes nothing.
+      responses:
+        '204':
+          description: The network is removed.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/sensor-networks/{networkId}/rotate-secret:
+    parameters:
+      - {$ref: '#/components/parameters/SensorNetworkId'}
+    post:
+      tags: [SensorNetworks]
+      operationId: rotateSensorNetworkSecret
+      summary: Rotate the secret of a sensor network
+      description: >-
+        Role `operator`. The previous secret stops working at once, for HTTP requests and for new MQTT connections.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The new secret.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SensorNetworkSecret'}
+              examples:
+                shown: {$ref: '#/components/examples/SensorNetworkSecret'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/KeyInProgress'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/sensor-networks/{networkId}/uplinks:
+    parameters:
+      - {$ref: '#/components/parameters/SensorNetworkId'}
+    post:
+      tags: [SensorUplinks]
+      operationId: receiveSensorUplink
+      x-between-services: true
+      summary: Receive a message from a network server
+      description: >-
+        Called by the network server, with the network's secret instead of a token. The network's mapping turns the
+        message into a reading. A message without a usable reading also gets 204, because a retry would not help.
+        `getSensorNetwork` shows the outcome of the last message. A duplicate message has no effect.
+      security: []
+      parameters:
+        - {name: X-Sensor-Secret, in: header, required: true, description: The network's secret., schema: {type: string, maxLength: 200}, example: 6Qk5y0q7kq3EVqZ7S2z0kGqkQm8J9h7lq3nJwq1Yx3m}
+        - {name: event, in: query, description: 'The event type, which ChirpStack adds. Any type other than `up` is ignored. Default: `up`.', schema: {type: string, maxLength: 40}, example: up}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, description: The message in the network server's own format.}
+            example: {time: '2026-11-23T10:00:00.123456789+00:00', deviceInfo: {devEui: 24e124329c090021}, object: {battery: 97, temperature: 11.5, distance: 640, position: normal}}
+      responses:
+        '204':
+          description: The message was received.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/SensorSecretWrong'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/refused-telemetry:
@@ -2406,6 +2593,7 @@ components:
     ItemCode: {name: itemCode, in: path, required: true, description: The item's code., schema: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9-]{1,39}$'}, example: fridge}
     PointId: {name: pointId, in: path, required: true, description: The point., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000b101}
     DeviceId: {name: deviceId, in: path, required: true, description: The device., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000b201}
+    SensorNetworkId: {name: networkId, in: path, required: true, description: The sensor network., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000bd01}
     DropOffId: {name: dropOffId, in: path, required: true, description: The drop-off., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000b301}
     WeighInId: {name: weighInId, in: path, required: true, description: The weigh-in., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000b401}
     ResidentId: {name: residentId, in: path, required: true, description: The resident., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-00000000b501}
@@ -2651,8 +2839,17 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:material_twice', title: A material is listed twice, status: 422, code: material_twice, fields: [{field: 'streams[1].material', code: material_twice}]}
+    SensorSecretWrong:
+      description: '`sensor_secret_wrong`: the secret is wrong, or the network does not exist.'
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:sensor_secret_wrong', title: The secret is not valid for this sensor network, status: 401, code: sensor_secret_wrong}
     DeviceRefused:
-      description: '`material_unknown`: the point has no bin for the material; `idempotency_key_reused`.'
+      description: >-
+        `material_unknown`: the point has no bin for the material; `sensor_network_unknown`: the network does not exist;
+        `sensor_in_use`: the sensor is connected to another bin; `sensor_distances_invalid`: only one distance is given,
+        or the empty distance is not the greater one; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2774,6 +2971,8 @@ components:
     PointWithForecast: {value: {pointId: 01937f3c-0000-7000-8000-00000000b101, name: Compound gate, place: {lat: 31.2304, lng: 121.4737, datum: wgs84}, streams: [{material: plastic, volumeLitres: 240, state: known, fillPercent: 62.5, weightGrams: 41200, lastReportedAt: '2026-11-23T10:00:00Z', ageSeconds: 30, fullAt: {at: '2026-11-23T19:30:00Z', earliest: '2026-11-23T17:10:00Z', latest: '2026-11-23T23:00:00Z', errorPercent: 4.5, hoursKnown: 160}}, {material: paper, volumeLitres: 240, state: unknown}], hours: [{day: mon, opens: '06:00', closes: '22:00'}], registeredAt: '2026-11-20T08:00:00Z'}}
     PointPage: {value: {items: [{pointId: 01937f3c-0000-7000-8000-00000000b101, name: Compound gate, place: {lat: 31.2304, lng: 121.4737, datum: wgs84}, streams: [{material: plastic, volumeLitres: 240, state: known, fillPercent: 62.5, weightGrams: 41200, lastReportedAt: '2026-11-23T10:00:00Z', ageSeconds: 30}, {material: paper, volumeLitres: 240, state: unknown}], hours: [{day: mon, opens: '06:00', closes: '22:00'}], registeredAt: '2026-11-20T08:00:00Z'}]}}
     Device: {value: {deviceId: 01937f3c-0000-7000-8000-00000000b201, pointId: 01937f3c-0000-7000-8000-00000000b101, material: plastic, registeredAt: '2026-11-20T08:00:00Z'}}
+    SensorNetworkSecret: {value: {networkId: 01937f3c-0000-7000-8000-00000000bd01, secret: 6Qk5y0q7kq3EVqZ7S2z0kGqkQm8J9h7lq3nJwq1Yx3m}}
+    SensorNetwork: {value: {networkId: 01937f3c-0000-7000-8000-00000000bd01, name: District LoRaWAN, preset: chirpstack, mapping: {deviceId: /deviceInfo/devEui, time: /time, distanceMillimetres: /object/distance}, staleAfterMinutes: 180, sensorCount: 12, createdAt: '2026-11-20T08:00:00Z', lastMessage: {receivedAt: '2026-11-23T10:00:00Z', outcome: device_unknown, body: '{"deviceInfo":{"devEui":"24e124329c090021"},"object":{"distance":640}}'}, unknownDevices: [{externalId: 24e124329c090021, messageCount: 3, lastMessageAt: '2026-11-23T10:00:00Z', distanceMillimetres: 640}]}}
     Receipt: {value: {kept: 1, repeated: 0, refused: [], clockOffSeconds: 0}}
     AlarmPage: {value: {items: [{alarmId: 01937f3c-0000-7000-8000-00000000b601, pointId: 01937f3c-0000-7000-8000-00000000b101, material: plastic, kind: fire, raisedAt: '2026-11-23T10:00:00Z'}]}}
     DropOff: {value: {dropOffId: 01937f3c-0000-7000-8000-00000000b301, residentId: 01937f3c-0000-7000-8000-00000000b501, pointId: 01937f3c-0000-7000-8000-00000000b101, material: plastic, state: awaiting, code: '482913', createdAt: '2026-11-23T10:00:00Z', expiresAt: '2026-11-23T10:10:00Z'}}
@@ -2862,7 +3061,7 @@ components:
         ageSeconds: {type: integer, format: int64, description: 'Age of the latest reading, in seconds.'}
         fullAt: {$ref: '#/components/schemas/FullAt'}
         hasDevice: {type: boolean, description: The bin has a device that is not retired.}
-        opensByCode: {type: boolean, description: 'Residents can get a code for the bin during opening hours: it has a device, and its material has a price.'}
+        opensByCode: {type: boolean, description: 'Residents can get a code for the bin during opening hours: it has a device that is not a sensor, and its material has a price.'}
     RecyclingPoint:
       type: object
       required: [pointId, name, place, streams, hours, registeredAt]
@@ -2886,6 +3085,7 @@ components:
       required: [material]
       properties:
         material: {$ref: '#/components/schemas/Material'}
+        sensor: {$ref: '#/components/schemas/BinSensor'}
     RecyclingDevice:
       type: object
       required: [deviceId, pointId, material, registeredAt]
@@ -2895,6 +3095,85 @@ components:
         material: {$ref: '#/components/schemas/Material'}
         registeredAt: {type: string, format: date-time, description: Time at which the device was registered.}
         retiredAt: {type: string, format: date-time, description: Time at which the device was retired. Absent for an active device.}
+        sensor: {$ref: '#/components/schemas/BinSensor'}
+    BinSensor:
+      type: object
+      description: A fill-level sensor that reports through a sensor network. Absent for a device that reports by itself.
+      additionalProperties: false
+      required: [networkId, externalId]
+      properties:
+        networkId: {type: string, format: uuid, description: ID of the sensor network.}
+        externalId: {type: string, pattern: '^[A-Za-z0-9_:-]{1,64}$', description: 'ID of the sensor in its network, such as a DevEUI. Stored in lower case.'}
+        emptyMillimetres: {type: integer, format: int32, minimum: 1, maximum: 20000, description: 'Distance that the sensor measures in the empty bin, in millimetres. Default: distances are ignored.'}
+        fullMillimetres: {type: integer, format: int32, minimum: 0, maximum: 20000, description: 'Distance that the sensor measures in the full bin, in millimetres. Required with `emptyMillimetres`.'}
+    SensorPreset:
+      type: string
+      description: The kind of network server, which gives the default mapping. `custom` is for any other JSON.
+      enum: [chirpstack, things_stack, custom]
+    SensorMapping:
+      type: object
+      description: >-
+        JSON pointers (RFC 6901) to the values in a network's messages. A value without a pointer is not read. In a
+        request, the default is the preset's mapping.
+      additionalProperties: false
+      properties:
+        deviceId: {type: string, maxLength: 200, pattern: '^/.*$', description: 'Pointer to the sensor ID. Over MQTT, the topic gives the ID if the message has none.'}
+        time: {type: string, maxLength: 200, pattern: '^/.*$', description: 'Pointer to the time, in RFC 3339 or as Unix seconds or milliseconds. A message without it gets the time of processing.'}
+        distanceMillimetres: {type: string, maxLength: 200, pattern: '^/.*$', description: 'Pointer to the distance from the sensor to the contents, in millimetres.'}
+        fillPercent: {type: string, maxLength: 200, pattern: '^/.*$', description: 'Pointer to the fill level, in percent. It takes precedence over the distance.'}
+        temperatureCelsius: {type: string, maxLength: 200, pattern: '^/.*$', description: 'Pointer to the temperature, in degrees Celsius.'}
+        tilt: {type: string, maxLength: 200, pattern: '^/.*$', description: 'Pointer to the tilt: degrees from upright, `normal` or `tilt`, or a boolean.'}
+        batteryPercent: {type: string, maxLength: 200, pattern: '^/.*$', description: 'Pointer to the battery level, in percent.'}
+    NewSensorNetwork:
+      type: object
+      additionalProperties: false
+      required: [name, preset]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 80, description: Name of the network.}
+        preset: {$ref: '#/components/schemas/SensorPreset'}
+        mapping: {$ref: '#/components/schemas/SensorMapping'}
+        staleAfterMinutes: {type: integer, format: int32, minimum: 5, maximum: 10080, description: 'Age at which a reading no longer counts as the bin''s fill level, in minutes. Default: 180.'}
+    SensorNetwork:
+      type: object
+      required: [networkId, name, preset, mapping, staleAfterMinutes, sensorCount, createdAt]
+      properties:
+        networkId: {type: string, format: uuid, description: ID of the network. It is also the MQTT user name.}
+        name: {type: string, description: Name of the network.}
+        preset: {$ref: '#/components/schemas/SensorPreset'}
+        mapping: {$ref: '#/components/schemas/SensorMapping'}
+        staleAfterMinutes: {type: integer, format: int32, description: 'Age at which a reading no longer counts as the bin''s fill level, in minutes.'}
+        sensorCount: {type: integer, format: int32, description: Number of sensors that are connected to bins.}
+        createdAt: {type: string, format: date-time, description: Time at which the network was created.}
+        mqttUrl: {type: string, description: Address of the city's MQTT broker. Absent if MQTT is off.}
+        lastMessage: {$ref: '#/components/schemas/SensorMessage'}
+        unknownDevices: {type: array, items: {$ref: '#/components/schemas/UnknownSensor'}, description: 'Devices that have reported but are connected to no bin: the latest 200, newest first.'}
+    SensorMessage:
+      type: object
+      description: The last message of a network. Absent if it has sent none.
+      required: [receivedAt, outcome, body]
+      properties:
+        receivedAt: {type: string, format: date-time, description: Time at which the message was processed.}
+        outcome: {type: string, description: '`stored`, `stored_without_fill`, `repeated`, or a `code` of `listRefusedTelemetry`.'}
+        body: {type: string, description: 'The first 8,000 characters of the message.'}
+    UnknownSensor:
+      type: object
+      required: [externalId, messageCount, lastMessageAt]
+      properties:
+        externalId: {type: string, description: 'ID of the device in the network, in lower case.'}
+        messageCount: {type: integer, format: int64, description: Number of messages from the device.}
+        lastMessageAt: {type: string, format: date-time, description: Time of its latest message.}
+        distanceMillimetres: {type: number, format: double, description: 'The latest distance that it reported, in millimetres.'}
+    SensorNetworkList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/SensorNetwork'}, description: The networks.}
+    SensorNetworkSecret:
+      type: object
+      required: [networkId, secret]
+      properties:
+        networkId: {type: string, format: uuid, description: ID of the network.}
+        secret: {type: string, description: 'The value of the header `X-Sensor-Secret`, and the MQTT password.'}
     RecyclingDeviceList:
       type: object
       required: [items]
@@ -2927,7 +3206,7 @@ components:
       required: [code, count, lastAt]
       properties:
         deviceId: {type: string, format: uuid, description: The device. Absent if the message names no registered device.}
-        code: {type: string, description: 'Reason for the rejection. For messages: `unreadable`, `too_large`, `signature_missing`, `signature_wrong`, `device_unknown`, `device_retired`, `failed`. For readings: the field codes of `readings_refused`.'}
+        code: {type: string, description: 'Reason for the rejection. For messages: `unreadable`, `too_large`, `signature_missing`, `signature_wrong`, `device_unknown`, `device_retired`, `device_id_missing`, `time_unreadable`, `failed`. For readings: the field codes of `readings_refused`.'}
         count: {type: integer, format: int64, description: Number of rejections on that day for this device and reason.}
         lastAt: {type: string, format: date-time, description: Time of the latest rejection.}
     RefusedTelemetryPage:

@@ -3,6 +3,7 @@
 #   yike         the services': YIKE_AMQP_PASSWORD
 #   yike-bridge  a fleet bridge's, which may write to the exchange of telemetry and do nothing else: YIKE_AMQP_BRIDGE_PASSWORD.
 #                Where that is empty, nobody can log in with it.
+# With YIKE_MQTT_URL, it also enables MQTT. recycling-service then checks the logins and topics of sensor networks.
 # usage: with-accounts.sh COMMAND…   the command that starts the server, which reads $RABBITMQ_ETC/conf.d
 set -eu
 
@@ -52,6 +53,24 @@ cat >"$etc/conf.d/80-memory.conf" <<CONF
 raft.wal_max_size_bytes = 64000000
 vm_memory_high_watermark.absolute = 600MiB
 CONF
+rm -f "$etc/conf.d/85-mqtt.conf"
+if [ -n "${YIKE_MQTT_URL:-}" ]; then
+  auth=${YIKE_RECYCLING_SERVICE_URIS:-http://recycling-service:8080}/broker-auth
+  cat >"$etc/conf.d/85-mqtt.conf" <<CONF
+mqtt.allow_anonymous = false
+auth_backends.1 = internal
+auth_backends.2 = http
+auth_http.http_method = post
+auth_http.user_path = $auth/user
+auth_http.vhost_path = $auth/vhost
+auth_http.resource_path = $auth/resource
+auth_http.topic_path = $auth/topic
+CONF
+  # The image's own plugins stay enabled.
+  enabled=$(tr -d '[]. \n' <"${RABBITMQ_ENABLED_PLUGINS_FILE:-$etc/enabled_plugins}")
+  export RABBITMQ_ENABLED_PLUGINS_FILE="$etc/enabled_plugins_with_mqtt"
+  echo "[${enabled:+$enabled,}rabbitmq_mqtt,rabbitmq_auth_backend_http]." >"$RABBITMQ_ENABLED_PLUGINS_FILE"
+fi
 # The image's command gives root up for this user.
 if [ "$(id -u)" = 0 ] && id rabbitmq >/dev/null 2>&1; then
   chown rabbitmq "$etc/accounts.json"

@@ -27,6 +27,8 @@ yike:
   security:
     public-paths:
       - /v1/open-data/*
+      - /v1/sensor-networks/*/uplinks
+      - /broker-auth/*
       - /v1/services/*/payment-notices/*
   http:
     body-limits:
@@ -67,6 +69,9 @@ yike:
       gather: 20ms
       consumers: 2
       longest-message: 2097152
+    mqtt:
+      url: ${YIKE_MQTT_URL:}
+      queue: ${yike.events.exchange:yike.events}.sensors
     alarms:
       fire-celsius: 70
       tilt-degrees: 30

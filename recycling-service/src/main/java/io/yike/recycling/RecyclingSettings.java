@@ -39,7 +39,8 @@ public record RecyclingSettings(
 
     /// Limits on device readings.
     ///
-    /// @param staleAfter Age at which a reading no longer counts as the bin's current state.
+    /// @param staleAfter Age at which a reading no longer counts as the bin's current state. Each sensor
+    ///     network has its own.
     /// @param clockOffAtLeast Offset of a device's clock above which the times of its readings are
     ///     corrected.
     /// @param aheadAtMost A reading that is further in the future than this after correction is refused.

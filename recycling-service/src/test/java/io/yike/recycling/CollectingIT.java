@@ -163,6 +163,20 @@ class CollectingIT extends InACity {
         return "/v1/stops/" + stop.path("stopId").asString();
     }
 
+    /// The reading is older than the city's limit of 30 minutes, but current for its network.
+    @Test
+    void aFullBinThatASensorNetworkReportsIsOnACrewsRoute() {
+        UUID crewId = city.startedCrew();
+        SensorServer server = SensorServer.create(city, "chirpstack");
+        UUID pointId = server.connectBin("24e124329c090021");
+
+        server.send(SensorServer.chirpStack("24e124329c090021", city.now().minus(Duration.ofHours(2)), 280));
+
+        JsonNode stop = next(crewId);
+        assertThat(stop.path("pointId").asString()).isEqualTo(pointId.toString());
+        assertThat(stop.at("/materials/0").asString()).isEqualTo("plastic");
+    }
+
     @Test
     void aFullBinIsOnACrewsRouteByItselfWithinTenSecondsAndIsEmptiedAndUnloaded() {
         UUID crewId = city.startedCrew();

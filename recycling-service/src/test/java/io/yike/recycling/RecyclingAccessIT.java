@@ -64,6 +64,7 @@ class RecyclingAccessIT {
         points(walk, city);
         setup(walk, city);
         devices(walk, city);
+        sensors(walk, city);
         residents(walk, city);
         operators(walk, city);
         city.catalogue();
@@ -124,6 +125,7 @@ class RecyclingAccessIT {
                 .on("getPoint")
                 .asEverybody(() -> by(Tokens.nobody()).get("/v1/recycling-points/" + city.point()))
                 .on("registerDevice")
+                .free("networkId", "networks belong to the city, not to a party")
                 .as(
                         Role.OPERATOR,
                         () -> by(OPERATOR)
@@ -159,6 +161,32 @@ class RecyclingAccessIT {
                                 .put(
                                         "/v1/pickup-slots/" + city.slot(Duration.ofDays(3), 1),
                                         Map.of("capacity", 2, "closed", false)));
+    }
+
+    private static void sensors(AccessWalk walk, City city) {
+        Supplier<SensorServer> network = () -> SensorServer.create(city, "custom");
+        Map<String, Object> definition = Map.of("name", "North", "preset", "chirpstack");
+        walk.on("createSensorNetwork")
+                .as(Role.OPERATOR, () -> by(OPERATOR).post("/v1/sensor-networks", definition))
+                .on("listSensorNetworks")
+                .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/sensor-networks"))
+                .on("getSensorNetwork")
+                .as(Role.OPERATOR, () -> by(OPERATOR).get(network.get().path()))
+                .on("editSensorNetwork")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(OPERATOR).put(network.get().path(), definition).withHeader("If-Match", "\"1\""))
+                .on("removeSensorNetwork")
+                .as(Role.OPERATOR, () -> by(OPERATOR).delete(network.get().path()))
+                .on("rotateSensorNetworkSecret")
+                .as(Role.OPERATOR, () -> by(OPERATOR).post(network.get().path() + "/rotate-secret"))
+                .on("receiveSensorUplink")
+                .asThePublic(() -> {
+                    SensorServer server = network.get();
+                    return by(Tokens.nobody())
+                            .post(server.path() + "/uplinks", Map.of("id", "a1"))
+                            .withHeader("X-Sensor-Secret", server.secret());
+                });
     }
 
     private static void devices(AccessWalk walk, City city) {

@@ -229,6 +229,8 @@ class PlatformRoutes {
         }
 
         add(routes, upload("device-readings", RECYCLING, "/v1/devices/*/readings", limits.readings()));
+        // A network server has no token. The service checks its network's secret.
+        add(routes, plain("sensor-uplinks", RECYCLING, Access.PUBLIC, paths("/v1/sensor-networks/*/uplinks")));
         add(
                 routes,
                 plain(
@@ -240,6 +242,7 @@ class PlatformRoutes {
                                 "/v1/devices/**",
                                 "/v1/alarms/**",
                                 "/v1/refused-telemetry/**",
+                                "/v1/sensor-networks/**",
                                 "/v1/drop-offs/**",
                                 "/v1/city-figures",
                                 "/v1/custody-entries",

@@ -57,14 +57,18 @@ public class Jobs {
                 .list();
     }
 
-    /// Bins to look at, the full ones first: by a reading since then they are full, or so full that a forecast is worth
+    /// Bins to look at, the full ones first: by a current reading they are full, or so full that a forecast is worth
     /// making, and the last one is older than `forecastSince`, or says that they will be full before `soon`. They
     /// have not been emptied after the reading, and are on no job for that reason yet.
-    public List<Filling> listFilling(Instant since, Instant forecastSince, Instant soon) {
+    public List<Filling> listFilling(Instant now, Instant forecastSince, Instant soon) {
         return jdbc.sql("""
-                SELECT s.*, bin.point_id, CASE WHEN f.computed_at >= :forecastSince THEN f.full_at END AS full_at
+                SELECT s.*, bin.point_id, n.stale_after_minutes,
+                    CASE WHEN f.computed_at >= :forecastSince THEN f.full_at END AS full_at
                 FROM bin_state s JOIN bin USING (bin_id) LEFT JOIN bin_forecast f USING (bin_id)
-                WHERE s.fill_percent >= :filling AND s.filled_at >= :since
+                    LEFT JOIN device d ON d.bin_id = s.bin_id AND d.retired_at IS NULL
+                    LEFT JOIN sensor_network n USING (network_id)
+                WHERE s.fill_percent >= :filling
+                  AND s.filled_at + make_interval(secs => coalesce(60 * n.stale_after_minutes, :staleAfter)) >= :now
                   AND (s.fill_percent >= :full
                        OR f.computed_at IS NULL OR f.computed_at < :forecastSince OR f.full_at <= :soon)
                   AND NOT EXISTS (
@@ -77,7 +81,8 @@ public class Jobs {
                 """)
                 .param("filling", settings.collecting().filling())
                 .param("full", settings.collecting().full())
-                .param("since", Row.utc(since))
+                .param("now", Row.utc(now))
+                .param("staleAfter", settings.telemetry().staleAfter().toSeconds())
                 .param("forecastSince", Row.utc(forecastSince))
                 .param("soon", Row.utc(soon))
                 .param("refusedFor", REFUSED_FOR.toSeconds())
@@ -89,7 +94,9 @@ public class Jobs {
                                 row.findReal("fill_percent").orElse(null),
                                 row.findInstant("weighed_at").orElse(null),
                                 row.findNumber("weight_grams").orElse(null),
-                                settings.telemetry().staleAfter()),
+                                row.findInteger("stale_after_minutes")
+                                        .map(Duration::ofMinutes)
+                                        .orElse(settings.telemetry().staleAfter())),
                         row.uuid("point_id"),
                         row.findInstant("full_at"))))
                 .list();

@@ -54,10 +54,9 @@ public class RaiseJobs {
     public void raise() {
         jobs.lead();
         Instant now = clock.instant();
-        Instant since = now.minus(settings.telemetry().staleAfter());
         int made = 0;
         for (Jobs.Filling bin : jobs.listFilling(
-                since,
+                now,
                 now.minus(settings.collecting().forecastEvery()),
                 now.plus(settings.collecting().lookAhead()))) {
             if (bin.state().fillAt(now).orElse(0.0) >= settings.collecting().full()) {

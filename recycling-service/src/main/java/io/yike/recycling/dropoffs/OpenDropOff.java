@@ -71,7 +71,7 @@ public class OpenDropOff {
         if (!point.get().isOpenAt(now, settings.zone())) {
             return new DropOffAnswer.Denied(DropOffRefusal.POINT_CLOSED);
         }
-        if (!points.hasDevice(bin.get().id())) {
+        if (!points.hasLock(bin.get().id())) {
             return new DropOffAnswer.Denied(DropOffRefusal.BIN_WITHOUT_DEVICE);
         }
         if (prices.find(material, now).isEmpty()) {

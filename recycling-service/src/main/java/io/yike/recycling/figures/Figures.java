@@ -39,18 +39,21 @@ public class Figures {
         return grams;
     }
 
-    /// For how long bins were at least 95 % full, added up; a reading is believed for so long.
+    /// For how long bins were at least 95 % full, added up; a reading is believed for so long, or as long as
+    /// its sensor network says.
     public Duration overflow(Instant from, Instant until, Duration believed) {
         double seconds = jdbc.sql("""
                 WITH measured AS (
-                    SELECT measured_at, fill_percent,
+                    SELECT device_id, measured_at, fill_percent,
                         lead(measured_at, 1, :until::timestamptz) OVER (PARTITION BY bin_id ORDER BY measured_at) AS next
                     FROM reading
                     WHERE fill_percent IS NOT NULL AND measured_at >= :from AND measured_at < :until
                 )
                 SELECT coalesce(sum(least(
-                    extract(epoch FROM next - measured_at), :believed)), 0)::double precision AS seconds
-                FROM measured WHERE fill_percent >= 95
+                    extract(epoch FROM next - measured_at),
+                    coalesce(60 * stale_after_minutes, :believed))), 0)::double precision AS seconds
+                FROM measured LEFT JOIN device USING (device_id) LEFT JOIN sensor_network USING (network_id)
+                WHERE fill_percent >= 95
                 """)
                 .param("from", Row.utc(from))
                 .param("until", Row.utc(until))

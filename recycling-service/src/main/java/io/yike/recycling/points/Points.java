@@ -9,6 +9,7 @@ import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.Device;
 import io.yike.recycling.points.domain.Material;
 import io.yike.recycling.points.domain.RecyclingPoint;
+import io.yike.recycling.points.domain.Sensor;
 import io.yike.recycling.wire.Wire;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
@@ -180,7 +181,16 @@ public class Points {
                 .param("at", Row.utc(device.registeredAt()))
                 .param("binId", device.binId())
                 .update();
-        jdbc.sql("INSERT INTO device (device_id, bin_id, registered_at) VALUES (:id, :binId, :at)")
+        Sensor sensor = device.sensor();
+        jdbc.sql("""
+                INSERT INTO device (
+                    device_id, bin_id, registered_at, network_id, external_id, empty_millimetres, full_millimetres)
+                VALUES (:id, :binId, :at, :networkId, :externalId, :empty, :full)
+                """)
+                .param("networkId", sensor == null ? null : sensor.networkId(), Types.OTHER)
+                .param("externalId", sensor == null ? null : sensor.externalId(), Types.VARCHAR)
+                .param("empty", sensor == null ? null : sensor.emptyMillimetres(), Types.INTEGER)
+                .param("full", sensor == null ? null : sensor.fullMillimetres(), Types.INTEGER)
                 .param("id", device.id())
                 .param("binId", device.binId())
                 .param("at", Row.utc(device.registeredAt()))
@@ -228,22 +238,46 @@ public class Points {
                 .optional();
     }
 
-    /// The materials of all bins that have a device, at points that are not retired.
+    /// The device with that ID in the network, unless it is retired.
+    public Optional<Device> findSensor(UUID networkId, String externalId) {
+        return jdbc.sql("""
+                SELECT * FROM device WHERE network_id = :networkId AND external_id = :externalId AND retired_at IS NULL
+                """)
+                .param("networkId", networkId)
+                .param("externalId", externalId)
+                .query(Row.to(Points::device))
+                .optional();
+    }
+
+    public int countSensors(UUID networkId) {
+        return jdbc.sql("SELECT count(*) FROM device WHERE network_id = :networkId AND retired_at IS NULL")
+                .param("networkId", networkId)
+                .query(Integer.class)
+                .single();
+    }
+
+    public void retireSensors(UUID networkId, Instant at) {
+        jdbc.sql("""
+                UPDATE device SET retired_at = greatest(:at, registered_at)
+                WHERE network_id = :networkId AND retired_at IS NULL
+                """).param("at", Row.utc(at)).param("networkId", networkId).update();
+    }
+
+    /// The materials of all bins that have a device with a lock, at points that are not retired.
     public List<Material> listMaterialsWithDevice() {
         return jdbc.sql("""
                 SELECT DISTINCT material FROM bin JOIN device d USING (bin_id) JOIN recycling_point p USING (point_id)
-                WHERE d.retired_at IS NULL AND p.retired_at IS NULL
+                WHERE d.retired_at IS NULL AND d.network_id IS NULL AND p.retired_at IS NULL
                 """)
                 .query(Row.to(row -> WireValues.constant(Material.class, row.text("material"))))
                 .list();
     }
 
-    /// Whether a device is in the bin now.
-    public boolean hasDevice(UUID binId) {
-        return jdbc.sql("SELECT EXISTS (SELECT FROM device WHERE bin_id = :binId AND retired_at IS NULL)")
-                .param("binId", binId)
-                .query(Boolean.class)
-                .single();
+    /// Whether the bin has a device that a code can open. A sensor has no lock.
+    public boolean hasLock(UUID binId) {
+        return jdbc.sql("""
+                SELECT EXISTS (SELECT FROM device WHERE bin_id = :binId AND retired_at IS NULL AND network_id IS NULL)
+                """).param("binId", binId).query(Boolean.class).single();
     }
 
     private List<RecyclingPoint> whole(List<Site> sites) {
@@ -295,11 +329,19 @@ public class Points {
     }
 
     private static Device device(Row row) throws SQLException {
+        UUID networkId = row.findUuid("network_id").orElse(null);
         return new Device(
                 row.uuid("device_id"),
                 row.uuid("bin_id"),
                 row.instant("registered_at"),
-                row.findInstant("retired_at").orElse(null));
+                row.findInstant("retired_at").orElse(null),
+                networkId == null
+                        ? null
+                        : new Sensor(
+                                networkId,
+                                row.text("external_id"),
+                                row.findInteger("empty_millimetres").orElse(null),
+                                row.findInteger("full_millimetres").orElse(null)));
     }
 
     private static Bin bin(Row row) throws SQLException {

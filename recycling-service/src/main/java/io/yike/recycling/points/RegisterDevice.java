@@ -27,8 +27,9 @@ public class RegisterDevice {
     /// Empty if the point has no bin for the material.
     @Transactional
     public Optional<Device> register(RecyclingPoint point, Material material) {
-        Optional<Device> device =
-                point.find(material).map(Bin::id).map(binId -> new Device(ids.next(), binId, clock.instant(), null));
+        Optional<Device> device = point.find(material)
+                .map(Bin::id)
+                .map(binId -> new Device(ids.next(), binId, clock.instant(), null, null));
         device.ifPresent(points::add);
         return device;
     }

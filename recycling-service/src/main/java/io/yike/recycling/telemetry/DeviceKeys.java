@@ -23,6 +23,11 @@ public final class DeviceKeys {
         return mac(secret, ("device\n" + deviceId).getBytes(StandardCharsets.UTF_8), new byte[0]);
     }
 
+    /// The secret of a sensor network.
+    public byte[] ofNetwork(UUID secretId) {
+        return mac(secret, ("sensor-network\n" + secretId).getBytes(StandardCharsets.UTF_8), new byte[0]);
+    }
+
     /// Compares in the same time, however much of it is right.
     public boolean signed(UUID deviceId, byte[] body, byte[] signature) {
         return MessageDigest.isEqual(sign(deviceId, body), signature);

@@ -7,6 +7,7 @@ import io.yike.recycling.telemetry.domain.AlarmKind;
 import io.yike.recycling.telemetry.domain.BinReadings;
 import io.yike.recycling.telemetry.domain.BinState;
 import io.yike.recycling.telemetry.domain.Reading;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -229,7 +230,12 @@ public class Readings {
     /// Of bins that have ever reported.
     public Map<UUID, BinState> of(Collection<UUID> binIds) {
         return jdbc
-                .sql("SELECT * FROM bin_state WHERE bin_id = ANY (:ids)")
+                .sql("""
+                        SELECT s.*, n.stale_after_minutes FROM bin_state s
+                            LEFT JOIN device d ON d.bin_id = s.bin_id AND d.retired_at IS NULL
+                            LEFT JOIN sensor_network n USING (network_id)
+                        WHERE s.bin_id = ANY (:ids)
+                        """)
                 .param("ids", binIds.toArray(UUID[]::new))
                 .query(Row.to(row -> new BinState(
                         row.uuid("bin_id"),
@@ -238,7 +244,9 @@ public class Readings {
                         row.findReal("fill_percent").orElse(null),
                         row.findInstant("weighed_at").orElse(null),
                         row.findNumber("weight_grams").orElse(null),
-                        settings.telemetry().staleAfter())))
+                        row.findInteger("stale_after_minutes")
+                                .map(Duration::ofMinutes)
+                                .orElse(settings.telemetry().staleAfter()))))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(BinState::binId, Function.identity()));

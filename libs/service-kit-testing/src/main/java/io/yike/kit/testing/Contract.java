@@ -167,6 +167,14 @@ public final class Contract {
             return requestContent().has("application/json");
         }
 
+        /// False for a body in a third party's format, which may have any field.
+        boolean takesOnlyKnownFields() {
+            JsonNode schema = resolved(requestContent().path("application/json").path("schema"));
+            return takesJson()
+                    && (schema.has("properties")
+                            || !schema.path("type").asString("").equals("object"));
+        }
+
         boolean takesABody() {
             return !requestContent().isEmpty();
         }

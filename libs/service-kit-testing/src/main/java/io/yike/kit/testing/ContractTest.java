@@ -217,7 +217,9 @@ public abstract class ContractTest {
     @TestFactory
     List<DynamicTest> namesAnUnknownField() {
         return each(
-                operation -> operation.takesJson() && operation.exampleBody().isPresent(), operation -> {
+                operation -> operation.takesOnlyKnownFields()
+                        && operation.exampleBody().isPresent(),
+                operation -> {
                     JsonNode body = operation.exampleBody().orElseThrow().deepCopy();
                     if (!(body instanceof tools.jackson.databind.node.ObjectNode object)) {
                         return;

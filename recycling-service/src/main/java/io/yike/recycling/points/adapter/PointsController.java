@@ -1,6 +1,7 @@
 package io.yike.recycling.points.adapter;
 
 import io.yike.contracts.recycling.api.PointsApi;
+import io.yike.contracts.recycling.model.BinSensorJson;
 import io.yike.contracts.recycling.model.BinStreamJson;
 import io.yike.contracts.recycling.model.FullAtJson;
 import io.yike.contracts.recycling.model.MaterialJson;
@@ -31,6 +32,8 @@ import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.Device;
 import io.yike.recycling.points.domain.Material;
 import io.yike.recycling.points.domain.RecyclingPoint;
+import io.yike.recycling.points.domain.Sensor;
+import io.yike.recycling.sensors.ConnectSensor;
 import io.yike.recycling.telemetry.ForecastFullness;
 import io.yike.recycling.telemetry.Readings;
 import io.yike.recycling.telemetry.domain.BinState;
@@ -63,6 +66,7 @@ class PointsController implements PointsApi {
     private final ForecastFullness forecastFullness;
     private final RegisterPoint registerPoint;
     private final RegisterDevice registerDevice;
+    private final ConnectSensor connectSensor;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final Clock clock;
@@ -74,6 +78,7 @@ class PointsController implements PointsApi {
             ForecastFullness forecastFullness,
             RegisterPoint registerPoint,
             RegisterDevice registerDevice,
+            ConnectSensor connectSensor,
             Idempotency idempotency,
             CurrentCaller currentCaller,
             Clock clock) {
@@ -83,6 +88,7 @@ class PointsController implements PointsApi {
         this.forecastFullness = forecastFullness;
         this.registerPoint = registerPoint;
         this.registerDevice = registerDevice;
+        this.connectSensor = connectSensor;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.clock = clock;
@@ -187,13 +193,33 @@ class PointsController implements PointsApi {
                 Map.of("pointId", pointId, "request", request),
                 RecyclingDeviceJson.class,
                 () -> {
-                    var device = registerDevice
-                            .register(point, Wire.material(request.getMaterial()))
-                            .orElseThrow(() -> Wire.rule(
-                                    "material_unknown", "The point does not accept this material", "material"));
+                    Material material = Wire.material(request.getMaterial());
+                    BinSensorJson sensor = request.getSensor();
+                    Optional<Device> registered = sensor == null
+                            ? registerDevice.register(point, material)
+                            : point.find(material).map(bin -> connect(bin, sensor));
+                    var device = registered.orElseThrow(
+                            () -> Wire.rule("material_unknown", "The point does not accept this material", "material"));
                     return ResponseEntity.created(URI.create("/v1/devices/" + device.id()))
                             .body(answer(device));
                 });
+    }
+
+    private Device connect(Bin bin, BinSensorJson given) {
+        Sensor sensor = new Sensor(
+                given.getNetworkId(), given.getExternalId(), given.getEmptyMillimetres(), given.getFullMillimetres());
+        return switch (connectSensor.connect(bin, sensor)) {
+            case ConnectSensor.Answer.Connected(Device device) -> device;
+            case ConnectSensor.Answer.DistancesInvalid _ ->
+                throw Wire.rule(
+                        "sensor_distances_invalid",
+                        "Both distances are needed, and the empty one must be greater",
+                        "sensor.emptyMillimetres");
+            case ConnectSensor.Answer.NetworkUnknown _ ->
+                throw Wire.rule("sensor_network_unknown", "The sensor network does not exist", "sensor.networkId");
+            case ConnectSensor.Answer.InAnotherBin _ ->
+                throw Wire.rule("sensor_in_use", "The sensor is connected to another bin", "sensor.externalId");
+        };
     }
 
     @Override
@@ -213,12 +239,19 @@ class PointsController implements PointsApi {
 
     private RecyclingDeviceJson answer(Device device) {
         Bin bin = points.getBin(device.binId());
+        Sensor sensor = device.sensor();
         return new RecyclingDeviceJson(
                         device.id(),
                         bin.pointId(),
                         Wire.material(bin.material()),
                         WireValues.time(device.registeredAt()))
-                .retiredAt(WireValues.timeOrNull(device.retiredAt()));
+                .retiredAt(WireValues.timeOrNull(device.retiredAt()))
+                .sensor(
+                        sensor == null
+                                ? null
+                                : new BinSensorJson(sensor.networkId(), sensor.externalId())
+                                        .emptyMillimetres(sensor.emptyMillimetres())
+                                        .fullMillimetres(sensor.fullMillimetres()));
     }
 
     private List<Device> devices(List<RecyclingPoint> listed) {
@@ -229,20 +262,21 @@ class PointsController implements PointsApi {
     }
 
     /// What a bin needs before a code can open it.
-    private record Equipment(Set<UUID> binsWithDevice, Set<Material> pricedMaterials) {
+    private record Equipment(Map<UUID, Device> devicesByBin, Set<Material> pricedMaterials) {
 
         boolean hasDevice(Bin bin) {
-            return binsWithDevice.contains(bin.id());
+            return devicesByBin.containsKey(bin.id());
         }
 
         boolean opensByCode(Bin bin) {
-            return hasDevice(bin) && pricedMaterials.contains(bin.material());
+            Device device = devicesByBin.get(bin.id());
+            return device != null && device.sensor() == null && pricedMaterials.contains(bin.material());
         }
     }
 
     private Equipment equipment(List<RecyclingPoint> listed) {
         return new Equipment(
-                devices(listed).stream().map(Device::binId).collect(Collectors.toUnmodifiableSet()),
+                devices(listed).stream().collect(Collectors.toMap(Device::binId, Function.identity())),
                 prices.listPricedMaterials(clock.instant()));
     }
 

@@ -1,12 +1,11 @@
 package io.yike.recycling.telemetry.adapter;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.yike.kit.loop.Outage;
 import io.yike.recycling.telemetry.DeviceKeys;
+import io.yike.recycling.telemetry.OutageRetry;
 import io.yike.recycling.telemetry.Refusals.RefusedMessage;
 import io.yike.recycling.telemetry.TakeBridged;
 import io.yike.recycling.telemetry.TakeBridged.Bridged;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Date;
@@ -14,8 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,38 +20,37 @@ import org.slf4j.LoggerFactory;
 import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.amqp.core.BatchMessageListener;
 import org.springframework.amqp.core.Message;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /// What fleet bridges bring, many messages in one transaction. A message is acknowledged once its readings,
 /// or the refusal of it, are committed; one that fails by itself does not hold up the others.
 @Component
-class BridgeMessages implements BatchMessageListener, DisposableBean {
+class BridgeMessages implements BatchMessageListener {
 
     private static final Logger log = LoggerFactory.getLogger(BridgeMessages.class);
     private static final Pattern DEVICE = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final int PATIENCE = 8;
 
     private final TakeBridged takeBridged;
     private final DeviceKeys keys;
     private final BatchReader reader;
     private final BridgeSettings settings;
     private final MeterRegistry meters;
-    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final OutageRetry retry;
 
     BridgeMessages(
             TakeBridged takeBridged,
             DeviceKeys keys,
             JsonMapper mapper,
             BridgeSettings settings,
-            MeterRegistry meters) {
+            MeterRegistry meters,
+            OutageRetry retry) {
         this.takeBridged = takeBridged;
         this.keys = keys;
         this.reader = new BatchReader(mapper);
         this.settings = settings;
         this.meters = meters;
+        this.retry = retry;
     }
 
     /// A message that can be taken in.
@@ -71,19 +67,14 @@ class BridgeMessages implements BatchMessageListener, DisposableBean {
             }
         }
         try {
-            throughOutages(() -> take(inOrder, refused));
+            retry.run(() -> take(inOrder, refused));
         } catch (ImmediateRequeueAmqpException outage) {
             throw outage;
         } catch (RuntimeException failure) {
             log.warn("A group of {} bridge messages failed; retrying them one by one", messages.size(), failure);
-            throughOutages(() -> take(List.of(), refused));
+            retry.run(() -> take(List.of(), refused));
             inOrder.forEach(this::takeAlone);
         }
-    }
-
-    @Override
-    public void destroy() {
-        stopped.countDown();
     }
 
     private void take(List<InOrder> inOrder, List<RefusedMessage> refused) {
@@ -95,13 +86,13 @@ class BridgeMessages implements BatchMessageListener, DisposableBean {
 
     private void takeAlone(InOrder one) {
         try {
-            throughOutages(() -> take(List.of(one), List.of()));
+            retry.run(() -> take(List.of(one), List.of()));
         } catch (ImmediateRequeueAmqpException outage) {
             throw outage;
         } catch (RuntimeException failure) {
             UUID deviceId = one.bridged().deviceId();
             log.error("Processing a batch of device {} failed; setting it aside", deviceId, failure);
-            throughOutages(() -> takeBridged.failed(deviceId, one.message().getBody(), String.valueOf(failure)));
+            retry.run(() -> takeBridged.failed(deviceId, one.message().getBody(), String.valueOf(failure)));
             meters.counter("yike.telemetry.messages", "outcome", "failed").increment();
         }
     }
@@ -157,36 +148,5 @@ class BridgeMessages implements BatchMessageListener, DisposableBean {
     private static String text(Message message, String header) {
         Object value = message.getMessageProperties().getHeaders().get(header);
         return value == null ? "" : value.toString();
-    }
-
-    /// Waits while the database is away, for less than a broker waits for an acknowledgement; then the
-    /// messages go back.
-    private void throughOutages(Runnable work) {
-        Duration pause = FIRST_PAUSE;
-        for (int tries = 1; ; tries++) {
-            try {
-                work.run();
-                return;
-            } catch (RuntimeException failure) {
-                if (!Outage.is(failure)) {
-                    throw failure;
-                }
-                if (tries == PATIENCE || await(pause)) {
-                    throw new ImmediateRequeueAmqpException("Requeueing telemetry", failure);
-                }
-                log.warn("Storing telemetry failed; retrying: {}", failure.getMessage());
-                pause = pause.multipliedBy(2);
-            }
-        }
-    }
-
-    /// Whether this process stops.
-    private boolean await(Duration pause) {
-        try {
-            return stopped.await(pause.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
     }
 }

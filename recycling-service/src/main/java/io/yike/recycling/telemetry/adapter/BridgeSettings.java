@@ -10,7 +10,7 @@ import org.springframework.validation.annotation.Validated;
 
 /// Settings for consuming device readings from fleet bridges.
 ///
-/// @param secret Secret from which the keys of devices are derived.
+/// @param secret Secret from which the keys of devices and the secrets of sensor networks are derived.
 /// @param exchange Name of the exchange to which bridges publish, and of its queue.
 /// @param atOnce Maximum number of bridge messages consumed in one batch.
 /// @param gather How long a consumer waits for more messages to fill a batch.
