@@ -144,10 +144,13 @@ services:
     environment:
       YIKE_AMQP_PASSWORD: ${YIKE_AMQP_PASSWORD:?}
       YIKE_AMQP_BRIDGE_PASSWORD: ${YIKE_AMQP_BRIDGE_PASSWORD:-}
+      YIKE_MQTT_URL: ${YIKE_MQTT_URL:-}
     ports:
       - "127.0.0.1:15672:15672"
       # For fleet bridges, by what ends TLS on this host.
       - "127.0.0.1:${YIKE_AMQP_PORT:-5672}:5672"
+      # For sensor networks. Without YIKE_MQTT_PORT, Docker picks a free port, so another broker may keep 1883.
+      - "127.0.0.1:${YIKE_MQTT_PORT:-}:1883"
     volumes:
       - rabbitmq:/var/lib/rabbitmq
       - ./deploy/rabbitmq/with-accounts.sh:/yike/with-accounts.sh:ro
@@ -291,6 +294,7 @@ services:
       YIKE_DB_PASSWORD: ${YIKE_RECYCLING_DB_PASSWORD:?}
       YIKE_RECYCLING_DEVICE_SECRET: ${YIKE_RECYCLING_DEVICE_SECRET:?}
       YIKE_RECYCLING_HOUSEHOLDS: ${YIKE_RECYCLING_HOUSEHOLDS:-}
+      YIKE_MQTT_URL: ${YIKE_MQTT_URL:-}
       YIKE_ROUTING_ENGINE: ${YIKE_ROUTING_ENGINE:-streets}
       YIKE_ROUTING_ENGINE_URL: ${YIKE_ROUTING_ENGINE_URL:-}
       YIKE_STREETS: /var/lib/yike/map

@@ -100,6 +100,12 @@ class Variables(unittest.TestCase):
                 given = {name for specs in variants for name in variables(specs[service]) if '_TEMPLATES_' not in name}
                 self.assertEqual(read_by(service) - NOT_IN_THE_CHART, given)
 
+    def test_the_broker_may_reach_recycling_service_only_if_it_is_named(self):
+        brokers = [{'podSelector': {'matchLabels': {'app.kubernetes.io/name': 'yike-rabbitmq'}}}]
+        policies = of_kind(render(values={'networkPolicy': {'mqttBrokers': brokers}}), 'NetworkPolicy')
+        self.assertEqual(brokers, policies['yike-recycling-service']['spec']['ingress'][0]['from'])
+        self.assertNotIn('yike-recycling-service', of_kind(render(), 'NetworkPolicy'))
+
     def test_templates_go_to_the_service_that_sends_them(self):
         templates = {
             (service, name.removeprefix('YIKE_MESSAGES_TEMPLATES_'))

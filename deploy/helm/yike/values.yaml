@@ -143,6 +143,8 @@ networkPolicy:
   proxies: []
   # The peers that may connect to every pod, to read its metrics.
   scrapers: []
+  # The RabbitMQ pods, which check MQTT logins with recycling-service. Needed with the setting YIKE_MQTT_URL.
+  mqttBrokers: []
   # Empty: pods may connect anywhere. Otherwise only to each other, to DNS, and where these egress rules allow.
   egress: []
 

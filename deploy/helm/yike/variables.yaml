@@ -89,7 +89,7 @@
       containing: stripe
 
 - services: [recycling-service]
-  settings: [YIKE_RECYCLING_HOUSEHOLDS]
+  settings: [YIKE_RECYCLING_HOUSEHOLDS, YIKE_MQTT_URL]
   secrets:
     - {name: YIKE_RECYCLING_DEVICE_SECRET, required: true}
     - name: YIKE_STRIPE_NOTICE_SECRET

@@ -2,6 +2,7 @@
 {{- $policy := .Values.networkPolicy }}
 {{- $ownPods := dict "matchLabels" (include "yike.releaseLabels" . | fromYaml) }}
 {{- $gateway := dict "root" . "service" "gateway" }}
+{{- $recycling := dict "root" . "service" "recycling-service" }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -40,4 +41,19 @@ spec:
   ingress:
     - ports: [{port: 8080}]
       from: {{ toJson $policy.proxies }}
+{{- if $policy.mqttBrokers }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "yike.metadata" $recycling | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "yike.selectorLabels" $recycling | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: 8080}]
+      from: {{ toJson $policy.mqttBrokers }}
+{{- end }}
 {{- end }}

@@ -1,5 +1,6 @@
 package io.yike.local.engine;
 
+import java.util.Optional;
 import io.yike.local.process.Health;
 import io.yike.local.process.Launch;
 import io.yike.local.process.Part;
@@ -17,6 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// A new node has every stable feature flag enabled, quorum queues among them.
 ///
 /// @param distributionPort for Erlang's own protocol
+/// @param mqtt empty if no sensor network uses MQTT
 public record RabbitEngine(
         RabbitInstallation installation,
         Path folder,
@@ -24,8 +26,26 @@ public record RabbitEngine(
         int port,
         int distributionPort,
         ErlangPortMapper portMapper,
-        BrokerAccounts accounts)
+        BrokerAccounts accounts,
+        Optional<MqttListener> mqtt)
         implements Part {
+
+    /// A node without MQTT.
+    public RabbitEngine(
+            RabbitInstallation installation,
+            Path folder,
+            Path log,
+            int port,
+            int distributionPort,
+            ErlangPortMapper portMapper,
+            BrokerAccounts accounts) {
+        this(installation, folder, log, port, distributionPort, portMapper, accounts, Optional.empty());
+    }
+
+    public RabbitEngine withMqtt(MqttListener listener) {
+        return new RabbitEngine(
+                installation, folder, log, port, distributionPort, portMapper, accounts, Optional.of(listener));
+    }
 
     @Override
     public String name() {
@@ -59,8 +79,8 @@ public record RabbitEngine(
         Folders.writePrivate(folder.resolve("rabbitmq.conf"), """
                 load_definitions = %s
                 disk_free_limit.absolute = 50MB
-                """.formatted(definitions));
-        Folders.writePrivate(folder.resolve("enabled_plugins"), "[].\n");
+                %s""".formatted(definitions, mqtt.map(MqttListener::configuration).orElse("")));
+        Folders.writePrivate(folder.resolve("enabled_plugins"), "[" + String.join(",", plugins()) + "].\n");
         var environment = new LinkedHashMap<String, String>();
         // Erlang keeps its cookie at home.
         environment.put("HOME", folder.toString());
@@ -92,13 +112,17 @@ public record RabbitEngine(
         return new Launch(List.of(installation.server().toString()), environment, folder, log);
     }
 
+    private List<String> plugins() {
+        return mqtt.isPresent() ? MqttListener.PLUGINS : List.of();
+    }
+
     /// What the server's script reads before it starts the server: where the home is that has only what is needed.
     private Path settingsOfScript() throws IOException {
         var home = folder.resolve("home");
         var settings = folder.resolve("rabbitmq-env.conf");
         Folders.writePrivate(
                 settings,
-                RabbitLibraries.linkNeeded(installation.plugins(), home.resolve("plugins"))
+                RabbitLibraries.linkNeeded(installation.plugins(), home.resolve("plugins"), plugins())
                         ? "RABBITMQ_HOME='%s'%n".formatted(home.toString().replace("'", "'\\''"))
                         : "");
         return settings;

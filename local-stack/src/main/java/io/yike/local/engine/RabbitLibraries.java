@@ -24,12 +24,12 @@ final class RabbitLibraries {
 
     private RabbitLibraries() {}
 
-    /// Links what a server without plugins needs.
+    /// Links what a server and its enabled plugins need.
     ///
     /// @param plugins where an installation has its libraries
     /// @param links a folder for nothing else; what it had is forgotten
     /// @return false when the libraries are kept in another way; then there are no links
-    static boolean linkNeeded(Path plugins, Path links) throws IOException {
+    static boolean linkNeeded(Path plugins, Path links, List<String> enabled) throws IOException {
         Folders.delete(links);
         var libraries = libraries(plugins);
         if (!libraries.containsKey(SERVER)) {
@@ -37,6 +37,7 @@ final class RabbitLibraries {
         }
         Files.createDirectories(links);
         var needed = new ArrayDeque<>(List.of(SERVER));
+        needed.addAll(enabled);
         while (!needed.isEmpty()) {
             var name = needed.remove();
             var library = libraries.remove(name);

@@ -287,6 +287,13 @@ public enum Setting {
             Check.TEXT,
             "",
             "Amap's adcode of the city, such as 310000. Its suggestions are limited to it."),
+    MQTT_URL(
+            "mqtt.url",
+            "YIKE_MQTT_URL",
+            Check.url("a URL such as mqtts://host:8883", "mqtt", "mqtts"),
+            "",
+            "Turns MQTT on for bin sensors: the address at which they reach it. It needs RabbitMQ."),
+    MQTT_PORT("mqtt.port", "", Check.PORT, "1883", "The broker's MQTT port on 127.0.0.1. Point a TLS proxy at it."),
     POSTGRESQL(
             "postgresql.url",
             "",

@@ -1,5 +1,6 @@
 package io.yike.local.stack;
 
+import io.yike.local.engine.MqttListener;
 import io.yike.local.engine.AmqpAddress;
 import io.yike.local.engine.BrokerAccounts;
 import io.yike.local.engine.ErlangPortMapper;
@@ -66,6 +67,21 @@ record Broker(AmqpAddress address, Optional<AmqpAddress> bridge, List<Part> part
                                 + " there are not delivered"
                         : "embedded Qpid: no rabbitmq-server on this machine";
         return qpid(data, secrets, ports, reason);
+    }
+
+    /// Adds MQTT to a RabbitMQ that the stack runs.
+    ///
+    /// @throws StartFailed if the broker is Qpid
+    Broker withMqtt(MqttListener listener) throws StartFailed {
+        if (!(parts.getLast() instanceof RabbitEngine engine)) {
+            throw new StartFailed("mqtt.url is set, but the embedded Qpid has no MQTT; install RabbitMQ and set"
+                    + " rabbitmq.local to rabbitmq, or remove mqtt.url");
+        }
+        return new Broker(
+                address,
+                bridge,
+                List.of(parts.getFirst(), engine.withMqtt(listener)),
+                why + ", with MQTT on 127.0.0.1:" + listener.port());
     }
 
     /// Starts the broker's processes together with the other engines, and does not wait for them.

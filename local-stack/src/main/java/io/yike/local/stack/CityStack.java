@@ -1,5 +1,7 @@
 package io.yike.local.stack;
 
+import io.yike.local.engine.MqttListener;
+import java.util.Objects;
 import io.yike.local.ClientCredentials;
 import io.yike.local.engine.Binaries;
 import io.yike.local.engine.InstalledEngines;
@@ -73,14 +75,14 @@ public final class CityStack {
         var engines = new ArrayList<Part>(postgres.engine().stream().toList());
         narrator.note("PostgreSQL: " + postgres.description());
         URI redis = redis(binaries, secrets, engines);
-        var broker = broker(secrets);
+        for (var service : Service.withUris()) {
+            services.put(service, ServicePrograms.addresses(service, 1, ports, narrator));
+        }
+        var broker = broker(secrets, Objects.requireNonNull(services.get(Service.RECYCLING)).getFirst());
         narrator.note("AMQP: " + broker.why());
         FolderKind.CITY.record(data, settings.city().currency().getCurrencyCode());
         requireHealthy(broker.begin(supervisor, engines));
 
-        for (var service : Service.withUris()) {
-            services.put(service, ServicePrograms.addresses(service, 1, ports, narrator));
-        }
         List<ServicePart> parts = programs.parts(new Variables(
                 secrets,
                 postgres.databases(secrets),
@@ -132,10 +134,17 @@ public final class CityStack {
         return named.get().url();
     }
 
-    private Broker broker(Secrets secrets) throws IOException, StartFailed {
+    private Broker broker(Secrets secrets, URI recyclingService) throws IOException, StartFailed {
         var variables = new HashMap<>(settings.variables());
         variables.put("YIKE_AMQP_PASSWORD", environment.getOrDefault("YIKE_AMQP_PASSWORD", secrets.get("amqp")));
-        return Broker.choose(variables, RabbitInstallation.find(), data, secrets, ports);
+        var broker = Broker.choose(variables, RabbitInstallation.find(), data, secrets, ports);
+        // An operator configures their own RabbitMQ themselves.
+        if (settings.find(Setting.MQTT_URL).isEmpty() || broker.parts().isEmpty()) {
+            return broker;
+        }
+        int port = Integer.parseInt(settings.get(Setting.MQTT_PORT));
+        int taken = ServicePrograms.exactly(port, Setting.MQTT_PORT.key(), ports).getPort();
+        return broker.withMqtt(new MqttListener(taken, recyclingService));
     }
 
     private void requireHealthy(Supervisor.Beginning beginning) throws StartFailed {

@@ -71,7 +71,7 @@ record ServicePrograms(Map<Service, ServiceProgram> programs, DataFolder data) {
         return List.copyOf(found);
     }
 
-    /// The gateway's base URL on a port that the operator chose.
+    /// A local URL on a port that the operator chose.
     static URI exactly(int port, String setting, Ports ports) throws IOException, StartFailed {
         if (ports.take(port) != port) {
             throw new StartFailed(

@@ -2,6 +2,7 @@ package io.yike.local.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class RabbitLibrariesTest {
         library("rabbitmq_prelaunch", "3.10.8", "kernel");
         library("rabbitmq_management", "3.10.8", "rabbit");
 
-        assertThat(RabbitLibraries.linkNeeded(plugins, links)).isTrue();
+        assertThat(RabbitLibraries.linkNeeded(plugins, links, List.of())).isTrue();
 
         assertThat(links.toFile().list())
                 .containsExactlyInAnyOrder("rabbit-3.10.8", "ra-2.2.0", "aten-0.5.8", "rabbitmq_prelaunch-3.10.8");
@@ -41,11 +42,11 @@ class RabbitLibrariesTest {
     @Test
     void forgetsWhatWasLinkedBeforeAnUpgrade() throws Exception {
         library("rabbit", "3.10.8", "kernel");
-        assertThat(RabbitLibraries.linkNeeded(plugins, links)).isTrue();
+        assertThat(RabbitLibraries.linkNeeded(plugins, links, List.of())).isTrue();
         Folders.delete(plugins);
         library("rabbit", "4.1.0", "kernel");
 
-        assertThat(RabbitLibraries.linkNeeded(plugins, links)).isTrue();
+        assertThat(RabbitLibraries.linkNeeded(plugins, links, List.of())).isTrue();
 
         assertThat(links.toFile().list()).containsExactly("rabbit-4.1.0");
         assertThat(plugins.resolve("rabbit-4.1.0/ebin/rabbit.app")).exists();
@@ -56,8 +57,8 @@ class RabbitLibrariesTest {
         Files.createDirectories(plugins);
         Files.createFile(plugins.resolve("rabbit-3.6.0.ez"));
 
-        assertThat(RabbitLibraries.linkNeeded(plugins, links)).isFalse();
-        assertThat(RabbitLibraries.linkNeeded(folder.resolve("nowhere"), links)).isFalse();
+        assertThat(RabbitLibraries.linkNeeded(plugins, links, List.of())).isFalse();
+        assertThat(RabbitLibraries.linkNeeded(folder.resolve("nowhere"), links, List.of())).isFalse();
 
         assertThat(links).doesNotExist();
     }
