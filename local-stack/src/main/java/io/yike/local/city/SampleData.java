@@ -42,6 +42,7 @@ final class SampleData {
                 new SampleBookings(sharing, town.clock(), town.district().seed());
         this.stops = new SampleStops(town, sharing, city.binWatch(), city.collecting(), crews);
         city.people().execute(stops);
+        city.people().execute(new SampleSensors(town, registry, stack.gateway()));
     }
 
     /// Adds the quick parts first, then the orders.
