@@ -70,6 +70,7 @@ export type Damage = Bookings['Damage'];
 export type CellCode = Bookings['CellCode'];
 export type RecyclingPoint = Recycling['RecyclingPoint'];
 export type RecyclingDevice = Recycling['RecyclingDevice'];
+export type SensorNetwork = Recycling['SensorNetwork'];
 export type RecyclingServices = Recycling['RecyclingServices'];
 export type MaterialPrice = Recycling['MaterialPrice'];
 export type Plant = Recycling['Plant'];

@@ -141,7 +141,7 @@ const MEANT = 300_000;
 /** The page waits for them so long, in ms. */
 const WAITED = 10_000;
 /** What has passwords in it, or brings some, is not kept. */
-const SECRET = /^\/v1\/(users|clients|webhook-endpoints)/;
+const SECRET = /^\/v1\/(users|clients|webhook-endpoints|sensor-networks)/;
 
 /** @typedef {{method: string, path: string, body: unknown, wish: {match?: string, type?: string}}} Begun */
 

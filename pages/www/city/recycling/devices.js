@@ -1,15 +1,17 @@
 /// The devices in the bins of recycling points, and their credentials.
-import { all, ask, insist, newKey, send } from '../../shared/api.js';
+import { ask, insist, newKey } from '../../shared/api.js';
 import { link, view } from '../../shared/address.js';
 import { toCopy } from '../../shared/copy.js';
 import { askFor } from '../../shared/deed.js';
 import { html, icon, nothing } from '../../shared/draw.js';
-import { freshBy } from '../../shared/fresh.js';
 import { clock, date, longDay } from '../../shared/words.js';
 import { searchPart } from '../book.js';
 import { KINDS } from '../kinds.js';
 import { waiting } from '../parts.js';
+import { devicesOf, disableClients } from './bin-devices.js';
 import { confirmRetire, detailHeading, heading, linkTo, list, rowButton } from './parts.js';
+import { binChoice, connectSensor } from './sensors/connect.js';
+import { words as sensorWords } from './sensors/words.js';
 import { reload } from './sources.js';
 import { words } from './words.js';
 
@@ -20,18 +22,6 @@ import { words } from './words.js';
 const MOST_ROWS = 100;
 
 const points = KINDS.points.list;
-/** @type {(pointId: string) => import('../../shared/fresh.js').Fresh<Device[]>} */
-const devicesOf = freshBy(async pointId => (await ask('GET', `/v1/recycling-points/${pointId}/devices`)).items, 30);
-
-/** Disables the device's OAuth clients, so that its old secret gets no more tokens. @param {Device} device */
-async function disableClients({ deviceId }) {
-  const memberships = await all(`/v1/memberships?party=device:${deviceId}`);
-  for (const { subjectId } of memberships.filter(each => each.subjectKind === 'client')) {
-    const response = await send('GET', `/v1/clients/${subjectId}`);
-    const { name, disabled } = await response.json();
-    if (!disabled) await insist('PUT', `/v1/clients/${subjectId}`, { name, disabled: true }, { match: response.headers.get('ETag') ?? '' });
-  }
-}
 
 /** @param {Record<string, string>} credentials */
 const showCredentials = credentials => askFor({
@@ -60,7 +50,7 @@ function registerForm({ pointId, name }, { material }, old) {
 }
 
 /** @param {Device} device */
-const retire = device => confirmRetire(words.materials[device.material], words.retireDevice, async () => {
+const retire = device => confirmRetire(words.materials[device.material], device.sensor ? sensorWords.aboutRetiring : words.retireDevice, async () => {
   await insist('POST', `/v1/devices/${device.deviceId}/retire`);
   await disableClients(device);
   await reload(devicesOf(device.pointId), points());
@@ -69,12 +59,18 @@ const retire = device => confirmRetire(words.materials[device.material], words.r
 /** @param {Point} point @param {Bin} bin @param {Device} [device] */
 function binRow(point, bin, device) {
   const name = words.materials[bin.material];
-  if (!device) return html`<li><b class="grow">${name}<small>${words.noDevice}</small></b>${rowButton(words.registerDevice, name, () => registerForm(point, bin))}</li>`;
+  const sensor = device?.sensor;
+  const sensorButton = rowButton(sensor ? sensorWords.editSensor : sensorWords.connectSensor, name, () => connectSensor([binChoice(point, bin)], sensor));
+  if (!device) {
+    return html`<li><b class="grow">${name}<small>${words.noDevice}</small></b>
+      <span class="row wrap">${rowButton(words.registerDevice, name, () => registerForm(point, bin))}${sensorButton}</span></li>`;
+  }
   const reportedAt = Date.parse(bin.lastReportedAt ?? '');
-  return html`<li><b class="grow">${name}<small>${device.deviceId}</small>
+  return html`<li><b class="grow">${name}<small>${sensor ? html`<a href=${linkTo('sensors', sensor.networkId)}>${sensorWords.sensor(sensor.externalId)}</a>` : device.deviceId}</small>
       <small>${reportedAt >= Date.parse(device.registeredAt) ? words.lastReport(`${longDay(date(reportedAt))} ${clock(reportedAt)}`) : words.noReport}</small>
-      ${bin.hasDevice && !bin.opensByCode ? html`<small><a href=${linkTo('prices')}>${words.needsPrice}</a></small>` : nothing}</b>
-    <span class="row wrap">${rowButton(words.replaceDevice, name, () => registerForm(point, bin, device))}${rowButton(words.retire, name, () => retire(device))}</span></li>`;
+      ${bin.fillPercent === undefined ? nothing : html`<small>${sensorWords.fillLevel(Math.round(bin.fillPercent))}</small>`}
+      ${bin.hasDevice && !bin.opensByCode && !sensor ? html`<small><a href=${linkTo('prices')}>${words.needsPrice}</a></small>` : nothing}</b>
+    <span class="row wrap">${sensor ? nothing : rowButton(words.replaceDevice, name, () => registerForm(point, bin, device))}${sensorButton}${rowButton(words.retire, name, () => retire(device))}</span></li>`;
 }
 
 /** @param {Point} point */

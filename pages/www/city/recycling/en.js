@@ -2,7 +2,7 @@
 /** @type {typeof import('./zh.js').default} */
 export default {
   title: 'Recycling',
-  sections: { checklist: 'Checklist', plants: 'Plants', crews: 'Crews', items: 'Pickup items', slots: 'Pickup slots', devices: 'Bin devices', prices: 'Material prices' },
+  sections: { checklist: 'Checklist', plants: 'Plants', crews: 'Crews', items: 'Pickup items', slots: 'Pickup slots', devices: 'Bin devices', sensors: 'Sensor networks', prices: 'Material prices' },
   materials: { paper: 'Paper', plastic: 'Plastic', metal: 'Metal', glass: 'Glass', textiles: 'Textiles' },
   edit: 'Edit',
   retire: 'Retire',
@@ -96,7 +96,7 @@ export default {
   closeSlotHint: 'Pickups that are already booked are still collected.',
   slotWithoutCrew: 'Hidden from residents: no pickup crew is on shift then.',
 
-  aboutDevices: 'A device locks a bin, weighs what residents drop off and reports how full the bin is.',
+  aboutDevices: 'A device locks a bin, weighs what residents drop off and reports how full the bin is. A sensor only reports how full it is.',
   findPoint: 'Find a recycling point',
   noPoints: 'No recycling points found',
   binsWithDevice: (count, bins) => `Bins with a device: ${count} of ${bins}`,

@@ -4,7 +4,7 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   title: 'Reciclagem',
-  sections: { checklist: 'Passos', plants: 'Centros', crews: 'Equipas', items: 'Artigos a recolher', slots: 'Horários de recolha', devices: 'Dispositivos', prices: 'Preços dos materiais' },
+  sections: { checklist: 'Passos', plants: 'Centros', crews: 'Equipas', items: 'Artigos a recolher', slots: 'Horários de recolha', devices: 'Dispositivos', sensors: 'Redes de sensores', prices: 'Preços dos materiais' },
   materials: { paper: 'Papel', plastic: 'Plástico', metal: 'Metal', glass: 'Vidro', textiles: 'Têxteis' },
   edit: 'Editar',
   retire: 'Desativar',
@@ -98,7 +98,7 @@ export default {
   closeSlotHint: 'As recolhas já agendadas mantêm-se.',
   slotWithoutCrew: 'Oculto aos moradores: nenhuma equipa de recolha está de turno a essa hora.',
 
-  aboutDevices: 'O dispositivo tranca o contentor, pesa os depósitos e comunica o nível de enchimento.',
+  aboutDevices: 'O dispositivo tranca o contentor, pesa os depósitos e comunica o nível de enchimento. Um sensor só comunica o enchimento.',
   findPoint: 'Procurar ecoponto',
   noPoints: 'Nenhum ecoponto encontrado',
   binsWithDevice: (count, bins) => `Contentores com dispositivo: ${count} de ${bins}`,

@@ -11,6 +11,7 @@ import { slotsSection } from './slots.js';
 import { words } from './words.js';
 
 const devices = later(() => import('./devices.js'), () => html`<p class="ghost"></p>`);
+const sensors = later(() => import('./sensors/networks.js'), () => html`<p class="ghost"></p>`);
 
 const SECTIONS = {
   checklist,
@@ -19,6 +20,7 @@ const SECTIONS = {
   items: itemsSection,
   slots: slotsSection,
   devices: () => devices(({ devicesSection }) => devicesSection()),
+  sensors: () => sensors(({ sensorsSection }) => sensorsSection()),
   prices: pricesSection,
 };
 const NAMES = /** @type {(keyof typeof SECTIONS)[]} */ (Object.keys(SECTIONS));

@@ -1,7 +1,7 @@
 /// 中文。运营人员的回收页面。
 export default {
   title: '回收',
-  sections: { checklist: '开通清单', plants: '处理厂', crews: '清运队', items: '上门回收物品', slots: '上门时段', devices: '回收箱设备', prices: '回收价格' },
+  sections: { checklist: '开通清单', plants: '处理厂', crews: '清运队', items: '上门回收物品', slots: '上门时段', devices: '回收箱设备', sensors: '传感器网络', prices: '回收价格' },
   materials: { paper: '纸', plastic: '塑料', metal: '金属', glass: '玻璃', textiles: '衣物' },
   edit: '编辑',
   retire: '停用',
@@ -95,7 +95,7 @@ export default {
   closeSlotHint: '已预约的照常上门。',
   slotWithoutCrew: '居民看不到：这个时段没有上门清运队在班。',
 
-  aboutDevices: '设备负责回收箱的门锁和称重，并上报装了多满。',
+  aboutDevices: '设备负责回收箱的门锁和称重，并上报装了多满。传感器只上报装满程度。',
   findPoint: '查找回收点',
   noPoints: '没有找到回收点',
   binsWithDevice: (/** @type {number} */ count, /** @type {number} */ bins) => `${bins} 个回收箱中 ${count} 个有设备`,
