@@ -55,7 +55,11 @@ final class SampleSensors implements Runnable {
             // The secret is not kept between runs. If a visitor has removed the network, nothing reports.
             String path = "/v1/sensor-networks/" + registry.getId(NETWORK);
             var rotated = town.operator()
-                    .post(path + "/rotate-secret", "sample-" + UUID.randomUUID(), Map.of(), SensorNetworkSecretJson.class);
+                    .post(
+                            path + "/rotate-secret",
+                            "sample-" + UUID.randomUUID(),
+                            Map.of(),
+                            SensorNetworkSecretJson.class);
             if (rotated instanceof Given<SensorNetworkSecretJson>(var issued, var _)) {
                 report(gateway.resolve(path + "/uplinks?event=up"), issued.getSecret());
             }
@@ -86,7 +90,8 @@ final class SampleSensors implements Runnable {
                         RecyclingPointJson.class)
                 .get()
                 .getPointId();
-        var sensor = new BinSensorJson(networkId, CONNECTED).emptyMillimetres(1200).fullMillimetres(200);
+        var sensor =
+                new BinSensorJson(networkId, CONNECTED).emptyMillimetres(1200).fullMillimetres(200);
         town.operator()
                 .post(
                         "/v1/recycling-points/" + pointId + "/devices",
@@ -107,7 +112,8 @@ final class SampleSensors implements Runnable {
     }
 
     private void report(URI uplinks, String secret) throws InterruptedException {
-        try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (var http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             int frame = 0;
             do {
                 frame++;

@@ -1,6 +1,5 @@
 package io.yike.local.engine;
 
-import java.util.Optional;
 import io.yike.local.process.Health;
 import io.yike.local.process.Launch;
 import io.yike.local.process.Part;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A node of the machine's RabbitMQ, private to this stack: own name, ports, cookie, configuration and data.
@@ -79,7 +79,8 @@ public record RabbitEngine(
         Folders.writePrivate(folder.resolve("rabbitmq.conf"), """
                 load_definitions = %s
                 disk_free_limit.absolute = 50MB
-                %s""".formatted(definitions, mqtt.map(MqttListener::configuration).orElse("")));
+                %s""".formatted(
+                        definitions, mqtt.map(MqttListener::configuration).orElse("")));
         Folders.writePrivate(folder.resolve("enabled_plugins"), "[" + String.join(",", plugins()) + "].\n");
         var environment = new LinkedHashMap<String, String>();
         // Erlang keeps its cookie at home.

@@ -1,9 +1,9 @@
 package io.yike.local.stack;
 
-import io.yike.local.engine.MqttListener;
 import io.yike.local.engine.AmqpAddress;
 import io.yike.local.engine.BrokerAccounts;
 import io.yike.local.engine.ErlangPortMapper;
+import io.yike.local.engine.MqttListener;
 import io.yike.local.engine.QpidEngine;
 import io.yike.local.engine.RabbitEngine;
 import io.yike.local.engine.RabbitInstallation;

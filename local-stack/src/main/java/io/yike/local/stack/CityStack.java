@@ -1,10 +1,9 @@
 package io.yike.local.stack;
 
-import io.yike.local.engine.MqttListener;
-import java.util.Objects;
 import io.yike.local.ClientCredentials;
 import io.yike.local.engine.Binaries;
 import io.yike.local.engine.InstalledEngines;
+import io.yike.local.engine.MqttListener;
 import io.yike.local.engine.RabbitInstallation;
 import io.yike.local.engine.RedisEngine;
 import io.yike.local.process.Part;
@@ -22,6 +21,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
@@ -78,7 +78,8 @@ public final class CityStack {
         for (var service : Service.withUris()) {
             services.put(service, ServicePrograms.addresses(service, 1, ports, narrator));
         }
-        var broker = broker(secrets, Objects.requireNonNull(services.get(Service.RECYCLING)).getFirst());
+        var broker = broker(
+                secrets, Objects.requireNonNull(services.get(Service.RECYCLING)).getFirst());
         narrator.note("AMQP: " + broker.why());
         FolderKind.CITY.record(data, settings.city().currency().getCurrencyCode());
         requireHealthy(broker.begin(supervisor, engines));
@@ -143,7 +144,8 @@ public final class CityStack {
             return broker;
         }
         int port = Integer.parseInt(settings.get(Setting.MQTT_PORT));
-        int taken = ServicePrograms.exactly(port, Setting.MQTT_PORT.key(), ports).getPort();
+        int taken =
+                ServicePrograms.exactly(port, Setting.MQTT_PORT.key(), ports).getPort();
         return broker.withMqtt(new MqttListener(taken, recyclingService));
     }
 

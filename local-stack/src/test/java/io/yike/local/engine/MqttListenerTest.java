@@ -42,7 +42,8 @@ class MqttListenerTest {
         recycling.start();
         var ports = Ports.random();
         var mqtt = new MqttListener(
-                ports.take(0), URI.create("http://127.0.0.1:" + recycling.getAddress().getPort()));
+                ports.take(0),
+                URI.create("http://127.0.0.1:" + recycling.getAddress().getPort()));
         var installation = RabbitInstallation.find().orElseThrow();
         var mapper =
                 new ErlangPortMapper(installation, folder.resolve("epmd"), folder.resolve("epmd.log"), ports.take(0));

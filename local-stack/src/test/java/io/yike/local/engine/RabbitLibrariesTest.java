@@ -2,10 +2,10 @@ package io.yike.local.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +58,8 @@ class RabbitLibrariesTest {
         Files.createFile(plugins.resolve("rabbit-3.6.0.ez"));
 
         assertThat(RabbitLibraries.linkNeeded(plugins, links, List.of())).isFalse();
-        assertThat(RabbitLibraries.linkNeeded(folder.resolve("nowhere"), links, List.of())).isFalse();
+        assertThat(RabbitLibraries.linkNeeded(folder.resolve("nowhere"), links, List.of()))
+                .isFalse();
 
         assertThat(links).doesNotExist();
     }

@@ -28,7 +28,8 @@ class BrokerTest {
 
         assertThat(broker.parts()).hasSize(2);
         assertThat(broker.parts().getLast())
-                .isInstanceOfSatisfying(RabbitEngine.class, engine -> assertThat(engine.mqtt()).contains(MQTT));
+                .isInstanceOfSatisfying(
+                        RabbitEngine.class, engine -> assertThat(engine.mqtt()).contains(MQTT));
     }
 
     @Test
