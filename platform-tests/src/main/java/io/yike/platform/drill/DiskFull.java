@@ -35,6 +35,9 @@ final class DiskFull extends Drill {
     /// Longer than an event's attempts take, so that counting the outage as attempts would make dead letters.
     private static final Duration FULL_FOR = Duration.ofSeconds(20);
 
+    /// Makes PostgreSQL continue in the next WAL file, as hours of orders would.
+    private static final String SWITCH_WAL = "SELECT pg_logical_emit_message(true, 'drill', ''), pg_switch_wal()";
+
     private static final Duration WITHIN = Duration.ofMinutes(2);
     private static final int ORDERS = 10;
     private static final String FULL = "disk is full";
@@ -78,8 +81,10 @@ final class DiskFull extends Drill {
     private static void fillWhileWalHasRoom(DrillRun run, SmallDisk disk) throws Exception {
         var postgres = pid(run, "postgresql");
         // A checkpoint recycles WAL files, which is why a real server's WAL outlasts its tables' space.
-        switchWal(run);
-        asSuperuser(run, "CHECKPOINT");
+        try (var superuser = superuser(run)) {
+            execute(superuser, SWITCH_WAL);
+            execute(superuser, "CHECKPOINT");
+        }
         disk.fill();
         run.note("PostgreSQL's disk is full");
         var refusal = awaitRefusal(run, disk, quote(run), FULL);
@@ -96,16 +101,19 @@ final class DiskFull extends Drill {
 
     private static void fillUntilWalHasNone(DrillRun run, SmallDisk disk) throws Exception {
         var quote = quote(run);
-        disk.fill();
-        run.await("PostgreSQL has no room for its WAL", WITHIN, () -> {
-            try {
-                switchWal(run);
-            } catch (SQLException stopped) {
-                return Files.readString(run.data().log("postgresql")).contains("PANIC");
-            }
-            disk.topUp();
-            return false;
-        });
+        // On a full disk, a new connection may fail with "could not write init file".
+        try (var superuser = superuser(run)) {
+            disk.fill();
+            run.await("PostgreSQL has no room for its WAL", WITHIN, () -> {
+                try {
+                    execute(superuser, SWITCH_WAL);
+                } catch (SQLException _) {
+                    return Files.readString(run.data().log("postgresql")).contains("PANIC");
+                }
+                disk.topUp();
+                return false;
+            });
+        }
         run.note("PostgreSQL has stopped, because its WAL has no room");
         var refusal = awaitRefusal(run, disk, quote, UNAVAILABLE);
         run.goal("With a full WAL, a 503 names the database", isClear(refusal, UNAVAILABLE), describe(refusal));
@@ -243,16 +251,14 @@ final class DiskFull extends Drill {
                 .build();
     }
 
-    /// Makes PostgreSQL continue in the next WAL file, as hours of orders would.
-    private static void switchWal(DrillRun run) throws IOException, SQLException {
-        asSuperuser(run, "SELECT pg_logical_emit_message(true, 'drill', ''), pg_switch_wal()");
+    private static java.sql.Connection superuser(DrillRun run) throws IOException, SQLException {
+        var url = run.addresses().database("order-service").jdbcUrl();
+        return ServiceQueries.connect(
+                new DatabaseAddress(url, "postgres", run.data().secrets().get("postgresql")));
     }
 
-    private static void asSuperuser(DrillRun run, String sql) throws IOException, SQLException {
-        var url = run.addresses().database("order-service").jdbcUrl();
-        try (var connection = ServiceQueries.connect(new DatabaseAddress(
-                        url, "postgres", run.data().secrets().get("postgresql")));
-                var statement = connection.createStatement()) {
+    private static void execute(java.sql.Connection connection, String sql) throws SQLException {
+        try (var statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
