@@ -123,13 +123,12 @@ public class StoreIndex {
         return ranked;
     }
 
-    /// Takes in all that was committed before this call, and wakes who waits for the offers of a store
-    /// that changed. A transaction that wrote stores, items or offers does not call it, for it may yet be
-    /// rolled back.
+    /// Loads everything that was committed before this call, and wakes the requests that wait for the offers
+    /// of a changed store. Do not call it in a transaction that wrote stores, items or offers, because that
+    /// may still roll back.
     ///
-    /// In a transaction, so that whoever has the index's lock has a connection as well. Waiting for one
-    /// with the lock, while those who have them wait for the lock, stopped all seeking until the pool's
-    /// time was over.
+    /// It takes a connection before the index's lock. In the other order, threads that hold connections and
+    /// wait for the lock would block routing until the pool's timeout.
     public void catchUp() {
         long before = begun.get();
         connection.executeWithoutResult(_ -> lookUnlessDoneSince(before));
