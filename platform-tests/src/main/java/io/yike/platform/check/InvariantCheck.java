@@ -1,6 +1,7 @@
 package io.yike.platform.check;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Checks against the services' databases what must always hold.
 public interface InvariantCheck {
@@ -42,6 +43,15 @@ public interface InvariantCheck {
 
         public boolean held() {
             return violations.isEmpty();
+        }
+
+        public Invariant without(Predicate<String> isExcused) {
+            return new Invariant(
+                    number,
+                    harm,
+                    statement,
+                    facts,
+                    violations.stream().filter(isExcused.negate()).toList());
         }
     }
 }

@@ -275,6 +275,12 @@ final class DrillRun {
         started(check).subscribedNow(service, type);
     }
 
+    /// Accepts one violation of an invariant, and prints it with the reason.
+    void excuse(String violation, String reason) {
+        started(check).excuse(violation);
+        note(violation + ": " + reason);
+    }
+
     /// Registers a clean-up, such as an unmount. It runs after all processes have ended, also after Ctrl-C.
     synchronized void afterStop(AutoCloseable cleanUp) {
         cleanUps.push(cleanUp);

@@ -91,11 +91,16 @@ final class RollingUpgrade extends Drill {
         run.startLoad();
         run.awaitOrders(ORDERS_BESIDE);
 
+        Set<String> cancelledByOld = Set.of();
         try (var connection = run.connect();
                 var metrics = new InstanceMetrics(
                         new ApiClient(connection, run.addresses().operator()))) {
             for (var step : STEPS) {
                 upgrade(run, step, metrics);
+                if (step.service().equals(ORDER)) {
+                    cancelledByOld = ServiceQueries.read(
+                            run.addresses().database(ORDER), "SELECT id FROM orders WHERE status = 'cancelled'");
+                }
             }
         }
         for (var service : PAUSED) {
@@ -105,6 +110,7 @@ final class RollingUpgrade extends Drill {
         run.awaitOrders(ORDERS_BESIDE);
 
         run.requireNoFailedRequest();
+        excuseLateCancellations(run, cancelledByOld);
         run.goal("No old instance consumes an event of a new type", dropped == 0, dropped + " consumed");
         requireApplied(run, STORE, "delivery.picked_up.v1");
         requireApplied(run, "webhook-service", "delivery.offered.v1");
@@ -217,6 +223,19 @@ final class RollingUpgrade extends Drill {
             dropped += metrics.consumed(instances(run, service).get(number), type);
         }
         run.stack().retire(LocalStack.instance(service, number));
+    }
+
+    /// The old order-service cancels without asking dispatch-service, also when no upgrade is under way.
+    private static void excuseLateCancellations(DrillRun run, Set<String> cancelledByOld) throws Exception {
+        var delivered = ServiceQueries.read(
+                run.addresses().database("dispatch-service"),
+                "SELECT order_id FROM delivery WHERE state = 'delivered'");
+        delivered.retainAll(cancelledByOld);
+        for (var order : delivered) {
+            run.excuse(
+                    "order " + order + " is cancelled, its delivery delivered",
+                    "a known fault of " + PreviousRelease.COMMIT + ", which cancelled it");
+        }
     }
 
     private static void requireApplied(DrillRun run, String service, String type) throws Exception {

@@ -34,13 +34,6 @@ public record Rewind(Instant target, Instant resumed, Set<String> payments) {
         if (!invariant.statement().matches(".*\\b(provider|wallet)\\b.*")) {
             return invariant;
         }
-        return new Invariant(
-                invariant.number(),
-                invariant.harm(),
-                invariant.statement(),
-                invariant.facts(),
-                invariant.violations().stream()
-                        .filter(violation -> payments.stream().noneMatch(violation::contains))
-                        .toList());
+        return invariant.without(violation -> payments.stream().anyMatch(violation::contains));
     }
 }

@@ -31,6 +31,7 @@ public final class RunCheck {
     private static final String SUBSCRIPTIONS = "/io/yike/contracts/events/subscriptions.json";
 
     private final Map<String, Instant> subscribedSince = new HashMap<>();
+    private final Set<String> excused = new HashSet<>();
     private final Set<String> ordersBefore;
     private StockTaking stock;
     private final String providerKey;
@@ -64,6 +65,11 @@ public final class RunCheck {
         rewind = given;
     }
 
+    /// Makes the check accept the violation with exactly this text.
+    public void excuse(String violation) {
+        excused.add(violation);
+    }
+
     /// Exempts the service from the events of this type that were published until now.
     public void subscribedNow(String service, String type) {
         subscribedSince.put(service + " " + type, clock.instant());
@@ -90,7 +96,9 @@ public final class RunCheck {
     /// Checks the invariants. The city's clients must have stopped.
     public Result finish(StackAddresses stack, Path history) throws IOException, SQLException {
         var invariants = new ArrayList<>(new StackCheck(stack, providerKey, clock)
-                .check().stream().map(rewind::excuse).toList());
+                .check().stream()
+                        .map(invariant -> rewind.excuse(invariant).without(excused::contains))
+                        .toList());
         invariants.add(stock.check(stack));
         // A consumer that is not part of this stack has its events waiting in its queue.
         var subscriptions = new HashMap<>(subscriptions());
