@@ -11,6 +11,11 @@ booking-service:
   setMember:
     own: {keeper: manages the facility}
     any: {operator: covers for an absent keeper}
+  listFacilityMembers:
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
+  requestFacilityMembership:
+    own: {resident: asks for themselves, agent: has a mandate from the resident}
   createResource:
     own: {keeper: manages the facility}
     any: {operator: covers for an absent keeper}
@@ -91,6 +96,8 @@ booking-service:
     any: {operator: covers for an absent keeper}
   getBookingServices:
     everybody: shows only which booking services exist
+  listMarkets:
+    public: markets are public events, and the list has no names
   searchResources:
     everybody: shared resources are visible to all authenticated callers
   createCalendar:

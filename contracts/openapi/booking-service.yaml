@@ -32,6 +32,10 @@ tags:
     description: Facilities, rooms and items, managed by their keepers.
   - name: Units
     description: Individual units of an item resource.
+  - name: FacilityMembers
+    description: Residents who belong to a facility's groups, or ask to.
+  - name: Markets
+    description: Markets, festivals and flea markets, whose stalls residents book.
   - name: Availability
     description: Free times of resources.
   - name: Bookings
@@ -167,6 +171,61 @@ paths:
         '422': {$ref: '#/components/responses/FacilityRefused'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/facilities/{facilityId}/members:
+    parameters:
+      - {$ref: '#/components/parameters/FacilityId'}
+    get:
+      tags: [FacilityMembers]
+      operationId: listFacilityMembers
+      summary: List a facility's members
+      description: Returns the residents who belong to a group or have asked to, ordered by ID.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: One page of results.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FacilityMemberPage'}
+              example: {items: [{residentId: 01937f40-0000-7000-8000-0000000000d1, groups: [elderly], name: Wang Xiulan, requested: false}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/facilities/{facilityId}/membership-requests:
+    parameters:
+      - {$ref: '#/components/parameters/FacilityId'}
+    post:
+      tags: [FacilityMembers]
+      operationId: requestFacilityMembership
+      summary: Ask to join a facility's groups
+      description: |-
+        Puts the resident on the keeper's list of members, with `requested`. The request grants nothing: the keeper answers it by setting the resident's groups. Repeating it only updates the name.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FacilityMembershipRequest'}
+            example: {name: Wang Xiulan}
+      responses:
+        '200':
+          description: The resident's entry.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Member'}
+              example: {residentId: 01937f40-0000-7000-8000-0000000000d1, groups: [], name: Wang Xiulan, requested: true}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/MandateRequired'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/facilities/{facilityId}/members/{residentId}:
     parameters:
       - {$ref: '#/components/parameters/FacilityId'}
@@ -176,7 +235,7 @@ paths:
       operationId: setMember
       summary: Set a resident's groups
       description: |-
-        A resource can be restricted to groups. An empty list removes the resident from all groups.
+        A resource can be restricted to groups. An empty list removes the resident from all groups and from the list of members. Either answers the resident's membership request.
       requestBody:
         required: true
         content:
@@ -940,6 +999,31 @@ paths:
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/markets:
+    get:
+      tags: [Markets]
+      operationId: listMarkets
+      summary: List upcoming markets
+      description: |-
+        A market is a facility with stalls: a resource of kind `items` with the feature `stall`. Each opening period of the facility is one date of the market. Returns at most 20 markets with their next 20 dates, nearest first, or by name if no location is given. A market without a date is left out. The response has no names of residents, and needs no access token.
+      security: []
+      parameters:
+        - {name: lat, in: query, required: false, description: Latitude in degrees. Requires `lng`., schema: {type: number, format: double, minimum: -90, maximum: 90}, example: 31.2304}
+        - {name: lng, in: query, required: false, description: Longitude in degrees. Requires `lat`., schema: {type: number, format: double, minimum: -180, maximum: 180}, example: 121.4737}
+        - {name: datum, in: query, required: false, description: Coordinate system of `lat` and `lng`., schema: {$ref: '#/components/schemas/Datum'}}
+        - {name: withinMetres, in: query, required: false, description: 'Search radius around the location, in metres. Default: 3000.', schema: {type: integer, format: int32, minimum: 1, maximum: 50000, default: 3000}}
+        - {name: withinDays, in: query, required: false, description: 'Only dates that start within this many days. Default: 400, the longest booking horizon.', schema: {type: integer, format: int32, minimum: 1, maximum: 400, default: 400}}
+        - {name: facilityId, in: query, required: false, description: Only this market. The location is then ignored., schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: The markets.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MarketList'}
+              example: {items: [{facilityId: 01937f40-0000-7000-8000-0000000000f2, name: Canal flea market, location: {lat: 31.2304, lng: 121.4737, datum: wgs84}, zone: Asia/Shanghai, distanceMetres: 420, dates: [{date: '2026-11-28', start: '2026-11-28T01:00:00Z', end: '2026-11-28T06:00:00Z', stalls: 20, freeStalls: 18, waiting: 0, signs: [Picture books, Home-made jam], bookable: [{resourceId: 01937f40-0000-7000-8000-0000000000a3, freeStalls: 18}]}]}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/booking-services:
@@ -1782,7 +1866,7 @@ paths:
       operationId: joinWaitingList
       summary: Join the waiting list
       description: |-
-        When the time becomes free, it is offered to the resident who has waited longest, as a booking in state `held`. If it is not confirmed within 30 minutes, it is offered to the next resident. A time that is already free is offered immediately. A request that could never be fulfilled is rejected. An agent specifies a resident who gave it a mandate, and confirms the offer for them.
+        When the time becomes free, it is offered to the resident who has waited longest, as a booking in state `held`. If it is not confirmed within 30 minutes, it is offered to the next resident. A stall is held for longer: half of the time until the market, at most 12 hours. A time that is already free is offered immediately. A request that could never be fulfilled is rejected. An agent specifies a resident who gave it a mandate, and confirms the offer for them.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -3299,6 +3383,21 @@ components:
       properties:
         residentId: {type: string, format: uuid, description: The ID of the resident.}
         groups: {type: array, items: {$ref: '#/components/schemas/Group'}, description: All groups that the resident belongs to at the facility.}
+        name: {type: string, description: The name from the resident's membership request.}
+        requested: {type: boolean, description: Whether a membership request waits for the keeper's answer.}
+    FacilityMemberPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Member'}, description: The members on this page.}
+        nextCursor: {type: string, description: Absent on the last page.}
+    FacilityMembershipRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 120, pattern: '^[^\x00-\x1F]*$', description: The name by which the keeper knows the resident.}
+        residentId: {type: string, format: uuid, description: The resident who asks. Required for an agent.}
     ResourceKind: {type: string, enum: [room, items], description: '`items`: several identical units, each with a code and a condition.'}
     Rules:
       type: object
@@ -3328,7 +3427,7 @@ components:
         group: {$ref: '#/components/schemas/Group'}
         percent: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'Reserved share of each day, in percent.'}
         untilHoursBefore: {type: integer, format: int32, minimum: 1, maximum: 720, description: Hours before a booking's start at which the reservation ends.}
-    Feature: {type: string, minLength: 1, maxLength: 40, pattern: '^[a-z][a-z0-9_]*$', example: step_free, description: 'An equipment or accessibility feature, such as a projector.'}
+    Feature: {type: string, minLength: 1, maxLength: 40, pattern: '^[a-z][a-z0-9_]*$', example: step_free, description: 'An equipment or accessibility feature, such as a projector. `stall` marks items as the stalls of a market, and `care` marks a room as a care slot.'}
     PhotoReference: {type: string, minLength: 1, maxLength: 200, pattern: '^[^\x00-\x1F]*$', description: A reference to a photo in the object store.}
     NewResource:
       type: object
@@ -3454,6 +3553,7 @@ components:
         end: {type: string, format: date-time, description: The end of the booking.}
         people: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 1, description: 'Number of people. Default: 1.'}
         lines: {type: array, minItems: 1, maxItems: 20, items: {$ref: '#/components/schemas/NewLine'}, description: 'The booked resources, all at one facility.'}
+        sign: {type: string, minLength: 1, maxLength: 80, pattern: '^[^\x00-\x1F]*$', description: 'What a stall offers. A booking with a sign always needs the keeper''s approval, and `GET /v1/markets` shows the sign only after it.'}
     Price:
       type: object
       additionalProperties: false
@@ -3497,6 +3597,42 @@ components:
         tools: {type: boolean, description: At least one item can be borrowed.}
         medicine: {type: boolean, description: At least one medicine is listed.}
         lockers: {type: boolean, description: At least one locker cell is in service.}
+        markets: {type: boolean, description: At least one market has stalls. Stalls do not count as `tools`.}
+        care: {type: boolean, description: At least one care slot can be booked. Care slots do not count as `rooms`.}
+    MarketList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Market'}, description: The markets.}
+    Market:
+      type: object
+      required: [facilityId, name, location, zone, dates]
+      properties:
+        facilityId: {type: string, format: uuid, description: The ID of the facility.}
+        name: {type: string, description: The name of the facility.}
+        address: {type: string, description: The street address.}
+        location: {$ref: '#/components/schemas/GeoPoint', description: The location of the facility.}
+        zone: {type: string, description: The facility's IANA time zone.}
+        distanceMetres: {type: integer, format: int32, description: 'Straight-line distance in metres, if a location was given.'}
+        dates: {type: array, items: {$ref: '#/components/schemas/MarketDate'}, description: 'The dates that have not ended, earliest first.'}
+    MarketDate:
+      type: object
+      required: [date, start, end, stalls, freeStalls, waiting, signs, bookable]
+      properties:
+        date: {type: string, format: date, description: 'The day of the start, in the facility''s time zone.'}
+        start: {type: string, format: date-time, description: When the market opens.}
+        end: {type: string, format: date-time, description: When the market closes.}
+        stalls: {type: integer, format: int32, description: Number of stalls in service.}
+        freeStalls: {type: integer, format: int32, description: Number of stalls that are free from the start to the end.}
+        waiting: {type: integer, format: int32, description: Number of entries on the waiting list.}
+        signs: {type: array, items: {type: string}, description: 'The approved signs, in the order of booking.'}
+        bookable: {type: array, items: {$ref: '#/components/schemas/BookableStalls'}, description: 'The kinds of stall whose rules allow a booking from the start to the end now. Empty once the market has begun.'}
+    BookableStalls:
+      type: object
+      required: [resourceId, freeStalls]
+      properties:
+        resourceId: {type: string, format: uuid, description: The resource to book or to wait for.}
+        freeStalls: {type: integer, format: int32, description: Number of its stalls that are free.}
     Confirmation:
       type: object
       additionalProperties: false
@@ -3798,6 +3934,7 @@ components:
         facilityId: {type: string, format: uuid, description: The ID of the facility.}
         residentId: {type: string, format: uuid, description: The ID of the resident.}
         residentName: {type: string, description: 'The resident''s name, if one was given.'}
+        sign: {type: string, description: What the stall offers.}
         deskCode: {type: string, description: Code that the resident shows to the keeper at the desk. It does not open any lock., example: 7QK2}
         start: {type: string, format: date-time, description: The start of the booking.}
         end: {type: string, format: date-time, description: The end of the booking.}
@@ -3859,6 +3996,7 @@ components:
         resourceId: {type: string, format: uuid, description: The ID of the resource.}
         start: {type: string, format: date-time, description: The start of the wanted time.}
         end: {type: string, format: date-time, description: The end of the wanted time.}
+        sign: {type: string, minLength: 1, maxLength: 80, pattern: '^[^\x00-\x1F]*$', description: The `sign` of the booking that is offered.}
         quantity: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1, description: 'Number of units. Default: 1.'}
     Waiting:
       type: object
@@ -3872,6 +4010,8 @@ components:
         quantity: {type: integer, format: int32, description: Number of units wanted.}
         state: {$ref: '#/components/schemas/WaitingState'}
         bookingId: {type: string, format: uuid, description: The offered booking.}
+        position: {type: integer, format: int32, minimum: 1, description: 'Position among the entries for this resource at an overlapping time; 1 is next. Present only in state `waiting`.'}
+        sign: {type: string, description: The `sign` of the booking that is offered.}
         createdAt: {type: string, format: date-time, description: When the resident joined the waiting list.}
     WaitingPage:
       type: object

@@ -29,6 +29,7 @@ yike:
   security:
     public-paths:
       - /v1/calendar-feeds/*
+      - /v1/markets
       - /v1/services/*/payment-notices/*
   booking:
     access-codes:

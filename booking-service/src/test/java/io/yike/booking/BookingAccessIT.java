@@ -93,6 +93,13 @@ class BookingAccessIT extends OutsideProviders {
                 "setMember",
                 (call, house) -> call.put(
                         "/v1/facilities/" + house.id + "/members/" + ann, Map.of("groups", List.of("elderly"))));
+        keepers(walk, "listFacilityMembers", (call, house) -> call.get("/v1/facilities/" + house.id + "/members"));
+        walk.on("requestFacilityMembership")
+                .as(Role.RESIDENT, () -> membershipRequest(resident(ann)))
+                .as(Role.AGENT, () -> membershipRequest(agent));
+        walk.on("listMarkets")
+                .asThePublic(() -> by(Tokens.nobody()).get("/v1/markets"))
+                .free("facilityId", "every market is public");
         keepers(
                 walk,
                 "createResource",
@@ -131,6 +138,15 @@ class BookingAccessIT extends OutsideProviders {
         walk.on("getResidentRecord")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/residents/" + ann + "/record"));
         return walk.on("getBooking").tests();
+    }
+
+    private OwnersCall membershipRequest(Caller caller) {
+        return by(caller)
+                .post(
+                        "/v1/facilities/" + House.open(api).id + "/membership-requests",
+                        Map.of("name", "Ann", "residentId", ann))
+                .naming("residentId", UUID.randomUUID())
+                .forThemselves();
     }
 
     private void feeds(AccessWalk walk) {

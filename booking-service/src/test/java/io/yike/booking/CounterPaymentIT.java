@@ -195,6 +195,17 @@ class CounterPaymentIT {
     @Test
     void offersOnlyWhatIsSetUp() {
         assertThat(offered()).isEmpty();
+        Map<String, Object> stall = House.resource("items", "Stall");
+        stall.put("features", List.of("stall"));
+        UUID stalls = house.create(stall);
+        house.unit(stalls, "1");
+        Map<String, Object> bath = House.resource("room", "Bath");
+        bath.put("features", List.of("care"));
+        UUID slot = house.create(bath);
+        assertThat(offered()).containsExactlyInAnyOrder("markets", "care");
+        house.retire(stalls, stall);
+        house.retire(slot, bath);
+
         UUID drills = house.create(House.resource("items", "Drill"));
         assertThat(offered()).isEmpty();
         house.unit(drills, "D-1");

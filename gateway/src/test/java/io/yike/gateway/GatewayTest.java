@@ -191,6 +191,7 @@ class GatewayTest {
         "/v1/units/1, booking-service",
         "/v1/bookings/1/cancel, booking-service",
         "/v1/waiting-list, booking-service",
+        "/v1/markets, booking-service",
         "/v1/booking-series, booking-service",
         "/v1/calendars/1/revoke, booking-service",
         "/v1/calendar-feeds/a.b, booking-service",
@@ -253,6 +254,7 @@ class GatewayTest {
                 "/v1/services/recycling-service/payment-notices/stripe",
                 "/v1/sensor-networks/1/uplinks?event=up",
                 "/v1/deliveries/1/photos/2/content?signature=x",
+                "/v1/markets",
                 "/v1/circles/north-gate",
                 "/v1/rounds/1",
                 "/v1/wishes"

@@ -106,11 +106,11 @@ public class Traces {
                 """,
                 """
                 update booking set resident_name = null, refusal_note = null, not_moved_note = null, booked_by = 'nobody',
-                    resident_id = :nobody
+                    sign = null, resident_id = :nobody
                 where resident_id = :id
                 """,
                 "update booking_series set resident_id = :nobody where resident_id = :id",
-                "update waiting set resident_id = :nobody where resident_id = :id",
+                "update waiting set resident_id = :nobody, sign = null where resident_id = :id",
                 "update dispensing set resident_id = :nobody where resident_id = :id")) {
             jdbc.sql(statement).param("id", residentId).param("nobody", nobody).update();
         }
@@ -134,6 +134,7 @@ public class Traces {
                         select json_build_object(
                             'bookings', (select coalesce(json_agg(json_strip_nulls(json_build_object(
                                     'bookingId', booking.id, 'facility', facility.name, 'name', resident_name,
+                                    'sign', sign,
                                     'what', (select json_agg(resource.name order by line.line) from booking_line line
                                         join resource on resource.id = line.resource_id where line.booking_id = booking.id),
                                     'start', lower(during), 'end', upper(during), 'people', people,
@@ -155,10 +156,11 @@ public class Traces {
                                 from booking_series where resident_id = :id),
                             'waitingFor', (select coalesce(json_agg(json_build_object(
                                     'what', resource.name, 'start', lower(during), 'end', upper(during),
-                                    'state', state) order by waiting.id), '[]')
+                                    'state', state, 'sign', sign) order by waiting.id), '[]')
                                 from waiting join resource on resource.id = waiting.resource_id where resident_id = :id),
                             'groups', (select coalesce(json_agg(json_build_object(
-                                    'facility', facility.name, 'groups', member.groups) order by facility.id), '[]')
+                                    'facility', facility.name, 'groups', member.groups, 'name', member.name,
+                                    'requested', requested) order by facility.id), '[]')
                                 from member join facility on facility.id = member.facility_id where resident_id = :id),
                             'medicine', (select coalesce(json_agg(json_build_object(
                                     'name', medicine.name, 'pieces', quantity, 'at', at) order by dispensing.id), '[]')

@@ -213,7 +213,8 @@ public class Facilities {
     public void setGroups(UUID facilityId, UUID residentId, Set<String> groups) {
         jdbc.sql("""
                         insert into member (facility_id, resident_id, groups) values (:facilityId, :residentId, :groups)
-                        on conflict (facility_id, resident_id) do update set groups = excluded.groups
+                        on conflict (facility_id, resident_id) do update set groups = excluded.groups, requested = false,
+                            name = case when excluded.groups <> '{}' then member.name end
                         """)
                 .param("facilityId", facilityId)
                 .param("residentId", residentId)

@@ -1,6 +1,7 @@
 package io.yike.booking.keeping;
 
 import io.yike.booking.keeping.domain.Facility;
+import io.yike.booking.keeping.domain.Resource;
 import io.yike.contracts.event.FacilityListed;
 import io.yike.contracts.event.Point;
 import io.yike.kit.deadline.Deadlines;
@@ -53,11 +54,15 @@ class ListFacilities {
                                     for no key update skip locked)
                                 returning id, listings,
                                     (select count(*)::int from resource r
-                                        where r.facility_id = facility.id and kind = 'room' and not r.retired) as rooms,
+                                        where r.facility_id = facility.id and kind = 'room' and not r.retired
+                                            and :care <> all(features)) as rooms,
                                     (select count(*)::int from resource r
-                                        where r.facility_id = facility.id and kind = 'items' and not r.retired) as items
+                                        where r.facility_id = facility.id and kind = 'items' and not r.retired
+                                            and :stall <> all(features)) as items
                                 """)
                         .param("most", AT_ONCE)
+                        .param("care", Resource.CARE)
+                        .param("stall", Resource.STALL)
                         .query(Row.to(row -> new Untold(
                                 row.uuid("id"), row.number("listings"), row.integer("rooms"), row.integer("items"))))
                         .list();

@@ -15,6 +15,9 @@ import org.springframework.stereotype.Component;
 @Component
 class Approvals {
 
+    /// A sign becomes public, so the keeper decides about it even if the resources need no approval.
+    private static final Duration FOR_A_SIGN = Duration.ofDays(2);
+
     private final Resources resources;
     private final Clock clock;
 
@@ -32,6 +35,7 @@ class Approvals {
                 .flatMap(
                         resource -> Stream.ofNullable(resource.profile().rules().approval()))
                 .min(Comparator.<Duration>naturalOrder())
+                .or(() -> booking.sign() == null ? Optional.empty() : Optional.of(FOR_A_SIGN))
                 .map(now::plus)
                 .map(until -> Stream.concat(booking.findPresent().stream(), Stream.of(at))
                         .map(Span::start)

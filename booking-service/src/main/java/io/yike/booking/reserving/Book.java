@@ -95,6 +95,7 @@ public class Book {
     public record Request(
             UUID residentId,
             @Nullable String residentName,
+            @Nullable String sign,
             Span span,
             int people,
             List<Line> lines,
@@ -159,6 +160,7 @@ public class Book {
                 facility.id(),
                 request.residentId(),
                 request.residentName(),
+                request.sign(),
                 request.span(),
                 request.people(),
                 request.lines(),
@@ -171,9 +173,10 @@ public class Book {
                 now);
         Optional<ClaimUnits.Plan> plan = claimUnits.plan(ground, booking.id(), booking.times());
         if (plan.isEmpty()) {
-            if (event == BookingEvent.HELD) {
-                turnedAway.count(
-                        facility.id(), found.lines().getFirst().resource().kind());
+            Resource first = found.lines().getFirst().resource();
+            // The city counts these as unmet demand for shared rooms and tools.
+            if (event == BookingEvent.HELD && !first.isStall() && !first.isCareSlot()) {
+                turnedAway.count(facility.id(), first.kind());
             }
             // Somebody in line stays there, and is told nothing.
             return new Decision.Denied(

@@ -122,6 +122,7 @@ public class BookSeries {
                     book.book(new Book.Request(
                             first.residentId(),
                             first.residentName(),
+                            first.sign(),
                             span,
                             first.people(),
                             first.lines(),

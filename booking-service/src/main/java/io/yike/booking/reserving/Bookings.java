@@ -147,15 +147,17 @@ public class Bookings {
         Consent consent = booking.consent();
         jdbc.sql("""
                         insert into booking (id, facility_id, resident_id, resident_name, during, people, state, held_until, version,
-                            booked_by, consent, consented_at, currency, fee, deposit, refund_hours, refund_amounts, created_at)
+                            booked_by, consent, consented_at, currency, fee, deposit, refund_hours, refund_amounts, created_at,
+                            sign)
                         values (:id, :facilityId, :residentId, :residentName, tstzrange(:start, :end), :people, :state, :heldUntil,
                             :version, :bookedBy, :consent, :consentedAt, :currency, :fee, :deposit, :refundHours,
-                            :refundAmounts, :createdAt)
+                            :refundAmounts, :createdAt, :sign)
                         """)
                 .param("id", booking.id())
                 .param("facilityId", booking.facilityId())
                 .param("residentId", booking.residentId())
                 .param("residentName", booking.residentName())
+                .param("sign", booking.sign())
                 .param("start", Row.utc(booking.span().start()))
                 .param("end", Row.utc(booking.span().end()))
                 .param("people", booking.people())
@@ -358,6 +360,7 @@ public class Bookings {
                 row.uuid("facility_id"),
                 row.uuid("resident_id"),
                 row.findText("resident_name").orElse(null),
+                row.findText("sign").orElse(null),
                 new Span(row.instant("during_start"), row.instant("during_end")),
                 row.integer("people"),
                 lines(row.text("lines")),

@@ -3,6 +3,7 @@ package io.yike.booking.reserving;
 import io.yike.booking.BookingSettings;
 import io.yike.booking.keeping.Resources;
 import io.yike.booking.keeping.WhoWaits;
+import io.yike.booking.keeping.domain.Resource;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Booking.Line;
 import io.yike.booking.reserving.domain.BookingState.Confirmed;
@@ -17,6 +18,7 @@ import io.yike.kit.time.Span;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -29,6 +31,9 @@ class FreedTimes implements WhoWaits {
 
     /// Buffers are not longer.
     private static final Duration AROUND = Duration.ofDays(1);
+
+    /// Long enough for a night's sleep.
+    private static final Duration LONGEST_STALL_OFFER = Duration.ofHours(12);
 
     private final WaitingLists lists;
     private final Book book;
@@ -155,11 +160,22 @@ class FreedTimes implements WhoWaits {
         offer(line(facilityId, resourceId));
     }
 
+    /// A market may be weeks ahead, and a resident who waits that long does not watch the list.
+    private Duration offerFor(Waiting waiting) {
+        if (resources.find(waiting.resourceId()).filter(Resource::isStall).isEmpty()) {
+            return settings.offerFor();
+        }
+        Duration half =
+                Duration.between(clock.instant(), waiting.span().start()).dividedBy(2);
+        return Collections.max(List.of(settings.offerFor(), Collections.min(List.of(half, LONGEST_STALL_OFFER))));
+    }
+
     private void offer(List<Waiting> line) {
         for (Waiting waiting : line) {
             Book.Request request = new Book.Request(
                     waiting.residentId(),
                     null,
+                    waiting.sign(),
                     waiting.span(),
                     1,
                     List.of(new Line(waiting.resourceId(), waiting.quantity())),
@@ -167,7 +183,7 @@ class FreedTimes implements WhoWaits {
                     null,
                     _ -> true);
             // What is refused is somebody else's, or not theirs now.
-            book.offer(request, settings.offerFor())
+            book.offer(request, offerFor(waiting))
                     .findBooking()
                     .ifPresent(offered -> lists.save(waiting.offered(offered.id())));
         }

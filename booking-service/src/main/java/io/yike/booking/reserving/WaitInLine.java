@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -66,7 +67,8 @@ public class WaitInLine {
     }
 
     @Transactional
-    public Joining join(Facility facility, Resource resource, UUID residentId, Span span, int quantity) {
+    public Joining join(
+            Facility facility, Resource resource, UUID residentId, Span span, int quantity, @Nullable String sign) {
         Instant now = clock.instant();
         Optional<TimeRefusal> refused = TimeRules.refuse(findFreeTimes.terms(facility, resource), span, now);
         if (refused.isPresent()) {
@@ -77,7 +79,15 @@ public class WaitInLine {
             return new Joining.Never(never.get());
         }
         Waiting waiting = new Waiting(
-                ids.next(), facility.id(), resource.id(), residentId, span, quantity, new WaitingState.InLine(), now);
+                ids.next(),
+                facility.id(),
+                resource.id(),
+                residentId,
+                span,
+                quantity,
+                sign,
+                new WaitingState.InLine(),
+                now);
         if (!lists.add(waiting)) {
             return new Joining.Already();
         }

@@ -10,8 +10,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -60,15 +62,33 @@ public class WaitingLists {
                 .list();
     }
 
+    /// The position of each of these entries that still waits, among those for its resource at an overlapping time.
+    public Map<UUID, Integer> positions(List<Waiting> entries) {
+        return jdbc
+                .sql("""
+                        select own.id, count(*)::int as position
+                        from waiting own join waiting other on other.facility_id = own.facility_id
+                            and other.resource_id = own.resource_id and other.state = 'waiting'
+                            and other.during && own.during and other.id <= own.id
+                        where own.id = any(:ids) and own.state = 'waiting'
+                        group by own.id
+                        """)
+                .param("ids", entries.stream().map(Waiting::id).toArray(UUID[]::new))
+                .query(Row.to(row -> Map.entry(row.uuid("id"), row.integer("position"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
     /// Adds somebody.
     ///
     /// @return false if they wait for that already
     public boolean add(Waiting waiting) {
         return jdbc.sql("""
                         insert into waiting (id, resource_id, facility_id, resident_id, during, quantity, state,
-                            created_at)
+                            created_at, sign)
                         values (:id, :resourceId, :facilityId, :residentId, tstzrange(:start, :end), :quantity,
-                            'waiting', :createdAt)
+                            'waiting', :createdAt, :sign)
                         on conflict do nothing
                         """)
                         .param("id", waiting.id())
@@ -78,6 +98,7 @@ public class WaitingLists {
                         .param("start", Row.utc(waiting.span().start()))
                         .param("end", Row.utc(waiting.span().end()))
                         .param("quantity", waiting.quantity())
+                        .param("sign", waiting.sign())
                         .param("createdAt", Row.utc(waiting.createdAt()))
                         .update()
                 == 1;
@@ -141,6 +162,7 @@ public class WaitingLists {
                 row.uuid("resident_id"),
                 Ranges.span(row, "during"),
                 row.integer("quantity"),
+                row.findText("sign").orElse(null),
                 state(row),
                 row.instant("created_at"));
     }

@@ -1,5 +1,6 @@
 package io.yike.booking.timing;
 
+import io.yike.booking.keeping.domain.Resource;
 import io.yike.kit.jdbc.Row;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -9,7 +10,8 @@ import org.springframework.stereotype.Repository;
 public class OfferedServices {
 
     /// Each is true if a facility that is not retired has at least one.
-    public record Services(boolean rooms, boolean tools, boolean medicine, boolean lockers) {}
+    public record Services(
+            boolean rooms, boolean tools, boolean medicine, boolean lockers, boolean markets, boolean care) {}
 
     private final JdbcClient jdbc;
 
@@ -19,20 +21,33 @@ public class OfferedServices {
 
     public Services read() {
         return jdbc.sql("""
-                        with active as not materialized (select id from facility where not retired)
-                        select
-                            exists (select from resource join active on active.id = resource.facility_id
-                                where kind = 'room' and not resource.retired) as rooms,
-                            exists (select from resource join active on active.id = resource.facility_id
+                        with active as not materialized (select id from facility where not retired),
+                        rooms as not materialized (
+                            select features from resource join active on active.id = resource.facility_id
+                            where kind = 'room' and not resource.retired),
+                        items as not materialized (
+                            select features from resource join active on active.id = resource.facility_id
                                 join unit on unit.resource_id = resource.id
-                                where kind = 'items' and not resource.retired and not unit.retired) as tools,
+                            where kind = 'items' and not resource.retired and not unit.retired)
+                        select
+                            exists (select from rooms where :care <> all(features)) as rooms,
+                            exists (select from rooms where :care = any(features)) as care,
+                            exists (select from items where :stall <> all(features)) as tools,
+                            exists (select from items where :stall = any(features)) as markets,
                             exists (select from medicine join active on active.id = medicine.facility_id
                                 where not medicine.retired) as medicine,
                             exists (select from cell join active on active.id = cell.facility_id
                                 where not cell.retired) as lockers
                         """)
-                .query(Row.to(row ->
-                        new Services(row.flag("rooms"), row.flag("tools"), row.flag("medicine"), row.flag("lockers"))))
+                .param("care", Resource.CARE)
+                .param("stall", Resource.STALL)
+                .query(Row.to(row -> new Services(
+                        row.flag("rooms"),
+                        row.flag("tools"),
+                        row.flag("medicine"),
+                        row.flag("lockers"),
+                        row.flag("markets"),
+                        row.flag("care"))))
                 .single();
     }
 }

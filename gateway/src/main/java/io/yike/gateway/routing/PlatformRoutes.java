@@ -298,6 +298,7 @@ class PlatformRoutes {
                                 "/v1/cells/**",
                                 "/v1/cell-holds/**",
                                 "/v1/parcels/**")));
+        add(routes, plain("markets", BOOKINGS, Access.PUBLIC, paths("/v1/markets")));
         // A link to a calendar is its own permission: programs that read calendars have no token.
         add(routes, plain("calendar-feeds", BOOKINGS, Access.PUBLIC, paths("/v1/calendar-feeds/*")));
 

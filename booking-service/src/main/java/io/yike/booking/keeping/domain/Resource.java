@@ -25,9 +25,23 @@ public record Resource(
         int version,
         Instant createdAt) {
 
+    /// The feature that makes items the stalls of a market.
+    public static final String STALL = "stall";
+
+    /// The feature that makes a room a care slot, such as a bath or a haircut.
+    public static final String CARE = "care";
+
     public Resource {
         units = List.copyOf(units);
         parts = List.copyOf(parts);
+    }
+
+    public boolean isStall() {
+        return kind == Kind.ITEMS && profile.features().contains(STALL);
+    }
+
+    public boolean isCareSlot() {
+        return kind == Kind.ROOM && profile.features().contains(CARE);
     }
 
     /// What its keeper says about it.

@@ -44,6 +44,7 @@ final class BookingRequests {
         return new Book.Request(
                 named == null ? own.iterator().next() : named,
                 wanted.getResidentName(),
+                wanted.getSign(),
                 span(wanted.getStart(), wanted.getEnd()),
                 Objects.requireNonNullElse(wanted.getPeople(), 1),
                 wanted.getLines().stream()

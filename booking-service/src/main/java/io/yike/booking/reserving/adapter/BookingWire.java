@@ -111,6 +111,7 @@ class BookingWire {
                         booking.version(),
                         WireValues.time(booking.createdAt()))
                 .residentName(booking.residentName())
+                .sign(booking.sign())
                 .deskCode(booking.deskCode())
                 .heldUntil(booking.state() instanceof Held(var until) ? WireValues.time(until) : null)
                 .decideBy(booking.state() instanceof Requested(var until, var _) ? WireValues.time(until) : null)

@@ -24,6 +24,8 @@ import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import io.yike.mandates.Mandates;
 import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -75,10 +77,11 @@ class WaitingController implements WaitingApi {
                     resource,
                     resident,
                     span,
-                    Objects.requireNonNullElse(wanted.getQuantity(), 1))) {
+                    Objects.requireNonNullElse(wanted.getQuantity(), 1),
+                    wanted.getSign())) {
                 case Joining.Waits(var waiting) ->
                     ResponseEntity.created(URI.create("/v1/waiting-list/" + waiting.id()))
-                            .body(wire(waiting));
+                            .body(wire(waiting, lists.positions(List.of(waiting))));
                 case Joining.Already() ->
                     throw Refusals.conflict(
                             "waiting_already", "The resident is already on the waiting list", "resourceId");
@@ -96,7 +99,9 @@ class WaitingController implements WaitingApi {
                 limit,
                 most -> lists.list(resident, Page.after(cursor), most),
                 waiting -> new Cursor(waiting.createdAt(), waiting.id()));
-        return ResponseEntity.ok(new WaitingPageJson(page.map(WaitingController::wire)).nextCursor(page.nextCursor()));
+        Map<UUID, Integer> positions = lists.positions(page.items());
+        return ResponseEntity.ok(
+                new WaitingPageJson(page.map(waiting -> wire(waiting, positions))).nextCursor(page.nextCursor()));
     }
 
     @Override
@@ -106,9 +111,11 @@ class WaitingController implements WaitingApi {
         var waiting = lists.find(waitingId)
                 .filter(it -> mandates.actingFor(it.residentId(), caller).is(Role.RESIDENT, it.residentId()))
                 .orElseThrow(Refusals::notFound);
-        return ResponseEntity.ok(wire(waitInLine
-                .leave(waiting.id())
-                .orElseThrow(() -> Refusals.conflict("not_waiting", "The entry is no longer waiting"))));
+        return ResponseEntity.ok(wire(
+                waitInLine
+                        .leave(waiting.id())
+                        .orElseThrow(() -> Refusals.conflict("not_waiting", "The entry is no longer waiting")),
+                Map.of()));
     }
 
     private UUID resident(@Nullable UUID named) {
@@ -119,7 +126,7 @@ class WaitingController implements WaitingApi {
                 : Refusals.resident(mandates.actingFor(named, caller), named);
     }
 
-    private static WaitingJson wire(Waiting waiting) {
+    private static WaitingJson wire(Waiting waiting, Map<UUID, Integer> positions) {
         return new WaitingJson(
                         waiting.id(),
                         waiting.resourceId(),
@@ -129,6 +136,8 @@ class WaitingController implements WaitingApi {
                         waiting.quantity(),
                         WaitingStateJson.fromValue(waiting.state().word()),
                         WireValues.time(waiting.createdAt()))
+                .position(positions.get(waiting.id()))
+                .sign(waiting.sign())
                 .bookingId(bookingId(waiting.state()));
     }
 

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// One time for one or more resources of a facility.
 ///
 /// @param residentName as the keeper calls them; null if nobody said it
+/// @param sign what its stall offers, public once the keeper has approved; null for none
 /// @param consent how the resident agreed, if somebody else booked
 /// @param seriesId of which it is one time, or null
 /// @param charges what it costs; null for nothing
@@ -34,6 +35,7 @@ public record Booking(
         UUID facilityId,
         UUID residentId,
         @Nullable String residentName,
+        @Nullable String sign,
         Span span,
         int people,
         List<Line> lines,
@@ -312,6 +314,7 @@ public record Booking(
                 facilityId,
                 residentId,
                 residentName,
+                sign,
                 time,
                 people,
                 lines,

@@ -3,8 +3,11 @@ package io.yike.booking.reserving.domain;
 import io.yike.kit.time.Span;
 import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// Somebody who would have a time if it became free. Whoever has waited longest is asked first.
+///
+/// @param sign for the booking that is offered; null for none
 public record Waiting(
         UUID id,
         UUID facilityId,
@@ -12,6 +15,7 @@ public record Waiting(
         UUID residentId,
         Span span,
         int quantity,
+        @Nullable String sign,
         WaitingState state,
         Instant createdAt) {
 
@@ -41,6 +45,6 @@ public record Waiting(
     }
 
     private Waiting with(WaitingState next) {
-        return new Waiting(id, facilityId, resourceId, residentId, span, quantity, next, createdAt);
+        return new Waiting(id, facilityId, resourceId, residentId, span, quantity, sign, next, createdAt);
     }
 }

@@ -73,14 +73,12 @@ class AvailabilityController implements AvailabilityApi {
             Integer quantity,
             Integer limit,
             @Nullable String q) {
-        if ((lat == null) != (lng == null)) {
-            throw new ProblemException(Problem.malformed(lat == null ? "lat" : "lng", "required", "is missing"));
-        }
+        Nearby.Place place = place(lat, lng, datum, withinMetres);
         if ((from == null) != (until == null)) {
             throw new ProblemException(Problem.malformed(from == null ? "from" : "until", "required", "is missing"));
         }
         var search = new SearchResources.Search(
-                lat == null || lng == null ? null : place(lat, lng, datum, withinMetres),
+                place,
                 kind == null ? null : WireValues.constant(Kind.class, kind.getValue()),
                 feature == null ? Set.of() : Set.copyOf(feature),
                 from == null || until == null ? null : span(from, until, LONGEST_SEARCH),
@@ -96,10 +94,19 @@ class AvailabilityController implements AvailabilityApi {
     public ResponseEntity<BookingServicesJson> getBookingServices() {
         OfferedServices.Services offered = offeredServices.read();
         return ResponseEntity.ok(
-                new BookingServicesJson(offered.rooms(), offered.tools(), offered.medicine(), offered.lockers()));
+                new BookingServicesJson(offered.rooms(), offered.tools(), offered.medicine(), offered.lockers())
+                        .markets(offered.markets())
+                        .care(offered.care()));
     }
 
-    private static Nearby.Place place(double lat, double lng, DatumJson datum, int withinMetres) {
+    /// Null if the request has no location.
+    static Nearby.@Nullable Place place(@Nullable Double lat, @Nullable Double lng, DatumJson datum, int withinMetres) {
+        if (lat == null && lng == null) {
+            return null;
+        }
+        if (lat == null || lng == null) {
+            throw new ProblemException(Problem.malformed(lat == null ? "lat" : "lng", "required", "is missing"));
+        }
         Coordinate point = WireValues.constant(Datum.class, datum.getValue()).toWgs84(lat, lng);
         return new Nearby.Place(point.latitude(), point.longitude(), withinMetres);
     }

@@ -14,4 +14,18 @@ public record Pool(UUID resourceId, int units, int needed, List<Span> taken) {
     public Pool {
         taken = List.copyOf(taken);
     }
+
+    /// How many units are free throughout a span. Bookings can exchange units, so only the busiest moment counts.
+    public int freeThroughout(Span span) {
+        List<Span> during =
+                taken.stream().flatMap(one -> one.within(span).stream()).toList();
+        long busiest = during.stream()
+                .map(Span::start)
+                .distinct()
+                .mapToLong(moment ->
+                        during.stream().filter(one -> one.contains(moment)).count())
+                .max()
+                .orElse(0);
+        return (int) Math.max(0, units - busiest);
+    }
 }

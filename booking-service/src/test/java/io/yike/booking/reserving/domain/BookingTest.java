@@ -51,7 +51,21 @@ class BookingTest {
 
     private static Booking in(BookingState state) {
         return new Booking(
-                ID, ID, ID, null, SPAN, 1, List.of(new Line(ID, 1)), state, "somebody", null, null, null, 1, START);
+                ID,
+                ID,
+                ID,
+                null,
+                null,
+                SPAN,
+                1,
+                List.of(new Line(ID, 1)),
+                state,
+                "somebody",
+                null,
+                null,
+                null,
+                1,
+                START);
     }
 
     @Test

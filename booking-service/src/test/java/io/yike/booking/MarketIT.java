@@ -1,0 +1,345 @@
+package io.yike.booking;
+
+import static io.yike.booking.House.resident;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.security.Caller;
+import io.yike.kit.security.Role;
+import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.EventSender;
+import io.yike.kit.testing.MutableClock;
+import io.yike.kit.testing.PublishedEvents;
+import io.yike.kit.testing.Tokens;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+
+/// Markets with their stalls and signs, and care slots with their members.
+class MarketIT extends OutsideProviders {
+
+    private static final ZoneId ZONE = ZoneId.of(House.ZONE);
+
+    @Autowired
+    private ApiClient api;
+
+    @Autowired
+    private PublishedEvents events;
+
+    @Autowired
+    private EventSender sender;
+
+    @Autowired
+    private MutableClock clock;
+
+    @Autowired
+    private JdbcClient jdbc;
+
+    private final UUID ann = UUID.randomUUID();
+    private final UUID bob = UUID.randomUUID();
+    private LocalDate day = LocalDate.EPOCH;
+
+    @BeforeEach
+    void inFiveWeeks() {
+        day = LocalDate.ofInstant(clock.instant(), ZONE).plusWeeks(5);
+    }
+
+    @Test
+    void theLastOfTwentyOneResidentsWaitsAndGetsAFreedStall() {
+        House market = market(_ -> {}, day);
+        UUID stalls = stalls(market, 20, _ -> {});
+        List<String> booked = IntStream.range(0, 20)
+                .mapToObj(number -> book(UUID.randomUUID(), stalls, "Stall " + number))
+                .toList();
+        assertThat(hold(ann, stalls, "Jam").code()).isEqualTo("taken");
+
+        assertThat(join(ann, stalls, "Jam").text("/position")).isEqualTo("1");
+        assertThat(join(bob, stalls, "Kites").text("/position")).isEqualTo("2");
+        assertThat(next(market).path("stalls").asInt()).isEqualTo(20);
+        assertThat(next(market).path("freeStalls").asInt()).isZero();
+        assertThat(next(market).path("waiting").asInt()).isEqualTo(2);
+
+        api.as(market.keeper).post(booked.getFirst() + "/refuse", Map.of("reason", "unsuitable"));
+
+        assertThat(api.as(resident(bob)).get("/v1/waiting-list").text("/items/0/position"))
+                .isEqualTo("1");
+        String offered =
+                "/v1/bookings/" + api.as(resident(ann)).get("/v1/waiting-list").text("/items/0/bookingId");
+        Instant heldUntil = Instant.parse(api.as(resident(ann)).get(offered).text("/heldUntil"));
+        assertThat(Duration.between(clock.instant(), heldUntil)).isBetween(Duration.ofHours(11), Duration.ofHours(12));
+        assertThat(api.as(resident(ann)).post(offered + "/confirm").text("/state"))
+                .isEqualTo("requested");
+        assertThat(api.as(market.keeper).post(offered + "/approve").text("/sign"))
+                .isEqualTo("Jam");
+        assertThat(signs(next(market))).containsExactly("Jam");
+    }
+
+    @Test
+    void showsASignOnlyAfterApprovalEvenIfTheStallsNeedNone() {
+        House market = market(_ -> {}, day);
+        UUID stalls = stalls(market, 4, rules -> rules.remove("approvalHours"));
+        ApiClient keeper = api.as(market.keeper);
+        assertThat(hold(UUID.randomUUID(), stalls, "Held").status()).isEqualTo(201);
+        String refused = book(bob, stalls, "Fireworks");
+        String approved = book(ann, stalls, "旧书 <b>");
+        assertThat(signs(next(market))).isEmpty();
+        assertThat(api.as(resident(bob))
+                        .put(
+                                refused + "/time",
+                                Map.of(
+                                        "start",
+                                        at(day, 10).toString(),
+                                        "end",
+                                        at(day, 14).toString()))
+                        .text("/state"))
+                .isEqualTo("requested");
+
+        keeper.post(refused + "/refuse", Map.of("reason", "unsuitable"));
+        keeper.post(approved + "/approve");
+
+        assertThat(signs(next(market))).containsExactly("旧书 <b>");
+        assertThat(next(market).path("freeStalls").asInt()).isEqualTo(2);
+        assertThat(next(market).toString()).doesNotContain("Wang", ann.toString());
+        api.as(resident(ann)).post(approved + "/cancel");
+        assertThat(signs(next(market))).isEmpty();
+        assertThat(hold(ann, stalls, "x".repeat(81)).status()).isEqualTo(400);
+    }
+
+    @Test
+    void listsNearbyMarketsWithTheirDatesUntilEachHasEnded() {
+        LocalDate soon = day.minusWeeks(5).plusDays(2);
+        Map<String, Double> porto = Map.of("lat", 41.14, "lng", -8.61);
+        House far = market(it -> it.put("location", Map.of("lat", 41.15, "lng", -8.61)), day);
+        House near = market(it -> it.put("location", porto), soon, day);
+        market(it -> it.put("location", porto), soon).items("Drill", 1);
+        stalls(far, 1, rules -> rules.put("horizonDays", 7));
+        UUID stalls = stalls(near, 2, _ -> {});
+        near.hold(ann, at(soon, 9), at(soon, 11), stalls);
+        near.hold(bob, at(soon, 11), at(soon, 14), stalls);
+        String around = "/v1/markets?lat=41.14&lng=-8.61";
+
+        Answer all = api.anonymous().get(around);
+        assertThat(all.json().findValuesAsString("facilityId")).containsExactly(near.id.toString(), far.id.toString());
+        assertThat(all.json().at("/items/0").findValuesAsString("date"))
+                .containsExactly(soon.toString(), day.toString());
+        assertThat(all.text("/items/0/dates/0/bookable/0/freeStalls")).isEqualTo("1");
+        assertThat(all.json().at("/items/1/dates/0/bookable")).isEmpty();
+        assertThat(api.anonymous().get(around + "&withinDays=7").json().findValuesAsString("date"))
+                .containsExactly(soon.toString());
+        assertThat(api.anonymous().get(around + "&withinMetres=500").json().path("items"))
+                .hasSize(1);
+        assertThat(api.anonymous().get("/v1/markets?lat=41.14").status()).isEqualTo(400);
+
+        clock.advance(Duration.between(clock.instant(), at(soon, 10)));
+        assertThat(Instant.parse(next(near).path("start").asString())).isEqualTo(at(soon, 9));
+        assertThat(next(near).path("bookable")).isEmpty();
+        clock.advance(Duration.ofHours(5));
+        assertThat(next(near).path("date").asString()).isEqualTo(day.toString());
+    }
+
+    /// city-service grades a circle by these two counts, and ignores a facility that has neither.
+    @Test
+    void reportsNoToolsOrRoomsToTheCity() {
+        House market = market(_ -> {}, day);
+        stalls(market, 1, _ -> {});
+        bath(market);
+        Map<String, Object> renamed = House.profile();
+        renamed.put("name", "With stalls");
+        market.edit("/v1/facilities/" + market.id, 1, renamed);
+
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            clock.advance(Duration.ofSeconds(10));
+            return events.all("facility.listed.v1", market.id).stream()
+                    .anyMatch(event -> event.at("/data/name").asString().equals("With stalls"));
+        });
+
+        assertThat(events.all("facility.listed.v1", market.id)).allSatisfy(event -> {
+            assertThat(event.at("/data/items").asInt()).isZero();
+            assertThat(event.at("/data/rooms").asInt()).isZero();
+        });
+    }
+
+    @Test
+    void aKeeperOrAnAgentBooksACareSlotForAMemberOnceAWeek() {
+        House house = House.open(api);
+        UUID bath = bath(house);
+        ApiClient keeper = api.as(house.keeper);
+        Caller agent = new Caller("care-desk", "phone-desk", Set.of(Role.AGENT), Set.of());
+        mandate(UUID.randomUUID(), "agent:" + agent.subject(), ann, "given");
+        String facility = "/v1/facilities/" + house.id;
+
+        api.as(agent).post(facility + "/membership-requests", Map.of("name", "Wang", "residentId", ann));
+        assertThat(keeper.get(facility + "/members").text("/items/0/requested")).isEqualTo("true");
+        assertThat(keeper.post("/v1/bookings", care(bath, day, 9)).code()).isEqualTo("group_required");
+
+        keeper.put(facility + "/members/" + ann, Map.of("groups", List.of("elderly")));
+        assertThat(keeper.get(facility + "/members").text("/items/0/requested")).isEqualTo("false");
+        assertThat(keeper.get(facility + "/members").text("/items/0/name")).isEqualTo("Wang");
+        String booking = keeper.post("/v1/bookings", care(bath, day, 9)).text("/bookingId");
+        Answer confirmed = keeper.post("/v1/bookings/" + booking + "/confirm");
+        assertThat(confirmed.text("/state")).isEqualTo("confirmed");
+        assertThat(confirmed.json().has("charges")).isFalse();
+        assertThat(api.as(agent).post("/v1/bookings", care(bath, day, 11)).code())
+                .isEqualTo("weekly_limit_reached");
+        assertThat(api.as(agent)
+                        .post("/v1/bookings", care(bath, day.plusWeeks(1), 9))
+                        .status())
+                .isEqualTo(201);
+
+        keeper.put(facility + "/members/" + ann, Map.of("groups", List.of()));
+        assertThat(keeper.get(facility + "/members").json().path("items")).isEmpty();
+        assertThat(record()).doesNotContain("Wang");
+    }
+
+    @Test
+    void pagesThroughMembersAndRefusesBadRequests() {
+        House house = House.open(api);
+        String facility = "/v1/facilities/" + house.id;
+        String requests = facility + "/membership-requests";
+        Map<String, String> name = Map.of("name", "Wang");
+        Stream.of(ann, bob, bob).forEach(id -> api.as(resident(id)).post(requests, name));
+
+        Answer first = api.as(house.keeper).get(facility + "/members?limit=1");
+        Answer second = api.as(house.keeper).get(facility + "/members?limit=1&cursor=" + first.text("/nextCursor"));
+
+        assertThat(List.of(first.text("/items/0/residentId"), second.text("/items/0/residentId")))
+                .containsExactlyInAnyOrder(ann.toString(), bob.toString());
+        assertThat(second.json().has("nextCursor")).isFalse();
+        assertThat(api.as(house.keeper).get(facility + "/members?limit=0").status())
+                .isEqualTo(400);
+        ApiClient asAnn = api.as(resident(ann));
+        assertThat(asAnn.post(requests, Map.of("name", "")).status()).isEqualTo(400);
+        assertThat(asAnn.post(requests, Map.of("name", "Bob", "residentId", bob))
+                        .code())
+                .isEqualTo("mandate_required");
+        assertThat(asAnn.post("/v1/facilities/" + UUID.randomUUID() + "/membership-requests", name)
+                        .status())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void exportsAndErasesSignsAndTheNameOfAMember() {
+        House market = market(_ -> {}, day);
+        UUID stalls = stalls(market, 1, _ -> {});
+        api.as(market.keeper).post(book(ann, stalls, "Quince jam") + "/approve");
+        join(ann, stalls, "Quince tea");
+        api.as(resident(ann)).post("/v1/facilities/" + market.id + "/membership-requests", Map.of("name", "Quince"));
+        assertThat(record()).contains("\"Quince jam\"", "\"Quince tea\"", "\"Quince\"");
+        UUID erasureId = UUID.randomUUID();
+
+        sender.send(
+                "/order-service",
+                "resident.erased.v1",
+                erasureId,
+                1,
+                Map.of(
+                        "erasureId",
+                        erasureId,
+                        "residentId",
+                        ann,
+                        "erasedAt",
+                        clock.instant().toString()));
+        events.await("resident.forgotten_by_booking.v1", erasureId);
+
+        assertThat(jdbc.sql("""
+                        select count(*) from (select sign from booking union all select sign from waiting
+                            union all select name from member) as texts
+                        where sign like 'Quince%'
+                        """).query(Long.class).single()).isZero();
+    }
+
+    private static Instant at(LocalDate date, int hour) {
+        return date.atTime(hour, 0).atZone(ZONE).toInstant();
+    }
+
+    private House market(Consumer<Map<String, Object>> change, LocalDate... dates) {
+        var openings = List.of(Map.of("from", "09:00", "to", "14:00"));
+        var exceptions = Stream.of(dates)
+                .map(date -> Map.of("date", date.toString(), "openings", openings))
+                .toList();
+        return House.open(
+                api, change.andThen(it -> it.put("hours", Map.of("weekly", List.of(), "exceptions", exceptions))));
+    }
+
+    private static UUID stalls(House market, int count, Consumer<Map<String, Object>> change) {
+        Map<String, Object> rules =
+                new HashMap<>(Map.of("stepMinutes", 5, "minMinutes", 30, "maxMinutes", 1440, "approvalHours", 168));
+        change.accept(rules);
+        UUID stalls =
+                market.create(Map.of("kind", "items", "name", "Stall", "features", List.of("stall"), "rules", rules));
+        IntStream.rangeClosed(1, count).forEach(number -> market.unit(stalls, String.valueOf(number)));
+        return stalls;
+    }
+
+    private static UUID bath(House house) {
+        Map<String, Object> bath = House.withRules("Bath", "groups", List.of("elderly"));
+        House.change(bath, "perWeek", 1);
+        bath.put("features", List.of("care"));
+        return house.create(bath);
+    }
+
+    private Map<String, Object> care(UUID slot, LocalDate date, int hour) {
+        Map<String, Object> booking = House.booking(at(date, hour), at(date, hour + 1), slot);
+        booking.put("residentId", ann);
+        booking.put("consent", Map.of("by", "phone", "at", clock.instant().toString()));
+        return booking;
+    }
+
+    private Answer hold(UUID residentId, UUID stalls, String sign) {
+        Map<String, Object> booking = House.booking(at(day, 9), at(day, 14), stalls);
+        booking.put("sign", sign);
+        booking.put("residentName", "Wang");
+        return api.as(resident(residentId)).post("/v1/bookings", booking);
+    }
+
+    /// @return the path of a booking that waits for the keeper
+    private String book(UUID residentId, UUID stalls, String sign) {
+        String path = "/v1/bookings/" + hold(residentId, stalls, sign).text("/bookingId");
+        assertThat(api.as(resident(residentId)).post(path + "/confirm").text("/state"))
+                .isEqualTo("requested");
+        return path;
+    }
+
+    private Answer join(UUID residentId, UUID stalls, String sign) {
+        return api.as(resident(residentId))
+                .post(
+                        "/v1/waiting-list",
+                        Map.of(
+                                "resourceId",
+                                stalls,
+                                "start",
+                                at(day, 9).toString(),
+                                "end",
+                                at(day, 14).toString(),
+                                "sign",
+                                sign));
+    }
+
+    /// The market's next date, as a guest sees it.
+    private JsonNode next(House market) {
+        return api.anonymous().get("/v1/markets?facilityId=" + market.id).json().at("/items/0/dates/0");
+    }
+
+    private static List<String> signs(JsonNode date) {
+        return date.required("signs").valueStream().map(JsonNode::asString).toList();
+    }
+
+    private String record() {
+        return api.as(Tokens.service()).get("/v1/residents/" + ann + "/record").body();
+    }
+}
