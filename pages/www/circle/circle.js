@@ -54,7 +54,7 @@ function circlePart(id) {
   return html`<main class="split"><section class="stack">
       ${isPast ? html`<p class="note">${icon('clock')}<span>${words.isPast(longDay(date(one.at)))}</span><a href=${link({ version: '' })}>${words.asNow}</a></p>` : nothing}
       ${gradePart(one)}${isPast ? nothing : html`${surveysPart(one)}${late(({ mendPart }) => mendPart(one))}`}${missingPart(one, isPast)}${presentPart(one, isPast)}</section>
-    <section class="stack">${satisfactionPart(one)}${late(({ targetsPart }) => targetsPart(one))}${isPast ? nothing : html`${projectsPart(one)}${wishesPart(one)}`}${versionsPart(one)}</section></main>`;
+    <section class="stack">${isPast ? nothing : late(({ weekPart }) => weekPart(one))}${satisfactionPart(one)}${late(({ targetsPart }) => targetsPart(one))}${isPast ? nothing : html`${projectsPart(one)}${wishesPart(one)}`}${versionsPart(one)}</section></main>`;
 }
 
 function listPart() {

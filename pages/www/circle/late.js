@@ -3,3 +3,4 @@ export { mendPart } from './mend.js';
 export { words } from './more.js';
 export { report } from './report.js';
 export { targetsPart } from './targets.js';
+export { weekPart } from './week.js';

@@ -135,6 +135,7 @@ function thingPage(name, id) {
       ${name === 'organisations' && thing.kind === 'chain' ? chainCard(({ trustCard }) => trustCard(id)) : nothing}
       ${name === 'organisations' && thing.kind === 'platform' ? platformCard(({ paidAlreadyCard }) => paidAlreadyCard(id)) : nothing}
       ${name === 'points' ? recyclingLink : nothing}
+      ${name === 'facilities' ? html`<a class="button" href="/keeper/?house=${id}#/things">${icon('key')}${words.facilitySetup}</a>` : nothing}
       ${kind.retire && !(isOver && kind.isForGood) ? html`<div class="card"><h3>${isOver ? words.takeBack : words.retire}</h3><p class="soft">${isOver ? words.takeBackMeans : words.retireMeans[name]}</p>
         <button ?disabled=${isUnderWay('retire')} @click=${() => retire(name, !isOver)}>${isOver ? words.takeBack : words.retire}</button></div>` : nothing}
     </section>`}</main>`;

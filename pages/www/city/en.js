@@ -179,6 +179,7 @@ export default {
   decideFirst: 'Confirm or refuse what is waiting first.',
   applications: 'Applications',
   recyclingSetup: 'Recycling setup',
+  facilitySetup: 'Set up rooms, tools, a market or care slots',
   retired: 'Retired',
   retire: 'Retire',
   retireMeans: { stores: '', couriers: 'Gets no new orders. Deliveries in progress are completed.', points: 'No longer accepts drop-offs. This cannot be undone.', facilities: 'No longer accepts bookings. Those in progress end normally.', organisations: 'Its users and API clients can no longer log in.' },

@@ -181,6 +181,7 @@ export default {
   decideFirst: 'Confirme ou recuse primeiro o que está pendente.',
   applications: 'Candidaturas',
   recyclingSetup: 'Configurar reciclagem',
+  facilitySetup: 'Configurar salas, ferramentas, feira ou cuidados',
   retired: 'Desativado',
   retire: 'Desativar',
   retireMeans: { stores: '', couriers: 'Deixa de receber encomendas. Conclui as entregas em curso.', points: 'Deixa de receber materiais. É irreversível.', facilities: 'Deixa de aceitar reservas. As que estão em curso mantêm-se.', organisations: 'Os seus utilizadores e aplicações perdem o acesso.' },

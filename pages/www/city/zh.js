@@ -176,6 +176,7 @@ export default {
   decideFirst: '请先审核，再修改。',
   applications: '入驻申请',
   recyclingSetup: '回收设置',
+  facilitySetup: '设置场地、工具、集市和关爱服务',
   retired: '已停用',
   retire: '停用',
   retireMeans: { stores: '', couriers: '不再派单，正在送的会送完。', points: '不再接收投放，且无法恢复。', facilities: '不再接受预订，已经开始的照常结束。', organisations: '其人员和 API 客户端将无法登录。' },

@@ -6,7 +6,7 @@ import { photosOf } from '../shared/photo.js';
 import { clock, date, money, reason, say } from '../shared/words.js';
 import { nextOf, whoOf } from './day.js';
 import { approve, cancel, confirmForCash, depositOf, isUnderWay, once, refuse, settle } from './deeds.js';
-import { bookingOf, toDay, whatOf } from './house.js';
+import { bookingOf, isAttended, toDay, whatOf } from './house.js';
 import { near, time } from './times.js';
 import { words } from './words.js';
 
@@ -43,6 +43,7 @@ const cashBack = booking => (booking.payments ?? [])
 const facts = booking => html`<dl class="bill">
   <div><dt>${words.when}</dt><dd>${span(booking)}</dd></div>
   <div><dt>${words.who}</dt><dd>${whoOf(booking)}</dd></div>
+  ${booking.sign ? html`<div><dt>${words.sign}</dt><dd class="sign">${booking.sign}</dd></div>` : nothing}
   ${booking.people > 1 ? html`<div><dt>${words.howMany}</dt><dd>${words.people(booking.people)}</dd></div>` : nothing}
   ${booking.charges?.fee.amount ? html`<div><dt>${words.fee}</dt><dd>${money(booking.charges.fee)}</dd></div>` : nothing}
   ${booking.charges?.deposit.amount ? html`<div><dt>${words.deposit}</dt><dd>${money(booking.charges.deposit)}</dd></div>` : nothing}
@@ -77,7 +78,7 @@ export function askSheet(id) {
       <p class="wrong" role="alert">${wrong}</p>
       <button class="go big" ?disabled=${isBusy || !why} @click=${() => once(id, async () => { await refuse(booking, why, note.trim()); tell(words.isRefused); close(); }, fail)}>${words.refuse}</button>`, () => { isRefusing = false; draw(); });
   }
-  return sheet(whatOf(booking), html`${facts(booking)}
+  return sheet(whatOf(booking), html`${facts(booking)}${booking.sign ? html`<p class="soft">${words.signIsPublic}</p>` : nothing}
     <p class="wrong" role="alert">${wrong}</p>
     <button class="go big" ?disabled=${isBusy} @click=${() => once(id, async () => { await approve(booking); tell(words.isApproved); close(); }, fail)}>${isBusy ? say.sending : words.approve}</button>
     <button ?disabled=${isBusy} @click=${() => { isRefusing = true; wrong = ''; draw(); }}>${words.refuse}</button>`, close);
@@ -108,7 +109,7 @@ export function bookingSheet(id) {
     ${facts(booking)}${damagesPart(booking)}
     <p class="wrong" role="alert">${wrong}</p>
     ${next && next.path !== 'booking' ? html`<a class="button go" href="#/${next.path}/${id}">${next.text}</a>` : nothing}
-    ${booking.state === 'confirmed' && next?.path === 'booking' ? html`<a class="button" href="#/out/${id}">${words.handOutNow}</a>` : nothing}
+    ${booking.state === 'confirmed' && next?.path === 'booking' ? html`<a class="button" href="#/out/${id}">${isAttended(booking) ? words.letInByKey : words.handOutNow}</a>` : nothing}
     ${(booking.state === 'held' && price) || booking.dueAtCounter ? html`<button class="go" ?disabled=${isBusy} @click=${() => once(id, async () => { await confirmForCash(booking); close(); }, fail)}>${icon('till')}${words.gotCash(money({ amount: price, currency: booking.charges?.fee.currency ?? city.currency }))}</button>` : nothing}
     ${deposit ? html`<button class="go" ?disabled=${isBusy} @click=${() => once(id, async () => { await settle(booking, { amount: 0, currency: deposit.currency }); tell(words.allGoesBack); close(); }, fail)}>${words.giveBack(money(deposit))}</button><a class="button" href="#/back/${id}">${words.keepSome}</a>` : nothing}
     ${booking.state === 'confirmed' ? html`<a class="button" href="#/move/${id}">${words.move}</a>` : nothing}

@@ -4,7 +4,7 @@ import { draw, html, icon, live, nothing, repeat } from '../shared/draw.js';
 import { scan } from '../shared/scan.js';
 import { clock, date, dayName, later, midnight, money, say } from '../shared/words.js';
 import { depositOf, isUnderWay } from './deeds.js';
-import { holders, house, isOfTools, today, turnTo, whatOf } from './house.js';
+import { holders, house, isAttended, isOfTools, today, turnTo, whatOf } from './house.js';
 import { near, time } from './times.js';
 import { words } from './words.js';
 
@@ -35,7 +35,7 @@ export function nextOf(booking) {
   const isTool = isOfTools(booking);
   if (booking.state === 'requested') return { path: 'ask', text: words.look, isDue: false };
   if (booking.state === 'overdue' || booking.state === 'in_use') return { path: 'back', text: isTool ? words.takeBack : words.finish, isDue: false };
-  if (booking.state === 'confirmed') return Date.parse(booking.start) - now() < HOUR ? { path: 'out', text: isTool ? words.handOut : words.letIn, isDue: true } : { path: 'booking', text: words.look, isDue: false };
+  if (booking.state === 'confirmed') return Date.parse(booking.start) - now() < HOUR ? { path: 'out', text: isTool ? words.handOut : isAttended(booking) ? words.came : words.letIn, isDue: true } : { path: 'booking', text: words.look, isDue: false };
   return null;
 }
 
@@ -47,7 +47,7 @@ function row(booking) {
     : booking.state === 'requested' ? html`<small>${booking.residentName ?? words.resident}${say.comma}${time(booking.start)}${booking.decideBy ? html`<br>${words.answerBy(time(booking.decideBy))}` : nothing}</small>`
     : html`<small>${whoOf(booking)}${isOfTools(booking) ? '' : `${say.comma}${words.until(time(booking.end, house.day))}`}</small>`;
   const isWaiting = booking.state === 'overdue' || booking.state === 'requested';
-  return html`<li>${isWaiting ? nothing : html`<time>${timeOf(nextAt(booking))}</time>`}<span class="grow"><b>${whatOf(booking)}</b>${detail}${booking.dueAtCounter ? html`<small class="hot">${words.toPay(money(booking.dueAtCounter))}</small>` : nothing}</span>
+  return html`<li>${isWaiting ? nothing : html`<time>${timeOf(nextAt(booking))}</time>`}<span class="grow"><b>${whatOf(booking)}</b>${detail}${booking.sign ? html`<small class="sign">${booking.sign}</small>` : nothing}${booking.dueAtCounter ? html`<small class="hot">${words.toPay(money(booking.dueAtCounter))}</small>` : nothing}</span>
     ${next ? html`<a class="button ${next.isDue ? 'go' : ''}" href="#/${next.path}/${booking.bookingId}" aria-disabled=${isUnderWay(booking.bookingId) || nothing}>${isUnderWay(booking.bookingId) ? say.sending : next.text}</a>` : html`<a href="#/booking/${booking.bookingId}">${words.states[booking.state]}</a>`}</li>`;
 }
 
@@ -88,7 +88,8 @@ const section = (title, id, bookings, more = nothing) => (bookings.length ? html
 /** Deposits that are still held though all is back. @param {Booking} booking */
 const isToSettle = booking => booking.state === 'completed' && !!depositOf(booking);
 
-export function dayPage(day = today()) {
+/** @param {string} [day] @param {import('../shared/draw.js').Part} [links] shown below the list */
+export function dayPage(day = today(), links = nothing) {
   turnTo(day);
   const wanted = plain(search);
   const match = (/** @type {Booking} */ booking) => !wanted || isFound(booking, wanted);
@@ -111,6 +112,6 @@ export function dayPage(day = today()) {
     ${section(words.outLonger, 'out', out)}
     ${over.length ? html`<details .open=${isOverShown || !!wanted} @toggle=${(/** @type {Event & {target: HTMLDetailsElement}} */ event) => { isOverShown = event.target.open; draw(); }}><summary>${words.over(over.length)}</summary>
       ${isOverShown || wanted ? html`<ul class="card list hours">${repeat(over.slice(0, 200), each => each.bookingId, overRow)}</ul>` : nothing}</details>` : nothing}
-    ${days()}
+    ${links}${days()}
   </main>`;
 }

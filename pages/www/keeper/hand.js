@@ -1,6 +1,7 @@
 /// Handing out, in two taps; and letting somebody into a room.
 import { Away, ask } from '../shared/api.js';
 import { draw, html, icon, nothing, sheet, tell } from '../shared/draw.js';
+import { isStall } from '../shared/features.js';
 import { clock, date, inThrees, money, reason, say } from '../shared/words.js';
 import { whoOf } from './day.js';
 import { confirmForCash, depositOf, handOut, isUnderWay, once, openDoor } from './deeds.js';
@@ -53,8 +54,8 @@ function counter(booking, line) {
   if (thing?.kind !== 'items') return nothing;
   const out = holders();
   const laid = unitsOf(booking, line);
-  return html`<fieldset class="row wrap"><legend>${line.quantity > 1 ? words.whichOnes(thingName(thing.resourceId), line.quantity) : words.whichOne}</legend>
-    ${shelf(line).map(unit => html`<label class="pick"><input type=${line.quantity > 1 ? 'checkbox' : 'radio'} name=${line.resourceId} ?autofocus=${laid.includes(unit.unitId)} .checked=${laid.includes(unit.unitId)} ?disabled=${out.has(unit.unitId)} @change=${() => lay(booking, line, unit.unitId)}><span>${unit.code}${out.has(unit.unitId) ? html`<small>${words.isOut}</small>` : nothing}</span></label>`)}</fieldset>`;
+  return html`<fieldset class="row wrap"><legend>${isStall(thing) ? words.whichStall : line.quantity > 1 ? words.whichOnes(thingName(thing.resourceId), line.quantity) : words.whichOne}</legend>
+    ${shelf(line).map(unit => html`<label class="pick"><input type=${line.quantity > 1 ? 'checkbox' : 'radio'} name=${line.resourceId} ?autofocus=${laid.includes(unit.unitId)} .checked=${laid.includes(unit.unitId)} ?disabled=${out.has(unit.unitId)} @change=${() => lay(booking, line, unit.unitId)}><span>${unit.code}${out.has(unit.unitId) ? html`<small>${isStall(thing) ? words.states.in_use : words.isOut}</small>` : nothing}</span></label>`)}</fieldset>`;
 }
 
 /** @param {Booking} booking */

@@ -1,11 +1,10 @@
 /// When the house is open, each week and on holidays; and how this device looks.
-import { Refused, insist } from '../shared/api.js';
 import { deviceCard } from '../shared/device.js';
 import { draw, html, nothing, tell } from '../shared/draw.js';
 import { hoursCards } from '../shared/hours.js';
 import { reason, say } from '../shared/words.js';
 import { isUnderWay, once } from './deeds.js';
-import { house, readProfile } from './house.js';
+import { house, saveHours } from './house.js';
 
 /** @typedef {import('../shared/hours.js').Hours} Hours */
 /** @typedef {import('../types.js').Facility} Facility */
@@ -26,17 +25,8 @@ const read = hours => ({
 });
 
 async function save() {
-  if (!draft || !house.profile) return;
-  const { name, address, location: at, zone, fairUse, retired } = house.profile;
-  const hours = { weekly: draft.weekly.map(each => ({ day: each.day, ...kept(each) })), exceptions: (draft.exceptions ?? []).map(each => ({ ...each, openings: each.openings.map(kept) })) };
-  try {
-    await insist('PUT', `/v1/facilities/${house.id}`, { name, address, location: at, zone, hours, fairUse, retired }, { match: house.tag });
-  } catch (failure) {
-    // The next try goes on from what it is now.
-    if (failure instanceof Refused && failure.status === 412) await readProfile();
-    throw failure;
-  }
-  await readProfile();
+  if (!draft) return;
+  await saveHours({ weekly: draft.weekly.map(each => ({ day: each.day, ...kept(each) })), exceptions: (draft.exceptions ?? []).map(each => ({ ...each, openings: each.openings.map(kept) })) });
   draft = null;
   tell(say.saved);
 }

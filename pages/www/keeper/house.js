@@ -1,6 +1,7 @@
 /// What this page knows of its house, and how it learns it.
-import { Away, all, ask, now, send, sleep } from '../shared/api.js';
+import { Away, Refused, all, ask, insist, now, send, sleep } from '../shared/api.js';
 import { draw } from '../shared/draw.js';
+import { isCareSlot, isStall } from '../shared/features.js';
 import { nameOf } from '../shared/names.js';
 import { date, later, liveIn, midnight } from '../shared/words.js';
 
@@ -14,6 +15,10 @@ const THINGS_EVERY = 60_000;
 
 export const house = {
   id: '',
+  /** An operator sets the facility up, but handles no bookings. */
+  isOperator: false,
+  /** Whether the keeper has other facilities too. */
+  hasOthers: false,
   /** @type {Facility | null} */
   profile: null,
   /** Of the profile, to edit it. */
@@ -39,7 +44,7 @@ export async function enter(id) {
   house.id = id;
   await Promise.all([readProfile(), readThings()]);
   house.day = today();
-  keepLooking();
+  if (!house.isOperator) keepLooking();
 }
 
 export async function readProfile() {
@@ -49,6 +54,20 @@ export async function readProfile() {
   house.profile = profile;
   liveIn(profile.zone);
   draw();
+}
+
+/** @param {Facility['hours']} hours */
+export async function saveHours(hours) {
+  if (!house.profile) return;
+  const { name, address, location: at, zone, fairUse, retired } = house.profile;
+  try {
+    await insist('PUT', `/v1/facilities/${house.id}`, { name, address, location: at, zone, hours, fairUse, retired }, { match: house.tag });
+  } catch (failure) {
+    // The next try goes on from what it is now.
+    if (failure instanceof Refused && failure.status === 412) await readProfile();
+    throw failure;
+  }
+  await readProfile();
 }
 
 export async function readThings() {
@@ -134,7 +153,10 @@ const asking = new Set();
 export const holders = () => new Map(known().flatMap(booking => booking.lines.flatMap(line => line.units.filter(unit => unit.out).map(unit => /** @type {[string, Booking]} */ ([unit.unitId, booking])))));
 
 /** @param {Booking} booking */
-export const isOfTools = booking => booking.lines.some(line => house.things.get(line.resourceId)?.kind === 'items');
+export const isOfTools = booking => booking.lines.map(line => house.things.get(line.resourceId)).some(thing => thing?.kind === 'items' && !isStall(thing));
+
+/** Whether the resident arrives at a stall or a care slot, which has no door to open. @param {Booking} booking */
+export const isAttended = booking => booking.lines.map(line => house.things.get(line.resourceId)).every(thing => isStall(thing) || isCareSlot(thing));
 
 /** @param {string} resourceId */
 export const thingName = resourceId => nameOf(house.things.get(resourceId) ?? { name: '' });

@@ -13,19 +13,19 @@ import { words } from './words.js';
 
 const TABS = /** @type {const} */ ([['#/', 'clock', 'day'], ['#/medicine', 'box', 'medicine'], ['#/cells', 'lock', 'cells'], ['#/things', 'key', 'things'], ['#/takings', 'till', 'takings']]);
 /** What belongs to a tab without being named in its address. @type {Record<string, string>} */
-const TAB_OF = { medicine: '#/medicine', cells: '#/cells', things: '#/things', hours: '#/things', takings: '#/takings' };
+const TAB_OF = { medicine: '#/medicine', cells: '#/cells', things: '#/things', hours: '#/things', market: '#/things', care: '#/things', takings: '#/takings' };
 
-const here = () => location.hash || '#/';
+const here = () => (house.isOperator && TAB_OF[location.hash.split('/')[1] ?? ''] !== '#/things' ? '#/things' : location.hash || '#/');
 
 /** @param {string} name */
 function bar(name) {
   const waiting = house.overdue.length + house.asked.length;
   const tab = TAB_OF[name] ?? '#/';
   return html`<header class="bar screen">
-    ${icon('mark', 'mark')}<h1>${tab === '#/' ? `${house.day === today() ? `${say.today}${say.comma}${say.days[(new Date(house.day).getUTCDay() + 6) % 7]}` : dayName(house.day)}` : name === 'hours' ? words.hours : words.tabs[/** @type {'cells'} */ (tab.slice(2))]}<small>${house.profile?.name}</small></h1>
-    <nav class="tabs" aria-label=${say.pages}>${TABS.map(([hash, picture, each]) => html`
+    ${icon('mark', 'mark')}<h1>${tab === '#/' ? `${house.day === today() ? `${say.today}${say.comma}${say.days[(new Date(house.day).getUTCDay() + 6) % 7]}` : dayName(house.day)}` : name === 'hours' || name === 'market' || name === 'care' ? words[name] : words.tabs[/** @type {'cells'} */ (tab.slice(2))]}<small>${house.profile?.name}</small></h1>
+    <nav class="tabs" aria-label=${say.pages}>${TABS.filter(([hash]) => !house.isOperator || hash === '#/things').map(([hash, picture, each]) => html`
       <a href=${hash} aria-current=${tab === hash ? 'page' : nothing}>${icon(picture)}${words.tabs[each]}${each === 'day' && waiting ? html`<i>${waiting}</i>` : nothing}</a>`)}</nav>
-    <a class="button plain" href="#/paper/${house.day}">${words.print}</a>
+    ${house.isOperator ? html`<a class="button plain" href="/city/?view=book&kind=facilities&id=${house.id}">${say.back}</a>` : html`<a class="button plain" href="#/paper/${house.day}">${words.print}</a>`}
   </header>`;
 }
 
@@ -37,6 +37,9 @@ const hours = later(() => import('./hours.js'));
 const paper = later(() => import('./paper.js'));
 const refreshing = later(() => import('../shared/fresh.js').then(module => { module.keepFresh(); return module; }));
 const move = later(() => import('./move.js'));
+const market = later(() => import('./market/market.js'));
+const care = later(() => import('./care/care.js'));
+const membersLink = later(() => import('./care/members.js').then(module => { refreshing(() => nothing); return module; }), () => /** @type {import('../shared/draw.js').Part} */ (nothing));
 const takings = later(() => import('./takings.js'));
 
 /** @param {string} name @param {string} id */
@@ -46,11 +49,13 @@ function view(name, id) {
     case 'cells': return cells(({ cellsPage }) => cellsPage(id));
     case 'things': return things(({ thingsPage }) => thingsPage(id));
     case 'hours': return hours(({ hoursPage }) => hoursPage());
+    case 'market': return refreshing(() => market(({ marketPage }) => marketPage()));
+    case 'care': return refreshing(() => care(({ carePage }) => carePage()));
     case 'paper': return paper(({ paperPage }) => paperPage(id));
     case 'back': return back(module => module.backPage(id));
     case 'takings': return refreshing(() => takings(({ takingsPage }) => takingsPage()));
     case 'move': return refreshing(() => move(({ moveSheet }) => html`${dayPage(house.day)}${moveSheet(id)}`));
-    case '': return dayPage(today());
+    case '': return dayPage(today(), [...house.things.values()].some(thing => !thing.retired && thing.rules.groups?.length) ? membersLink(module => module.membersLink()) : nothing);
     case 'day': return dayPage(id);
     default: return html`${dayPage(house.day)}${name === 'out' ? handSheet(id) : name === 'ask' ? askSheet(id) : name === 'booking' ? bookingSheet(id) : nothing}`;
   }
@@ -77,7 +82,9 @@ async function begin() {
   }
   const own = person.parties.filter(party => party.startsWith('facility:')).map(party => party.slice('facility:'.length));
   const asked = new URLSearchParams(location.search).get('house') ?? own[0];
-  if (!asked || !own.includes(asked)) {
+  house.isOperator = !own.includes(asked ?? '') && person.roles.includes('operator');
+  house.hasOthers = own.length > 1;
+  if (!asked || !(own.includes(asked) || house.isOperator)) {
     show(nobody);
     return;
   }
@@ -96,7 +103,7 @@ async function begin() {
 watchLine();
 onLine(draw);
 addEventListener('hashchange', () => { scrollTo(0, 0); draw(); });
-onWake(() => { if (!document.hidden && house.id) look().catch(() => {}); });
+onWake(() => { if (!document.hidden && house.id && !house.isOperator) look().catch(() => {}); });
 const waits = setTimeout(() => show(ghost), 300);
 begin()
   .catch(failure => show(() => html`<main><p class="note hot" role="alert">${icon('warn')}<span>${reason(failure)}</span><button @click=${() => location.reload()}>${say.again}</button></p></main>`))

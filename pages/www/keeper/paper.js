@@ -1,9 +1,10 @@
 /// The whole day on paper, for when there is no power: who gets what, what is in the lockers, and the medicine.
 import { now } from '../shared/api.js';
 import { draw, html, icon, nothing, tell } from '../shared/draw.js';
+import { isStall } from '../shared/features.js';
 import { clock, date, dayName, reason, say } from '../shared/words.js';
 import { contentOf, locker, readCells } from './cells.js';
-import { dayOf, holders, house, isOfTools, today, whatOf } from './house.js';
+import { dayOf, holders, house, isAttended, isOfTools, today, whatOf } from './house.js';
 import { box, readLots, readMedicines } from './medicine.js';
 import { time } from './times.js';
 import { words } from './words.js';
@@ -30,7 +31,7 @@ const square = () => html`<td class="blank"><i></i></td>`;
 /** @param {Booking} booking @param {string} day */
 const row = (booking, day) => html`<tr>
   <td class="time">${date(booking.start) < day ? '' : clock(booking.start)}–${date(booking.end) > day ? html`${clock(booking.end)}<small>${dayName(date(booking.end))}</small>` : clock(booking.end)}</td>
-  <td><b>${whatOf(booking)}</b>${booking.people > 1 ? html`<small>${words.people(booking.people)}</small>` : nothing}</td>
+  <td><b>${whatOf(booking)}</b>${booking.sign ? html`<small>${booking.sign}</small>` : nothing}${booking.people > 1 ? html`<small>${words.people(booking.people)}</small>` : nothing}</td>
   <td>${booking.residentName ?? ''}<small>${booking.deskCode ?? ''}</small></td>
   ${booking.state === 'in_use' || booking.state === 'overdue' ? html`<td class="blank">✓</td>` : square()}${square()}<td class="wide-cell"></td></tr>`;
 
@@ -46,11 +47,11 @@ function paper(day) {
   const rooms = bookings.filter(each => !isOfTools(each));
   const cells = (locker.cells ?? []).filter(cell => locker.holds.has(cell.label));
   const lots = (box.medicines ?? []).flatMap(medicine => (box.lots.get(medicine.medicineId) ?? []).filter(lot => lot.remaining).map(lot => ({ medicine, lot }))).sort((a, b) => a.lot.expiresOn.localeCompare(b.lot.expiresOn));
-  const isIn = [...house.things.values()].filter(thing => thing.kind === 'items' && !thing.retired).map(thing => ({ thing, codes: thing.units.filter(unit => !unit.retired && unit.condition !== 'damaged' && !holders().has(unit.unitId)).map(unit => (unit.code.startsWith(thing.name) && unit.code.slice(thing.name.length).trim()) || unit.code) }));
+  const isIn = [...house.things.values()].filter(thing => thing.kind === 'items' && !isStall(thing) && !thing.retired).map(thing => ({ thing, codes: thing.units.filter(unit => !unit.retired && unit.condition !== 'damaged' && !holders().has(unit.unitId)).map(unit => (unit.code.startsWith(thing.name) && unit.code.slice(thing.name.length).trim()) || unit.code) }));
   return html`<article class="paper" tabindex="0">
     <h1>${house.profile?.name}<small>${day}${say.comma}${say.days[(new Date(day).getUTCDay() + 6) % 7]} · ${words.asOf(clock(sheet?.at ?? now()))}</small></h1>
     ${tools.length ? table(words.toolsOf, heads(words.given, words.returned), tools.map(each => row(each, day))) : nothing}
-    ${rooms.length ? table(words.roomsOf, heads(words.came, words.left2), rooms.map(each => row(each, day))) : nothing}
+    ${rooms.length ? table(rooms.every(isAttended) ? words.what : words.roomsOf, heads(words.came, words.left2), rooms.map(each => row(each, day))) : nothing}
     ${bookings.length ? nothing : html`<p>${words.nothingDue}</p>`}
     ${table(words.without, [words.when, words.what, words.who, words.given, words.returned, words.remarks], [1, 2, 3, 4].map(() => html`<tr><td class="time">&nbsp;</td><td></td><td></td>${square()}${square()}<td class="wide-cell"></td></tr>`))}
     ${isIn.length ? table(words.onTheShelf, [words.what, words.single], isIn.map(({ thing, codes }) => html`<tr><td><b>${thing.name}</b></td><td>${codes.join(say.comma) || words.allOut}</td></tr>`)) : nothing}

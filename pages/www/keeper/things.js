@@ -1,8 +1,11 @@
 /// Rooms and tools: what there is, its rules, and the single ones.
 import { insist, now, send } from '../shared/api.js';
+import { groupFields, tickedGroups } from '../shared/care/groups.js';
+import { words as care } from '../shared/care/words.js';
 import { city } from '../shared/city.js';
-import { fieldPart, readAnswers } from '../shared/deed.js';
-import { draw, html, icon, live, nothing, sheet, tell } from '../shared/draw.js';
+import { answersOf, fieldPart, readAnswers } from '../shared/deed.js';
+import { draw, html, icon, live, nothing, repeat, sheet, tell } from '../shared/draw.js';
+import { isCareSlot, isStall } from '../shared/features.js';
 import { nameOf } from '../shared/names.js';
 import { camera, keepPhoto, photosOf } from '../shared/photo.js';
 import { date, dayName, later, midnight, reason, say } from '../shared/words.js';
@@ -71,6 +74,7 @@ function save(event, thing) {
   const rules = {
     ...thing.rules, minMinutes: Number(text('min')), maxMinutes: minutes('max'), leadMinutes: minutes('lead'), horizonDays: Number(text('ahead')),
     capacity: Number(text('people')) || NO_LIMIT, approvalHours: text('asks') ? thing.rules.approvalHours ?? APPROVE_WITHIN : undefined, overnight: !!text('overnight'),
+    perWeek: Number(text('perWeek')) || undefined, groups: tickedGroups(answersOf(event)),
   };
   once(thing.resourceId, async () => {
     const amounts = await readAnswers(priceFields(thing), typed);
@@ -158,6 +162,8 @@ function thingPage(thing) {
       <div class="pair">${field(words.shortest, 'min', rules.minMinutes, { step: '5', min: 5, isNeeded: true })}${field(words.longest, 'max', rules.maxMinutes / 60, { isNeeded: true })}</div>
       <div class="pair">${field(words.atLeastBefore, 'lead', (rules.leadMinutes ?? 0) / 60)}${field(words.atMostAhead, 'ahead', rules.horizonDays ?? 60, { step: '1', min: 1, isNeeded: true })}</div>
       <div class="pair">${priceFields(thing).map(fieldPart)}</div>
+      ${field(care.perWeek, 'perWeek', rules.perWeek, { step: '1', min: 1 })}
+      <fieldset><legend>${care.whoMay}</legend>${repeat(groupFields(rules.groups ?? []), each => `${thing.resourceId} ${each.name} ${each.value}`, fieldPart)}</fieldset>
       ${tick(words.asksMe, 'asks', !!rules.approvalHours)}${tick(words.overnight, 'overnight', !!rules.overnight)}
       <p class="wrong" role="alert">${adding ? '' : wrong}</p>
       <button class="go" ?disabled=${isUnderWay(thing.resourceId)}>${isUnderWay(thing.resourceId) ? say.sending : say.save}</button>
@@ -177,21 +183,27 @@ function thingPage(thing) {
 }
 
 /** @param {Resource} thing */
-function row(thing) {
+export function thingRow(thing) {
   const units = thing.units.filter(unit => !unit.retired);
   const broken = units.filter(unit => unit.condition === 'damaged').length;
   return html`<li class=${thing.retired ? 'over' : ''}><a class="grow" href="#/things/${thing.resourceId}"><b>${nameOf(thing)}</b></a>
     ${broken ? html`<span class="chip hot">${words.broken(broken)}</span>` : nothing}<small>${thing.retired ? words.isRetired : thing.kind === 'items' ? say.pieces(units.length) : nothing}</small>${icon('go', 'faint')}</li>`;
 }
 
+/** @param {string} path @param {string} picture @param {string} title @param {string} [about] */
+const linkCard = (path, picture, title, about) => html`<a class="card row" href=${path}>${icon(picture)}<b class="grow">${title}${about ? html`<small>${about}</small>` : nothing}</b>${icon('go', 'faint')}</a>`;
+
 /** @param {string} id */
 export function thingsPage(id) {
   const one = house.things.get(id);
   if (one) return thingPage(one);
   const things = [...house.things.values()].sort((a, b) => Number(a.retired) - Number(b.retired));
+  const isMarket = things.some(isStall);
+  const market = linkCard('#/market', 'shop', words.market, words.marketToo);
   const section = (/** @type {'room' | 'items'} */ kind) => html`<section class="card" aria-labelledby=${kind}><h2 id=${kind}>${words.kinds[kind]}</h2>
-    <ul class="list">${things.filter(thing => thing.kind === kind).map(row)}</ul><button @click=${() => { adding = kind; draw(); }}>${icon('plus')}${words.newThing[kind]}</button></section>`;
+    <ul class="list">${things.filter(thing => thing.kind === kind && !isStall(thing) && !isCareSlot(thing)).map(thingRow)}</ul><button @click=${() => { adding = kind; draw(); }}>${icon('plus')}${words.newThing[kind]}</button></section>`;
   return html`<main class="split">
-    <section class="stack">${section('items')}</section><section class="stack"><a class="card row" href="#/hours">${icon('clock')}<b class="grow">${words.hours}<small>${words.hoursToo}</small></b>${icon('go', 'faint')}</a>${section('room')}</section></main>
+    <section class="stack">${isMarket ? market : nothing}${section('items')}</section><section class="stack">${linkCard('#/hours', 'clock', words.hours, words.hoursToo)}${section('room')}
+      ${linkCard('#/care', 'people', words.care, care.slotsWhy)}${isMarket ? nothing : market}${house.hasOthers ? linkCard('/keeper/', 'home', words.whichHouse) : nothing}</section></main>
   ${adding === 'room' || adding === 'items' ? form(words.newThing[adding], event => create(event, /** @type {'room' | 'items'} */ (adding)), field(say.name, 'name', '', { type: 'text', isNeeded: true }), words.add) : nothing}`;
 }

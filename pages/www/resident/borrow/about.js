@@ -24,11 +24,11 @@ function photos(resource) {
 /** @param {Resource} resource @param {import('../../types.js').Facility} facility */
 export function aboutCard(resource, facility) {
   const { rules } = resource;
-  const features = resource.features.map(each => /** @type {Record<string, string>} */ (words.features)[each] ?? each.replaceAll('_', ' '));
+  const features = resource.features.filter(each => each !== 'care').map(each => /** @type {Record<string, string>} */ (words.features)[each] ?? each.replaceAll('_', ' '));
   const details = inLanguage(resource.details, resource.secondDetails);
   const limits = [
     resource.kind === 'room' && (rules.capacity ?? NO_LIMIT) < NO_LIMIT && words.capacity(rules.capacity ?? 0),
-    words.lasts(lasting(rules.minMinutes), lasting(rules.maxMinutes)),
+    rules.minMinutes === rules.maxMinutes ? lasting(rules.minMinutes) : words.lasts(lasting(rules.minMinutes), lasting(rules.maxMinutes)),
     rules.leadMinutes && words.notice(lasting(rules.leadMinutes)),
     rules.perWeek && words.perWeek(rules.perWeek),
   ].filter(Boolean);

@@ -2,6 +2,7 @@
 import { Refused, ask, insist, now } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { dial, draw, html, icon, nothing, sheet, tell } from '../../shared/draw.js';
+import { isCareSlot, isStall } from '../../shared/features.js';
 import { later } from '../../shared/later.js';
 import { mapSheet, wayTo } from '../../shared/maps.js';
 import { date, inThrees, money, say } from '../../shared/words.js';
@@ -35,6 +36,9 @@ const take = next => { learn(path(next), next); renew('/v1/bookings?'); };
 
 /** The first of what is booked; mostly the only one. @param {Booking} booking @returns {string} */
 const thingOf = booking => booking.lines[0]?.resourceId ?? '';
+
+/** @param {Booking} booking */
+const isOfStall = booking => isStall(known(`/v1/resources/${thingOf(booking)}`));
 
 /** @param {Booking} booking */
 const due = booking => (booking.charges ? booking.charges.fee.amount + booking.charges.deposit.amount : 0);
@@ -108,7 +112,8 @@ function heldCard(booking) {
   const { isPaying, isRefused } = paymentsOf(booking, each => !each.until);
   if (!left && !isPaying) return overCard(booking, words.holdOver);
   return html`<section class="card now" aria-labelledby="held">
-    <header class="head"><h2 id="held">${words.heldFor}</h2><p>${dayAndSpan(booking.start, booking.end)}</p>${dial(left / 15, left, say.minutes)}</header>
+    <header class="head"><h2 id="held">${words.heldFor}</h2><p>${dayAndSpan(booking.start, booking.end)}</p>${left > 60 ? nothing : dial(left / 15, left, say.minutes)}</header>
+    ${left > 60 ? html`<p>${words.confirmBy(when(booking.heldUntil ?? now()))}</p>` : nothing}${booking.sign ? html`<p class="written"><small>${words.sign}</small>${booking.sign}</p>` : nothing}
     ${booking.charges && due(booking) ? html`<dl class="bill"><div><dt>${words.fee}</dt><dd>${money(booking.charges.fee)}</dd></div>
       ${booking.charges.deposit.amount ? html`<div><dt>${words.deposit}</dt><dd>${money(booking.charges.deposit)}</dd></div>` : nothing}</dl>` : nothing}
     ${isRefused ? html`<p class="wrong" role="alert">${icon('warn')}${words.notPaid}</p>` : nothing}${whyRefused()}
@@ -143,10 +148,11 @@ function codeCard(booking) {
   const isRoom = booking.lines.every(line => known(`/v1/resources/${line.resourceId}`)?.kind === 'room');
   if (!access) return whyNot(path(booking, '/access-code')) ? html`<p class="note">${icon('key')}<span>${say.problems.no_access_code}</span></p>` : nothing;
   // The keeper lends a tool against the booking code. Its door code is of use only at a self-service box.
-  if (!isRoom && !access.locks?.length && booking.deskCode) {
+  const isAttended = isOfStall(booking) || isCareSlot(known(`/v1/resources/${thingOf(booking)}`));
+  if ((!isRoom || isAttended) && !access.locks?.length && booking.deskCode) {
     return html`<section class="card code" aria-labelledby="code"><h2 id="code">${say.codes.booking}<small>${words.atDesk}</small></h2>
       <p class="digits">${booking.deskCode}</p>
-      <details><summary>${words.selfService}</summary><p><small>${say.codes.door}</small><b class="say">${inThrees(access.code)}</b></p></details></section>`;
+      ${isAttended ? nothing : html`<details><summary>${words.selfService}</summary><p><small>${say.codes.door}</small><b class="say">${inThrees(access.code)}</b></p></details>`}</section>`;
   }
   return html`<section class="card ${isNow ? 'code' : ''}" aria-labelledby="code">
     <h2 id="code">${say.codes.door}<small>${isNow ? words.validUntil(when(access.validUntil)) : words.validFrom(when(access.validFrom))}</small></h2>
@@ -163,7 +169,8 @@ const facts = booking => shown(`/v1/facilities/${booking.facilityId}`, facility 
   return html`<dl class="card facts">
     <dt>${words.when}</dt><dd>${dayAndSpan(booking.start, booking.end)}</dd>
     <dt>${words.where}</dt><dd>${whereabouts(facility)}</dd>
-    ${units.length ? html`<dt>${words.bringBack}</dt><dd>${units.join(words.comma)}</dd>` : nothing}
+    ${booking.sign ? html`<dt>${words.sign}</dt><dd class="written">${booking.sign}</dd>` : nothing}
+    ${units.length && (booking.state === 'in_use' || !isOfStall(booking)) ? html`<dt>${isOfStall(booking) ? words.stall : words.bringBack}</dt><dd>${units.join(words.comma)}</dd>` : nothing}
   </dl>`;
 });
 
@@ -195,8 +202,8 @@ function deeds(booking) {
   return html`${terms ? nothing : whyRefused()}${isRefused && booking.state === 'in_use' ? html`<p class="wrong" role="alert">${icon('warn')}${words.notPaid}</p>` : nothing}
   ${surcharge && !canPayOnline(ownWays()) ? html`<p role="status">${needsOtherBrowser() ? words.payElsewhere : words.longerCosts(money(surcharge))}</p>` : nothing}<div class="pair">
     ${surcharge && !canPayOnline(ownWays()) ? (needsOtherBrowser() ? nothing : html`<a class="button go" href="#/thing/${thing}">${words.bookMoreTime}</a>`)
-      : booking.state === 'in_use' ? html`<button ?disabled=${deed.isBusy || isPaying} class=${surcharge ? 'go' : ''} @click=${() => extend(booking, longer)}>${isPaying ? words.paying : surcharge ? words.payLonger(money(surcharge), lasting(longer)) : words.keepLonger(lasting(longer))}</button>` : nothing}
-    ${['requested', 'confirmed'].includes(booking.state) ? html`<a class="button" href="#/booking/${booking.bookingId}/time">${words.changeTime}</a>` : nothing}
+      : booking.state === 'in_use' && !isOfStall(booking) ? html`<button ?disabled=${deed.isBusy || isPaying} class=${surcharge ? 'go' : ''} @click=${() => extend(booking, longer)}>${isPaying ? words.paying : surcharge ? words.payLonger(money(surcharge), lasting(longer)) : words.keepLonger(lasting(longer))}</button>` : nothing}
+    ${['requested', 'confirmed'].includes(booking.state) && !isOfStall(booking) ? html`<a class="button" href="#/booking/${booking.bookingId}/time">${words.changeTime}</a>` : nothing}
     ${['requested', 'confirmed'].includes(booking.state) ? html`<button ?disabled=${deed.isBusy} @click=${() => askTerms(booking)}>${words.cancel}</button>` : nothing}
     ${house ? wayTo(house.location, house.name) : nothing}
   </div>${mapSheet()}`;
@@ -215,7 +222,7 @@ function stateCard(booking) {
   if (booking.state === 'requested') {
     return html`<p class="note">${icon('clock')}<span>${words.waitsForKeeper(booking.decideBy ? when(booking.decideBy) : '')}${booking.presentTime ? html`<small class="line">${words.untilThenYours(dayAndSpan(booking.start, booking.end), dayAndSpan(booking.presentTime.start, booking.presentTime.end))}</small>` : nothing}</span></p>`;
   }
-  if (booking.state === 'overdue') return html`<p class="note hot" role="alert">${icon('warn')}<span>${words.overdue}</span></p>`;
+  if (booking.state === 'overdue') return html`<p class="note hot" role="alert">${icon('warn')}<span>${isOfStall(booking) ? words.stallIsOver : words.overdue}</span></p>`;
   if (!isOpen(booking)) return overCard(booking, words.states[booking.state]);
   const news = moveNews(booking);
   return html`${news ? html`<p class="note" role="status">${icon('clock')}<span>${news}</span></p>` : nothing}${booking.notMoved ? html`<p class="note hot">${icon('clock')}<span>${words.notMoved}${booking.notMoved.note ? html`<small class="line">${booking.notMoved.note}</small>` : nothing}</span></p>` : nothing}${codeCard(booking)}`;

@@ -1,4 +1,4 @@
-/// Rooms, tools, medicine and lockers of the neighbourhood.
+/// Rooms, tools, market stalls, care slots, medicine and lockers of the neighbourhood.
 import { now } from '../../shared/api.js';
 import { draw } from '../../shared/draw.js';
 import { recall } from '../offline.js';
@@ -10,6 +10,7 @@ import { mineView } from './mine.js';
 
 const thing = later(() => import('./thing.js'));
 const booking = later(() => import('./booking.js'));
+const market = later(() => import('./market.js'));
 const medicine = later(() => import('./medicine.js'));
 const parcels = later(() => import('./parcels.js'));
 
@@ -19,11 +20,13 @@ function view() {
   if (name === 'thing') return thing(it => it.thingView(id));
   if (name === 'booking') return booking(it => it.bookingView(id, more));
   if (name === 'mine') return mineView();
+  if (name === 'markets') return market(it => it.marketsView());
+  if (name === 'market') return market(it => it.marketView(id, more));
   if (name === 'medicine') return medicine(it => (id ? it.boxView(id) : it.medicineView()));
   if (name === 'lockers') return parcels(it => it.parcelsView());
   if (name === 'collector') return parcels(it => it.collectorView(id, more));
   if (name === 'send') return parcels(it => it.sendView(id, more));
-  return canBorrow() === false ? nothingSharedView() : findView(name === 'tools' ? 'tools' : 'rooms');
+  return canBorrow() === false ? nothingSharedView() : findView(name === 'tools' || name === 'care' ? name : 'rooms');
 }
 
 /** @returns {import('../../types.js').Booking | undefined} that is looked at */

@@ -46,7 +46,7 @@ const waitingPart = () => listed(`/v1/waiting-list?limit=50${me.query}`, (/** @t
   // What was offered and is booked by now waits no more.
   const open = all.filter(each => Date.parse(each.end) > now() && (each.state === 'waiting' || (each.state === 'offered' && known(`/v1/bookings/${each.bookingId}`)?.state === 'held')));
   return open.length ? html`<section class="stack" aria-labelledby="waiting"><h2 id="waiting">${words.waitingFor}</h2><ul class="card list">${open.map(each => html`
-    <li><span class="grow"><b>${whatOf({ lines: [each] })}</b><small class="line">${dayAndSpan(each.start, each.end)}</small></span>
+    <li><span class="grow"><b>${whatOf({ lines: [each] })}</b><small class="line">${dayAndSpan(each.start, each.end)}</small>${each.position ? html`<small>${words.position(each.position)}</small>` : nothing}</span>
       ${each.state === 'offered' ? html`<a class="button hot" href="#/booking/${each.bookingId}">${words.cameFree}</a>` : html`<button ?disabled=${deed.isBusy} @click=${() => leave(each)}>${words.stopWaiting}</button>`}</li>`)}</ul>${whyRefused()}</section>` : nothing;
 });
 

@@ -2,6 +2,8 @@
 import { Refused, insist, now } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { draw, html, icon, nothing, tell } from '../../shared/draw.js';
+import { isCareSlot, isStall } from '../../shared/features.js';
+import { later } from '../../shared/later.js';
 import { nameOf } from '../../shared/names.js';
 import { date, money, say } from '../../shared/words.js';
 import { attempt, deed, whyRefused } from '../shared/deed.js';
@@ -20,8 +22,10 @@ import { words } from './words.js';
 /** @typedef {import('../../types.js').Resource} Resource */
 /** @typedef {import('../../types.js').Booking} Booking */
 /** @typedef {import('./times.js').Time} Time */
+/** @typedef {{people: number, quantity: number, sign?: string}} Wanted */
 
 const wish = { people: 1, quantity: 1 };
+const membership = later(() => import('./membership.js'), () => /** @type {import('../../shared/draw.js').Part} */ (nothing));
 const chosen = choosing(() => location.hash);
 
 /** @param {Resource} resource @param {number} minutes */
@@ -40,24 +44,26 @@ function terms({ pricing, rules }) {
     ${rules.approvalHours ? html`<li>${words.keeperDecides(lasting(rules.approvalHours * 60))}</li>` : nothing}</ul>`;
 }
 
-/** What costs nothing is booked at once; an agent asks the resident first. @param {Resource} resource @param {Time} time @param {boolean} isBooked */
-const hold = (resource, time, isBooked) => attempt(async () => {
+/** What costs nothing is booked at once; an agent asks the resident first. @param {Resource} resource @param {Time} time @param {boolean} isBooked @param {Wanted} wanted */
+const hold = (resource, time, isBooked, { people, quantity, sign }) => attempt(async () => {
   /** @type {Booking} */
   const booking = await insist('POST', '/v1/bookings', {
-    start: new Date(time.start).toISOString(), end: new Date(time.end).toISOString(), people: wish.people,
-    lines: [{ resourceId: resource.resourceId, quantity: wish.quantity }],
+    start: new Date(time.start).toISOString(), end: new Date(time.end).toISOString(), people, sign,
+    lines: [{ resourceId: resource.resourceId, quantity }],
     ...(me.name ? { residentName: me.name.slice(0, 120) } : {}),
     ...me.named,
   });
   // Where that is refused, it is held, and can be booked there.
   learn(`/v1/bookings/${booking.bookingId}`, isBooked ? await insist('POST', `/v1/bookings/${booking.bookingId}/confirm`, {}).catch(() => booking) : booking);
+  renew('/v1/bookings?');
   go(`booking/${booking.bookingId}`);
-}).then(() => deed.refusal && renew('/availability'));
+}).then(() => deed.refusal && renew(isStall(resource) ? '/v1/markets' : '/availability'));
 
-/** @param {Resource} resource @param {Time} time */
-const wait = (resource, time) => attempt(async () => {
-  await insist('POST', '/v1/waiting-list', { resourceId: resource.resourceId, start: new Date(time.start).toISOString(), end: new Date(time.end).toISOString(), quantity: wish.quantity, ...me.named });
-  tell(words.youWait);
+/** @param {Resource} resource @param {Time} time @param {Wanted} wanted */
+const wait = (resource, time, { quantity, sign }) => attempt(async () => {
+  await insist('POST', '/v1/waiting-list', { resourceId: resource.resourceId, start: new Date(time.start).toISOString(), end: new Date(time.end).toISOString(), quantity, sign, ...me.named });
+  renew('/v1/waiting-list');
+  tell(isStall(resource) ? words.youWaitForStall : words.youWait);
   go('mine');
 });
 
@@ -68,20 +74,20 @@ function nextFree() {
   return spans.length ? html`<div class="pair times">${spans.map(([start = 0, end = 0]) => html`<button @click=${() => { deed.refusal = null; chosen.choose({ start, end, isFree: true }); }}>${dayAndSpan(start, end)}</button>`)}</div>` : nothing;
 }
 
-/** @param {Resource} resource @param {Time} time @param {number} minutes */
-function decide(resource, time, minutes) {
+/** The price and the button for a chosen time. @param {Resource} resource @param {Time} time @param {number} minutes @param {Wanted} [wanted] */
+export function decide(resource, time, minutes, wanted = wish) {
   const { fee, deposit } = costs(resource, minutes);
   const isBooked = !me.isAgent && !fee.amount && !deposit.amount;
-  const times = (/** @type {typeof fee} */ price) => money({ ...price, amount: price.amount * wish.quantity });
+  const times = (/** @type {typeof fee} */ price) => money({ ...price, amount: price.amount * wanted.quantity });
   if (!time.isFree) {
     return html`<section class="card end" aria-label=${words.yourChoice}><p><b>${dayAndSpan(time.start, time.end)}</b><small class="line">${words.fullButWait}</small></p>${whyRefused()}
-      <button class="go big" ?disabled=${deed.isBusy} @click=${() => wait(resource, time)}>${words.wait}</button></section>`;
+      <button class="go big" ?disabled=${deed.isBusy} @click=${() => wait(resource, time, wanted)}>${words.wait}</button></section>`;
   }
   return html`<section class="card end" aria-label=${words.yourChoice}>
     <dl class="bill"><div><dt>${dayAndSpan(time.start, time.end)}</dt><dd>${fee.amount ? times(fee) : words.free}</dd></div>
       ${deposit.amount ? html`<div><dt>${words.deposit}</dt><dd>${times(deposit)}</dd></div>` : nothing}</dl>
-    ${terms(resource)}${whyRefused()}${nextFree()}
-    <button class="go big" ?disabled=${deed.isBusy} @click=${() => hold(resource, time, isBooked)}>${deed.isBusy ? say.sending : isBooked ? words.book : words.hold}</button>
+    ${terms(resource)}${whyRefused()}${isStall(resource) ? nothing : nextFree()}
+    <button class="go big" ?disabled=${deed.isBusy} @click=${() => hold(resource, time, isBooked, wanted)}>${deed.isBusy ? say.sending : isBooked ? words.book : words.hold}</button>
     ${isBooked ? nothing : html`<p class="soft">${words.holdMeans}</p>`}
   </section>`;
 }
@@ -116,6 +122,7 @@ function whenPart(resource, facility) {
   const minutes = lengthOf(resource);
   return html`
     ${aboutCard(resource, facility)}
+    ${resource.rules.groups?.length ? membership(it => it.membershipCard(resource)) : nothing}
     ${howMany(resource)}
     ${pickTime({ resource, facility, day, minutes, quantity: wish.quantity, chosen: chosen.time, choose: chosen.choose, mayWait: true, turnTo: (next, long) => go(`thing/${resource.resourceId}/${next}/${long}`, true) })}`;
 }
@@ -126,10 +133,12 @@ export function thingView(id) {
   const resource = known(`/v1/resources/${id}`);
   /** @type {Facility | undefined} */
   const facility = resource && known(`/v1/facilities/${resource.facilityId}`);
+  // A stall is booked for a whole date of its market.
+  if (resource && isStall(resource)) go(`market/${resource.facilityId}`, true);
   return {
     title: resource ? nameOf(resource) : words.borrow,
     small: facility && [facility.name, walkTo(facility)].filter(Boolean).join(' · '),
-    back: resource?.kind === 'items' ? '#/tools' : '#/rooms',
+    back: resource?.kind === 'items' ? '#/tools' : isCareSlot(resource) ? '#/care' : '#/rooms',
     content: shown(`/v1/resources/${id}`, (/** @type {Resource} */ it) => (it.retired ? html`<p class="note">${icon('lock')}<span>${say.problems.resource_retired}</span></p>`
       : shown(`/v1/facilities/${it.facilityId}`, house => whenPart(it, house)))),
     aside: !resource || !facility || resource.retired ? undefined : chosen.time ? decide(resource, chosen.time, lengthOf(resource)) : priceCard(resource),

@@ -1,5 +1,6 @@
 /// Everything of the resident's that is under way: orders, loans, bookings and recycling pickups.
 import { html, icon, nothing } from '../../shared/draw.js';
+import { isStall } from '../../shared/features.js';
 import { illustration, picture } from '../../shared/goods.js';
 import { nameOf } from '../../shared/names.js';
 import { say } from '../../shared/words.js';
@@ -39,7 +40,7 @@ function bookingRow({ bookingId, state, start, end, lines }) {
   const things = lines.map(({ resourceId }) => known(`/v1/resources/${resourceId}`));
   const [first] = things;
   const isRoom = first?.kind === 'room';
-  const detail = state === 'in_use' || state === 'overdue' ? (isRoom ? words.inUseUntil : words.returnBy)(when(end)) : `${state === 'requested' ? words.requested : words.booked} · ${dayAndSpan(start, end)}`;
+  const detail = state === 'in_use' || state === 'overdue' ? (isRoom || isStall(first) ? words.inUseUntil : words.returnBy)(when(end)) : `${state === 'requested' ? words.requested : words.booked} · ${dayAndSpan(start, end)}`;
   const image = first?.picture ? picture({ picture: first.picture }) : illustration(isRoom ? 'room' : 'drill', 'gold');
   return row(`/resident/borrow/#/booking/${bookingId}`, image, things.map(thing => (thing ? nameOf(thing) : '…')).join(say.comma), detail, state === 'overdue' ? words.overdue : state === 'held' ? words.unconfirmed : '');
 }
@@ -61,7 +62,7 @@ function openOrders() {
 export function underWay() {
   const [first, ...orders] = openOrders();
   /** @type {Booking[]} */
-  const bookings = (canBorrow(['rooms', 'tools']) && known(`/v1/bookings?limit=50${me.query}`)?.items) || [];
+  const bookings = (canBorrow(['rooms', 'tools', 'markets', 'care']) && known(`/v1/bookings?limit=50${me.query}`)?.items) || [];
   /** @type {Pickup[]} */
   const pickups = (canRecycle(['pickups']) && known(`/v1/pickups?limit=20${me.query}`)?.items) || [];
   const rows = [

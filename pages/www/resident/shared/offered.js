@@ -3,7 +3,7 @@ import { Refused } from '../../shared/api.js';
 import { keep, recall } from '../offline.js';
 import { known, whyNot } from './known.js';
 
-/** @typedef {'rooms' | 'tools' | 'medicine' | 'lockers' | 'points' | 'pickups'} Kind */
+/** @typedef {'rooms' | 'tools' | 'medicine' | 'lockers' | 'markets' | 'care' | 'points' | 'pickups'} Kind */
 
 /**
  * Uses the last response until the next one arrives. Without any, a failure hides nothing.
@@ -20,7 +20,7 @@ function hasAny(path, kinds) {
 }
 
 /** @param {Kind[]} kinds */
-export const canBorrow = (kinds = ['rooms', 'tools', 'medicine', 'lockers']) => hasAny('/v1/booking-services', kinds);
+export const canBorrow = (kinds = ['rooms', 'tools', 'medicine', 'lockers', 'markets', 'care']) => hasAny('/v1/booking-services', kinds);
 
 /** @param {Kind[]} kinds */
 export const canRecycle = (kinds = ['points', 'pickups']) => hasAny('/v1/recycling-services', kinds);

@@ -39,7 +39,7 @@ class RolesTest {
     @CsvSource({
         "resident, resident", "resident, agent", "circle, resident", "join, resident", "wechat, resident",
         "store, store", "store, chain", "store, operator", "courier, courier", "fleet, fleet",
-        "crew, crew", "keeper, keeper", "developer, platform", "city, operator"
+        "crew, crew", "keeper, keeper", "keeper, operator", "developer, platform", "city, operator"
     })
     void requestsOnlyWhatTheRoleMayDoOrHidesIt(String app, String role) throws IOException {
         Map<String, Path> denied = deniedOperations(app, role);

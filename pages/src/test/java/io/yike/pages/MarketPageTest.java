@@ -1,0 +1,272 @@
+package io.yike.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// A market and a care slot in Porto: setting them up, booking and approving.
+class MarketPageTest extends PageTest {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final ZoneId LISBON = ZoneId.of("Europe/Lisbon");
+    private static final String NONE = "{'items': []}";
+    private static final String STALL = """
+            {'resourceId': 's', 'facilityId': 'f', 'kind': 'items', 'name': 'Stall', 'features': ['stall'],
+             'units': [{'unitId': 'u', 'resourceId': 's', 'code': '1', 'condition': 'good'}], 'blackouts': [],
+             'rules': {'stepMinutes': 5, 'minMinutes': 30, 'maxMinutes': 1440, 'approvalHours': 168}}""";
+    private static final String BATH = """
+            {'resourceId': 'c', 'facilityId': 'f', 'kind': 'room', 'name': 'Bath', 'features': ['care'], 'units': [],
+             'blackouts': [],
+             'rules': {'stepMinutes': 15, 'minMinutes': 60, 'maxMinutes': 60, 'perWeek': 1, 'groups': ['elderly']}}""";
+
+    private final LocalDate day = LocalDate.now(LISBON).plusWeeks(5);
+    private final Map<String, JsonNode> sent = new ConcurrentHashMap<>();
+
+    @BeforeEach
+    void openPorto() {
+        platform.city.set(PretendCity.PORTO);
+        platform.others.put("GET /v1/events", _ -> {
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            return Map.of("items", List.of(), "nextCursor", "next");
+        });
+        get("/v1/booking-services", "{'markets': true, 'care': true}");
+        List.of("/v1/bookings", "/v1/waiting-list", "/v1/markets", "/v1/facilities/f/resources")
+                .forEach(path -> get(path, NONE));
+        get("/v1/resources/s", STALL);
+        get("/v1/resources/c", BATH);
+        String weekly = String.join(
+                ",",
+                List.of("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday").stream()
+                        .map("{'day': '%s', 'from': '09:00', 'to': '14:00'}"::formatted)
+                        .toList());
+        facility("{'weekly': [%s], 'exceptions': []}".formatted(weekly));
+    }
+
+    @Test
+    void anOperatorSetsUpAMarketWeeksAhead() {
+        platform.party = "operator:1";
+        List<Object> codes = new CopyOnWriteArrayList<>();
+        platform.others.put("PUT /v1/facilities/f", body -> {
+            sent.put("hours", JSON.valueToTree(body).path("hours"));
+            facility(String.valueOf(sent.get("hours")));
+            return body;
+        });
+        answer("POST /v1/facilities/f/resources", STALL.replaceFirst("\\[\\{'unitId.*?]", "[]"));
+        platform.others.put("POST /v1/resources/s/units", body -> {
+            codes.add(body.getOrDefault("code", ""));
+            get("/v1/facilities/f/resources", "{'items': [%s]}".formatted(STALL));
+            return body;
+        });
+        Page desk = open("/keeper/?house=f");
+        assertThat(desk.locator(".tabs a")).hasCount(1);
+        desk.getByText("Stalls and dates").click();
+
+        press(desk, "Add stalls");
+        desk.getByLabel("Number of stalls").fill("3");
+        desk.getByLabel("Fee per date").fill("4.50");
+        look(desk, "market-stalls");
+        press(desk, "Add");
+        press(desk, "Add a date");
+        assertThat(codes).containsExactly("1", "2", "3");
+        assertThat(sent("POST /v1/facilities/f/resources").at("/pricing/perBooking"))
+                .isEqualTo(json("{'amount': 450, 'currency': 'EUR'}"));
+        assertThat(sent("POST /v1/facilities/f/resources").path("features")).isEqualTo(json("['stall']"));
+
+        desk.locator("[name=day]").fill(day.toString());
+        desk.getByLabel("Opens").fill("09:02");
+        press(desk, "Add");
+        assertThat(desk.locator("dialog .wrong")).containsText("multiples of 5 minutes");
+        desk.getByLabel("Opens").fill("09:00");
+        market(2);
+        press(desk, "Add");
+
+        assertThat(desk.locator("dialog")).hasCount(0);
+        assertThat(desk.getByText("2 of 20 stalls free")).isVisible();
+        assertThat(sent("hours")).isEqualTo(json("""
+                {'weekly': [], 'exceptions': [{'date': '%s', 'openings': [{'from': '09:00', 'to': '14:00'}]}]}""".formatted(day)));
+        look(desk, "market-setup");
+    }
+
+    @Test
+    void aResidentWaitsForAStallOrBooksOneAndTheKeeperSeesTheSign() {
+        platform.party = "resident:1";
+        market(0);
+        answer("POST /v1/waiting-list", "{}");
+        Page phone = open("/resident/borrow/#/markets");
+        assertThat(phone.locator(".market")).containsText("<b>Jam</b> · Books");
+        look(phone, "markets");
+        phone.locator(".market a").click();
+        assertThat(phone.getByText("All stalls taken, 2 waiting")).isVisible();
+        phone.getByLabel("Your sign").fill(" Kites ");
+        get("/v1/waiting-list", """
+                {'items': [{'waitingId': 'w', 'resourceId': 'other', 'state': 'waiting', 'position': 3, %s}]}""".formatted(time()));
+        press(phone, "Join the waiting list");
+        assertThat(phone.getByText("Number 3 on the waiting list")).isVisible();
+        assertThat(sent("POST /v1/waiting-list").path("sign").asString()).isEqualTo("Kites");
+
+        String requested = """
+                {'bookingId': 'b', 'facilityId': 'f', 'state': 'requested', 'sign': 'Kites', 'deskCode': '7QK2', %s,
+                 'lines': [{'resourceId': 's', 'quantity': 1, 'units': [{'unitId': 'u'}]}]}""".formatted(time());
+        market(1);
+        answer("POST /v1/bookings", requested);
+        answer("POST /v1/bookings/b/confirm", requested);
+        get("/v1/bookings/b", requested);
+        phone.navigate(platform.uri() + "/resident/borrow/?again#/thing/s");
+        phone.getByLabel("Your sign").fill("Kites");
+        look(phone, "market");
+        press(phone, "Confirm booking");
+        assertThat(phone.locator(".facts")).containsText("Kites");
+        assertThat(phone.locator(".facts")).not().containsText("To return");
+        assertThat(sent("POST /v1/bookings").path("sign").asString()).isEqualTo("Kites");
+        assertThat(Instant.parse(sent("POST /v1/bookings").path("end").asString()))
+                .isEqualTo(at(day, 14));
+
+        platform.party = "facility:f";
+        get("/v1/facilities/f/resources", "{'items': [%s]}".formatted(STALL));
+        get("/v1/bookings?facilityId=f&state=requested&limit=200", "{'items': [%s]}".formatted(requested));
+        answer("POST /v1/bookings/b/approve", requested.replace("requested", "confirmed"));
+        phone.navigate(platform.uri() + "/keeper/#/ask/b");
+        assertThat(phone.getByRole(AriaRole.DIALOG)).containsText("Kites");
+        look(phone, "market-approval");
+        press(phone, "Approve");
+        assertThat(phone.locator(".toast")).containsText("Approved");
+    }
+
+    @Test
+    void aKeeperAddsACareSlotAdmitsAResidentAndBooksForThem() {
+        LocalDate soon = LocalDate.now(LISBON).plusDays(2);
+        String free = "{'free': [{'start': '%s', 'end': '%s'}]}".formatted(at(soon, 10), at(soon, 12));
+        get("/v1/resources/c/availability", free);
+        answer("POST /v1/facilities/f/membership-requests", "{}");
+        platform.party = "resident:1";
+        Page page = open("/resident/borrow/#/thing/c");
+        page.getByText("Not on the keeper’s list yet?").click();
+        page.getByLabel("Your name").fill("Rosa");
+        look(page, "care-request");
+        press(page, "Ask to be added");
+        assertThat(page.getByText("Request sent")).isVisible();
+        assertThat(sent("POST /v1/facilities/f/membership-requests")).isEqualTo(json("{'name': 'Rosa'}"));
+
+        platform.party = "facility:f";
+        String members = "{'items': [{'residentId': '1', 'name': 'Rosa', 'groups': %s, 'requested': %s}]}";
+        get("/v1/facilities/f/members", members.formatted("[]", true));
+        answer("POST /v1/facilities/f/resources", BATH);
+        page.navigate(platform.uri() + "/keeper/#/care");
+        press(page, "Add a care slot");
+        page.getByLabel("Name").fill("Bath");
+        get("/v1/facilities/f/resources", "{'items': [%s]}".formatted(BATH));
+        press(page, "Add");
+        assertThat(page.locator("dialog")).hasCount(0);
+        assertThat(sent("POST /v1/facilities/f/resources").path("rules"))
+                .isEqualTo(json(BATH).path("rules"));
+        look(page, "care");
+
+        answer("PUT /v1/facilities/f/members/1", "{}");
+        press(page, "Decide");
+        page.getByLabel("Older residents").check();
+        get("/v1/facilities/f/members", members.formatted("['elderly']", false));
+        press(page, "Save");
+        assertThat(page.locator("dialog")).hasCount(0);
+        assertThat(sent("PUT /v1/facilities/f/members/1")).isEqualTo(json("{'groups': ['elderly']}"));
+
+        answer("POST /v1/bookings", "{'bookingId': 'b'}");
+        answer("POST /v1/bookings/b/confirm", "{'deskCode': '7QK2'}");
+        press(page, "Book");
+        page.locator("[name=day]").fill(soon.toString());
+        page.locator("[name=start]").selectOption(String.valueOf(at(soon, 11).toEpochMilli()));
+        look(page, "care-booking");
+        press(page, "Confirm booking");
+
+        assertThat(page.locator(".toast")).containsText("7QK2");
+        JsonNode booking = sent("POST /v1/bookings");
+        assertThat(booking.path("residentId").asString()).isEqualTo("1");
+        assertThat(booking.at("/consent/by").asString()).isEqualTo("in_person");
+        assertThat(Instant.parse(booking.path("end").asString())).isEqualTo(at(soon, 12));
+    }
+
+    @Test
+    void aGuestSeesThisWeeksMarketOnTheCirclesPage() {
+        platform.login = PretendPlatform.Login.OUT;
+        platform.publicPaths.addAll(List.of(
+                "/v1/circles/bonfim", "/v1/markets", "/v1/rounds", "/v1/wishes", "/v1/projects", "/v1/rulebook"));
+        get("/v1/circles/bonfim", """
+                {'circleId': 'bonfim', 'name': {'en': 'Bonfim', 'zh': '邦芬'}, 'point': {'lat': 41.14, 'lng': -8.61},
+                 'minutes': 15, 'version': 1, 'at': '2026-12-01T08:00:00Z', 'rulebookVersion': 1, 'basicPresent': 0,
+                 'basicOf': 0, 'qualityPresent': 0, 'qualityOf': 0, 'people': 8100, 'unknownPercent': 2,
+                 'categories': [], 'versions': [{'version': 1, 'at': '2026-12-01T08:00:00Z'}]}""");
+        market(2);
+
+        Page page = open("/circle/?id=bonfim");
+
+        assertThat(page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("This week nearby")))
+                .containsText("2 of 20 stalls free");
+        assertThat(page.locator(".market a")).hasAttribute("href", "/resident/borrow/#/market/f");
+        assertThat(platform.asked).contains("GET /v1/markets?lat=41.14&lng=-8.61&withinDays=7");
+    }
+
+    private static Instant at(LocalDate date, int hour) {
+        return date.atTime(hour, 0).atZone(LISBON).toInstant();
+    }
+
+    private String time() {
+        return "'start': '%s', 'end': '%s'".formatted(at(day, 9), at(day, 14));
+    }
+
+    private void facility(String hours) {
+        get("/v1/facilities/f", """
+                {'facilityId': 'f', 'name': 'Feira da Vandoma', 'zone': 'Europe/Lisbon', 'hours': %s,
+                 'location': {'lat': 41.14, 'lng': -8.61}}""".formatted(hours));
+    }
+
+    private void market(int free) {
+        get("/v1/markets", """
+                {'items': [{'facilityId': 'f', 'name': 'Feira da Vandoma', 'zone': 'Europe/Lisbon',
+                 'address': 'Avenida 25 de Abril', 'location': {'lat': 41.14, 'lng': -8.61},
+                 'dates': [{'date': '%s', %s, 'stalls': 20, 'freeStalls': %d, 'waiting': 2,
+                  'signs': ['<b>Jam</b>', 'Books'], 'bookable': [{'resourceId': 's', 'freeStalls': %d}]}]}]}""".formatted(day, time(), free, free));
+    }
+
+    private static JsonNode json(String text) {
+        return JSON.readTree(text.replace('\'', '"'));
+    }
+
+    private void get(String path, String body) {
+        answer("GET " + path, body);
+    }
+
+    private void answer(String request, String body) {
+        platform.others.put(request, received -> {
+            sent.put(request, JSON.valueToTree(received));
+            return json(body);
+        });
+    }
+
+    private JsonNode sent(String request) {
+        return sent.getOrDefault(request, JSON.nullNode());
+    }
+
+    private Page open(String path) {
+        return browsers.open(platform.uri() + path, 390, "en");
+    }
+
+    private static void look(Page page, String name) {
+        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", name + ".png")));
+        assertThat(Browsers.obstacles(page)).isEmpty();
+    }
+}

@@ -1,0 +1,10 @@
+/// The markets and open rounds around a circle in the next seven days.
+import { ask } from '../shared/api.js';
+import { freshBy } from '../shared/fresh.js';
+import { marketsPath, thisWeek } from '../shared/markets/markets.js';
+
+/** @type {(path: string) => import('../shared/fresh.js').Fresh<any[]>} */
+const list = freshBy(async path => (await ask('GET', path)).items, 60);
+
+/** @param {import('../types.js').Circle} circle */
+export const weekPart = ({ point }) => thisWeek(list(marketsPath(point)).value ?? []);

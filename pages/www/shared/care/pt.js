@@ -1,0 +1,42 @@
+/// Portuguese. The keys are those of zh.js.
+
+export const isComplete = true;
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  groups: { elderly: 'Idosos', disabled: 'Pessoas com deficiência', low_income: 'Famílias de baixo rendimento' },
+  onlyFor: groups => `Reservado a: ${groups}`,
+  notListed: 'Ainda não está na lista?',
+  requestMeans: 'O responsável vê o seu nome e verifica se tem direito. Depois pode reservar.',
+  yourName: 'O seu nome',
+  request: 'Pedir inscrição',
+  requested: 'Pedido enviado. Pode reservar quando for inscrito.',
+  slots: 'Apoio e cuidados',
+  slotsWhy: 'Serviços gratuitos para certos moradores, como banho ou corte de cabelo',
+  addSlot: 'Adicionar serviço',
+  minutes: 'Duração',
+  long: minutes => `${minutes} min`,
+  perWeek: 'Reservas por morador por semana (opcional)',
+  aWeek: count => `${count} por semana`,
+  whoMay: 'Só para estes moradores (sem seleção: todos)',
+  everyone: 'Todos',
+  members: 'Inscritos',
+  membersWhy: 'Os moradores aparecem aqui quando eles, ou o seu representante, escolhem “Pedir inscrição”',
+  asks: 'Pede inscrição',
+  requests: count => `${count} ${count === 1 ? 'pedido' : 'pedidos'}`,
+  decide: 'Decidir',
+  change: 'Editar',
+  groupsMean: 'Assinale os grupos deste morador. Sem nenhum, sai da lista.',
+  book: 'Reservar',
+  bookFor: name => `Reservar para ${name}`,
+  bookSlot: 'Reservar um serviço para um morador',
+  slot: 'Serviço',
+  day: 'Data',
+  time: 'Hora',
+  nothingFree: 'Não há vagas nesse dia.',
+  consent: 'Como o morador concordou',
+  consents: { in_person: 'Pessoalmente', phone: 'Por telefone', in_writing: 'Por escrito' },
+  confirm: 'Confirmar reserva',
+  booked: code => `Reservado. O código da reserva é ${code}`,
+  limitReached: 'O morador atingiu o limite dessa semana.',
+};
