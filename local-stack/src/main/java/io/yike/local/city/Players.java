@@ -150,7 +150,7 @@ final class Players {
                 player(
                         KEEPER,
                         "the keeper of the shared rooms and tools",
-                        "/keeper/",
+                        "/keeper/?house=" + registry.getId(Sharing.HOUSE),
                         "吴建国 Wu Jianguo",
                         RoleJson.KEEPER,
                         "facility:" + registry.getId(Sharing.HOUSE)),

@@ -30,6 +30,7 @@ final class SampleData {
     private final Workforce workforce;
     private final Sharing sharing;
     private final SampleBookings bookings;
+    private final SampleMarket market;
     private final SampleStops stops;
 
     SampleData(StackAddresses stack, Registry registry, Workloads city, List<Collecting.Crew> crews) {
@@ -40,6 +41,7 @@ final class SampleData {
         this.sharing = city.sharing();
         this.bookings =
                 new SampleBookings(sharing, town.clock(), town.district().seed());
+        this.market = new SampleMarket(city, registry);
         this.stops = new SampleStops(town, sharing, city.binWatch(), city.collecting(), crews);
         city.people().execute(stops);
         city.people().execute(new SampleSensors(town, registry, stack.gateway()));
@@ -56,6 +58,7 @@ final class SampleData {
         subscribeToWebhooks();
         bookings.topUp();
         stops.topUp();
+        market.topUp();
         registry.once("sample projects", () -> SampleProjects.add(town, sharing));
         registry.once("sample mandates", this::addMandates);
         workforce.awaitShifts();
