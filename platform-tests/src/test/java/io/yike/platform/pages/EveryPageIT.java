@@ -51,6 +51,7 @@ class EveryPageIT {
                     "/keeper/#/medicine",
                     "/keeper/#/cells",
                     "/keeper/#/things",
+                    "/keeper/#/care",
                     "/keeper/#/takings",
                     "/keeper/#/hours"),
             "crew",
