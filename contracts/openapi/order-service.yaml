@@ -687,7 +687,8 @@ paths:
       operationId: findOrderByPickupCode
       summary: Find a pickup order by its code
       description: >-
-        Returns the store's accepted or ready pickup order that has this code, and changes nothing. Complete it with `collectOrder` and the same code.
+        Returns the store's accepted or ready pickup order that has this code. Complete it with `collectOrder` and the same code.
+        At an unattended store, the buyer cannot cancel the order and it does not expire for the next five minutes. Otherwise the lookup changes nothing.
         After 10 wrong codes in 10 minutes, the store's lookups fail with 429 for the rest of that time; `collectOrder` still works.
       requestBody:
         required: true
@@ -3208,6 +3209,7 @@ components:
         agreedPromiseAt: {type: string, format: date-time, description: 'The time that the buyer agreed to: that of the quote, or else the earliest that the order showed. Cancelling is free once it has passed or moved by more than the city''s tolerance. Present once a store has accepted.'}
         number: {type: integer, format: int32, minimum: 1, description: "The order's short number, which starts at 1 each day in each store. Absent until a store accepts, and for orders of earlier releases."}
         ageRestricted: {type: boolean, description: 'True if the bag has alcohol or tobacco, and is therefore handed over only in person, after an age check. Otherwise absent.'}
+        unattended: {type: boolean, description: 'True if a vending machine or a micro-market has accepted the order. Show the pickup code from acceptance on: the order becomes `ready` only after the buyer has entered it. Otherwise absent.'}
         storePoint: {$ref: '#/components/schemas/GeoPoint', description: The location of the store. Present once it has accepted.}
         ageConfirmed: {type: boolean, description: True if the buyer confirmed being of legal age when ordering. Otherwise absent.}
     OrderLine:
@@ -3435,7 +3437,7 @@ components:
         code: {type: string, pattern: '^[0-9]{6}$', description: The code that the buyer shows at the store.}
         attemptsLeft: {type: integer, format: int32, minimum: 0, maximum: 5, description: 'The number of attempts left. At 0 the code is locked, and the store or an operator must reissue it.'}
         issuedAt: {type: string, format: date-time, description: When the code was issued.}
-        collectBy: {type: string, format: date-time, description: The deadline for collecting the order. Present once the order is ready.}
+        collectBy: {type: string, format: date-time, description: 'The deadline for collecting the order. Present once the order is ready, or accepted by an unattended store.'}
     PickupCodeIssued:
       type: object
       required: [orderId, attemptsLeft, issuedAt]

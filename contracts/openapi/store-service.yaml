@@ -441,13 +441,14 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: 'Rejected: `until_not_ahead` (not in the future, or more than 30 days ahead), `until_without_reason` (`open` does not accept `until`).'
+          description: 'Rejected: `until_not_ahead` (not in the future, or more than 30 days ahead), `until_without_reason` (`open` does not accept `until`), `heartbeat_not_possible` (`pausedAfter` needs an unattended store and the state `open`).'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 until_not_ahead: {value: {type: 'urn:yike:problem:until_not_ahead', title: The end time must be within the next 30 days, status: 422, code: until_not_ahead, fields: [{field: until, code: until_not_ahead}]}}
                 until_without_reason: {value: {type: 'urn:yike:problem:until_without_reason', title: The state open does not accept an end time, status: 422, code: until_without_reason, fields: [{field: until, code: until_without_reason}]}}
+                heartbeat_not_possible: {value: {type: 'urn:yike:problem:heartbeat_not_possible', title: A heartbeat needs an unattended store and the state open, status: 422, code: heartbeat_not_possible, fields: [{field: pausedAfter, code: heartbeat_not_possible}]}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/items:
@@ -1350,6 +1351,10 @@ paths:
           in: query
           description: 'Only the items of this store. The list is empty if the store is unknown or cannot serve the location now. Default: all stores.'
           schema: {type: string, format: uuid}
+        - name: at
+          in: query
+          description: 'Lists what can be ordered for a time window that starts at this time, also from stores that are closed now. At most seven days ahead; a past time means now. Default: now.'
+          schema: {type: string, format: date-time}
       responses:
         '200':
           description: A page of items.
@@ -1460,6 +1465,10 @@ paths:
           schema: {type: string, enum: [category, popular], default: category}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
+        - name: includeKept
+          in: query
+          description: 'Whether to include kept items, which only rounds and programmes sell. Ignored without `skus` and with `q`. Default: false.'
+          schema: {type: boolean}
       responses:
         '200':
           description: A page of products.
@@ -1946,6 +1955,7 @@ components:
         preparationSeconds: {type: integer, format: int32, minimum: 0, maximum: 7200, default: 300, description: 'Time from acceptance until the order is ready, in seconds. Default: 300.'}
         loadCap: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 10, description: 'Maximum number of concurrent orders that are offered or accepted and not yet ready. Default: 10.'}
         autoAccept: {type: boolean, default: false, description: 'Whether offers are accepted in full as soon as they are made. Default: false.'}
+        unattended: {type: boolean, description: 'Whether the store is a vending machine or a micro-market. It accepts automatically, takes only prepaid pickup orders whose lines may all be dropped, sells no tobacco, alcohol or medicine, and must renew `pausedAfter`. It is fixed at registration. Default: false, or the current value.'}
         safetyStock: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 0, description: 'Units of each item that are withheld from routed orders. Default: 0.'}
         secondName: {type: string, maxLength: 100, description: 'The name in a second language. Omit it to keep the current value; send an empty string to remove it.'}
         legalName: {type: string, maxLength: 200, description: 'The name of the company that sells. It is public. Omit it to keep the current value; send an empty string to remove it.'}
@@ -1976,6 +1986,7 @@ components:
         preparationSeconds: {type: integer, format: int32, description: 'Time from acceptance until the order is ready, in seconds.'}
         loadCap: {type: integer, format: int32, description: Maximum number of concurrent orders that are offered or accepted and not yet ready.}
         autoAccept: {type: boolean, description: Whether offers are accepted in full as soon as they are made.}
+        unattended: {type: boolean, description: 'True for a vending machine or a micro-market. Otherwise absent.'}
         safetyStock: {type: integer, format: int32, description: Units of each item that are withheld from routed orders.}
         availability: {$ref: '#/components/schemas/Availability', description: Whether the store takes orders now.}
         version: {type: integer, format: int64, description: 'The version number, as in the `ETag`.'}
@@ -2067,6 +2078,7 @@ components:
           items: {$ref: '#/components/schemas/Capability'}
         availability: {$ref: '#/components/schemas/AvailabilityState'}
         openNow: {type: boolean, description: 'Whether the store is open now, according to its hours and availability.'}
+        unattended: {type: boolean, description: 'True for a vending machine or a micro-market. Otherwise absent.'}
         confirmed: {type: boolean, description: 'Whether its place is confirmed, so that it can get orders. Absent in a search by point.'}
         waiting: {type: boolean, description: Whether its place or licences wait for an operator. Absent in a search by point.}
         hasItemsOnSale: {type: boolean, description: 'Whether it is confirmed and has an item in stock that it may sell online, regardless of its hours. Up to a second old. Absent in a search by point.'}
@@ -2086,12 +2098,14 @@ components:
       properties:
         state: {$ref: '#/components/schemas/AvailabilityState'}
         until: {type: string, format: date-time, description: 'When the store returns to `open` automatically. If absent, the state lasts until it is changed.'}
+        pausedAfter: {type: string, format: date-time, description: 'Makes the request the heartbeat of an unattended store, which counts as `paused` after this time. `state` must be `open`. A time more than three minutes ahead is shortened to that. A heartbeat does not end a state that was set without this field.'}
     Availability:
       type: object
       required: [state, since, openNow]
       properties:
         state: {$ref: '#/components/schemas/AvailabilityState'}
         until: {type: string, format: date-time, description: When the store returns to `open` automatically. Absent if the state lasts until it is changed.}
+        pausedAfter: {type: string, format: date-time, description: 'When an unattended store counts as `paused` unless it sends another heartbeat. Absent before the first heartbeat, and for other stores.'}
         since: {type: string, format: date-time, description: When the current state began.}
         openNow: {type: boolean, description: Whether the store is within its opening hours and neither `paused` nor `closed`.}
     ItemSetting:
@@ -2116,6 +2130,7 @@ components:
         volumeMillilitres: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: Packed volume of one unit in millilitres. Omit it to keep the current value; 0 means unknown.}
         cold: {type: boolean, description: Whether the item must stay cold in transit. Omit it to keep the current value.}
         onSale: {type: boolean, description: 'Whether the item is on sale. Omit it to keep the current value. Default for a new item: true.'}
+        kept: {type: boolean, description: 'Whether only rounds and programmes sell the item. Other orders and the catalogue treat it as not carried. Omit it to keep the current value. Default for a new item: false.'}
         onHand: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'The counted stock, including reserved units.'}
         countedAt: {type: string, format: date-time, description: 'The time of the count. Ignored without `onHand`. Default: now.'}
         secondName: {type: string, maxLength: 200, description: 'The name in a second language. Search finds both names. Omit it to keep the current value; send an empty string to remove it.'}
@@ -2163,6 +2178,7 @@ components:
         volumeMillilitres: {type: integer, format: int32, description: Packed volume of one unit in millilitres. Absent if unknown.}
         cold: {type: boolean, description: Whether the item must stay cold in transit.}
         onSale: {type: boolean, description: 'Whether the item is on sale. If false, new orders cannot include it.'}
+        kept: {type: boolean, description: 'True if only rounds and programmes sell the item. Otherwise absent.'}
         onHand: {type: integer, format: int32, description: Units in stock. Never less than `reserved`.}
         reserved: {type: integer, format: int32, description: Units reserved for orders.}
         available: {type: integer, format: int32, description: '`onHand` − `reserved`, including the safety stock.'}
@@ -2220,6 +2236,7 @@ components:
       required: [onSale]
       properties:
         onSale: {type: boolean, description: 'Whether the item is on sale. If false, new orders cannot include it.'}
+        kept: {type: boolean, description: 'Whether only rounds and programmes sell the item. Omit it to keep the current value.'}
         happenedAt: {$ref: '#/components/schemas/HappenedAt'}
     HappenedAt:
       type: string
@@ -2709,6 +2726,7 @@ components:
           description: The licences that an operator confirmed.
           items: {$ref: '#/components/schemas/HeldLicence'}
         openNow: {type: boolean, description: 'Whether the store is open. In `listSellers`, whether it takes orders for as soon as possible.'}
+        unattended: {type: boolean, description: 'True for a vending machine or a micro-market. Otherwise absent.'}
         opensAt: {type: string, format: date-time, description: When a closed store opens. Absent if it is open or does not open within seven days.}
         distanceMetres: {type: integer, format: int32, description: 'Distance to the location, in metres: on the street graph, or else the straight line. Only in `listSellers`.'}
         promiseSeconds: {type: integer, format: int32, description: 'Estimated seconds from ordering until delivery or pickup. Only in `listSellers`, and only with `openNow`.'}

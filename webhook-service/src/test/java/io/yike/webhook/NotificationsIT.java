@@ -282,6 +282,17 @@ class NotificationsIT extends Journey {
     }
 
     @Test
+    void storesNoReadyMessageForAnOrderAtAVendingMachine() {
+        publish("order.placed.v1", data -> data.put("fulfilment", "pickup"));
+        awaitPublished(publish("order.accepted.v1", data -> data.put("unattended", true)));
+
+        UUID ready = tell(story, "order.ready.v1");
+
+        awaitPublished(ready);
+        assertThat(states(ready)).isEmpty();
+    }
+
+    @Test
     void deletesASubscriptionThatItsPushServiceHasEnded() {
         members(party, Map.of("userId", resident.subject(), "language", "en"));
         HTTP.stubFor(post(subscribe(resident, "resident", "en").path).willReturn(status(404)));

@@ -216,6 +216,7 @@ final class Announcements {
                 .load(load == null ? null : new BagLoad(load.grams(), load.millilitres(), load.cold(), load.urgent()))
                 .number(acceptance.number())
                 .ageRestricted(acceptance.ageRestricted())
+                .unattended(acceptance.unattended())
                 .changedAt(acceptance.changedAt());
     }
 

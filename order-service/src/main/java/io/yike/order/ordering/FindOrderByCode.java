@@ -1,6 +1,7 @@
 package io.yike.order.ordering;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.Order;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,15 +19,19 @@ public class FindOrderByCode {
 
     private static final int MOST_FAILURES = 10;
     private static final Duration PERIOD = Duration.ofMinutes(10);
+    /// The time that an unattended store has from the lookup until it reports ready.
+    private static final Duration DISPENSING = Duration.ofMinutes(5);
 
     private final PickupCodes codes;
     private final Orders orders;
+    private final ChangeOrder changeOrder;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    FindOrderByCode(PickupCodes codes, Orders orders, JdbcClient jdbc, Clock clock) {
+    FindOrderByCode(PickupCodes codes, Orders orders, ChangeOrder changeOrder, JdbcClient jdbc, Clock clock) {
         this.codes = codes;
         this.orders = orders;
+        this.changeOrder = changeOrder;
         this.jdbc = jdbc;
         this.clock = clock;
     }
@@ -51,13 +56,21 @@ public class FindOrderByCode {
                     Duration.between(now, failures.countedFrom().plus(PERIOD)));
         }
         Optional<Order> order = codes.findOrder(storeId, digits).flatMap(orders::find);
-        if (order.isPresent()) {
+        if (order.isPresent() && (!order.get().isAtUnattendedStore() || beginsDispensing(order.get(), now))) {
             return new Lookup.Found(order.get());
         }
         jdbc.sql("update pickup_lookup_failure set failures = failures + 1 where store_id = :storeId")
                 .param("storeId", storeId)
                 .update();
         return new Lookup.WrongCode();
+    }
+
+    /// Returns false if the order has just ended.
+    private boolean beginsDispensing(Order order, Instant now) {
+        return !(changeOrder
+                        .change(order.id(), locked -> locked.beginDispensing(now, now.plus(DISPENSING)))
+                        .orElseThrow()
+                instanceof Decision.Forbidden);
     }
 
     /// Starts a new period if the last one is over.

@@ -87,10 +87,12 @@ class FollowUp {
             }
             case OrderEvent.Accepted accepted -> {
                 clearWaitsOf(before, order);
-                set(
-                        order,
-                        OrderDeadline.PACKING,
-                        accepted.acceptance().expectedReadyAt().plus(waits.packing()));
+                Instant expectedReadyAt = accepted.acceptance().expectedReadyAt();
+                if (order.isAtUnattendedStore()) {
+                    waitForWhoFetchesIt(order, expectedReadyAt);
+                } else {
+                    set(order, OrderDeadline.PACKING, expectedReadyAt.plus(waits.packing()));
+                }
                 if (order.fulfilment() == Fulfilment.PICKUP) {
                     issuePickupCode.issue(order.id(), accepted.at());
                 }
@@ -230,20 +232,20 @@ class FollowUp {
             }
             case OrderState.Authorised _, OrderState.Offered _ -> clear(order, OrderDeadline.ROUTING);
             case OrderState.Taken _ -> clear(order, OrderDeadline.COUNTER_STORE);
+            case OrderState.Accepted(Acceptance acceptance) when acceptance.hasNoStaff() -> clearPickupWaits(order);
             case OrderState.Accepted _ -> clear(order, OrderDeadline.PACKING);
             case OrderState.Ready _ -> {
                 switch (order.fulfilment()) {
                     case DELIVERY -> clear(order, OrderDeadline.COURIER);
-                    case PICKUP ->
-                        clear(
-                                order,
-                                OrderDeadline.PICKUP,
-                                OrderDeadline.PICKUP_FIRST_REMINDER,
-                                OrderDeadline.PICKUP_LAST_REMINDER);
+                    case PICKUP -> clearPickupWaits(order);
                 }
             }
             case OrderState.Ended _ -> throw new IllegalStateException("an order can end only once");
         }
+    }
+
+    private void clearPickupWaits(Order order) {
+        clear(order, OrderDeadline.PICKUP, OrderDeadline.PICKUP_FIRST_REMINDER, OrderDeadline.PICKUP_LAST_REMINDER);
     }
 
     /// What is to be taken of an order that was handed over: never more than was agreed to.

@@ -1,6 +1,7 @@
 package io.yike.order.ordering;
 
 import io.yike.kit.deadline.DeadlineHandler;
+import io.yike.kit.deadline.Deadlines;
 import io.yike.order.OrderSettings;
 import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.Order;
@@ -54,8 +55,13 @@ class OrderDeadlines {
     }
 
     @Bean
-    DeadlineHandler nobodyFetchedIt(ChangeOrder changeOrder) {
-        return changing(changeOrder, OrderDeadline.PICKUP, Order::giveUpOnResident);
+    DeadlineHandler nobodyFetchedIt(ChangeOrder changeOrder, Deadlines deadlines) {
+        return changing(changeOrder, OrderDeadline.PICKUP, (order, now) -> {
+            order.findDispensingUntil(now)
+                    .ifPresent(until -> deadlines.set(
+                            OrderDeadline.PICKUP.kind(), order.id().toString(), until));
+            return order.giveUpOnResident(now);
+        });
     }
 
     @Bean

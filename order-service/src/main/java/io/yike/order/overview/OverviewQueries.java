@@ -55,6 +55,7 @@ class OverviewQueries {
                 from orders o
                 where o.ended_at is null and o.agreement ->> 'testRun' is null
                     and (o.status = 'accepted' or (o.status = 'ready' and o.fulfilment = 'delivery'))
+                    and o.detail #>> '{acceptance,unattended}' is null
             ), item (kind, order_id, since, amount) as (
                 select 'no_courier', id, ready_at, null::bigint from open where waits
                 union all

@@ -19,6 +19,9 @@ import io.yike.store.ranking.Wanted.Fulfilment;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.wire.TextCursor;
 import io.yike.store.wire.Wire;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -33,11 +36,13 @@ class AssortmentController implements AssortmentApi {
     private final ListAssortment listAssortment;
     private final ItemDetails details;
     private final CurrentCaller currentCaller;
+    private final Clock clock;
 
-    AssortmentController(ListAssortment listAssortment, ItemDetails details, CurrentCaller currentCaller) {
+    AssortmentController(ListAssortment listAssortment, ItemDetails details, CurrentCaller currentCaller, Clock clock) {
         this.listAssortment = listAssortment;
         this.details = details;
         this.currentCaller = currentCaller;
+        this.clock = clock;
     }
 
     @Override
@@ -51,12 +56,14 @@ class AssortmentController implements AssortmentApi {
             @Nullable Boolean weighed,
             @Nullable String cursor,
             Integer limit,
-            @Nullable UUID onlyStoreId) {
+            @Nullable UUID onlyStoreId,
+            @Nullable OffsetDateTime at) {
         currentCaller.get().require(Role.RESIDENT, Role.AGENT, Role.PLATFORM, Role.OPERATOR);
         Page page = listAssortment.list(
                 Wire.datum(datum).toWgs84(lat, lng),
                 fulfilment == null ? Fulfilment.DELIVERY : constant(Fulfilment.class, fulfilment.getValue()),
                 onlyStoreId,
+                start(at),
                 new Search(
                         q,
                         category,
@@ -74,6 +81,15 @@ class AssortmentController implements AssortmentApi {
             wire.nextCursor(TextCursor.encode(page.last().encode()));
         }
         return ResponseEntity.ok(wire);
+    }
+
+    /// Returns null for now.
+    private @Nullable Instant start(@Nullable OffsetDateTime at) {
+        Instant now = clock.instant();
+        if (at != null && at.toInstant().isAfter(now.plus(StoresInReach.HORIZON))) {
+            throw new ProblemException(Problem.malformed("at", "out_of_range", "must be within the next seven days"));
+        }
+        return at == null || !at.toInstant().isAfter(now) ? null : at.toInstant();
     }
 
     private static Search.@Nullable Position position(@Nullable String cursor) {

@@ -70,7 +70,8 @@ class CatalogueController implements CatalogueApi {
             @Nullable UUID onlyStoreId,
             String sort,
             @Nullable String cursor,
-            Integer limit) {
+            Integer limit,
+            @Nullable Boolean includeKept) {
         Slice slice = new Slice(category, TextCursor.parseOffset(cursor), limit);
         List<StoreShelf> shelves =
                 inReach.find(Wire.datum(datum).toWgs84(lat, lng), fulfilment(fulfilment), onlyStoreId);
@@ -80,6 +81,10 @@ class CatalogueController implements CatalogueApi {
         if (q != null && !q.isBlank()) {
             page = products.search(q, slice);
         } else if (skus != null) {
+            if (Boolean.TRUE.equals(includeKept)) {
+                products =
+                        new Products(shelves.stream().map(StoreShelf::withKept).toList());
+            }
             page = products.withSkus(List.of(skus.split(",", -1)), slice);
         } else {
             page = sort.equals("popular") ? products.popular(bestSellers.of(shelves), slice) : products.browse(slice);
@@ -137,7 +142,7 @@ class CatalogueController implements CatalogueApi {
     private SellerJson seller(Store store) {
         Instant now = clock.instant();
         return ProfileWire.seller(store)
-                .openNow(store.isOpenAt(now))
+                .openNow(store.isOpenNow(now))
                 .opensAt(timeOrNull(StoresInReach.opensAt(store, now).orElse(null)));
     }
 

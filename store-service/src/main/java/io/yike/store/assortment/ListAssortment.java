@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/// Lists what can be had at a place now: from the stores that an order would be given to, in the order in
-/// which it would ask them.
+/// Lists what can be had at a place, now or later: from the stores that an order would be given to, in the
+/// order in which it would ask them.
 @Service
 public class ListAssortment {
 
@@ -36,14 +36,17 @@ public class ListAssortment {
     /// Lists one page.
     ///
     /// @param onlyStoreId null for all stores
-    public Shelves.Page list(Coordinate place, Fulfilment fulfilment, @Nullable UUID onlyStoreId, Search search) {
+    /// @param at the start of a time window; null for as soon as possible
+    public Shelves.Page list(
+            Coordinate place, Fulfilment fulfilment, @Nullable UUID onlyStoreId, @Nullable Instant at, Search search) {
         Instant now = clock.instant();
+        Wanted.Window window = at == null ? null : new Wanted.Window(at, at.plus(StoresInReach.SLOT));
         Wanted anything =
-                new Wanted(fulfilment, new TreeMap<>(), place, null, now, settings.longestPromise(), Map.of());
+                new Wanted(fulfilment, new TreeMap<>(), place, window, now, settings.longestPromise(), Map.of());
         List<Nearby> stores = ranking.able(anything, index.map()).stream()
                 .filter(nearby -> onlyStoreId == null
                         || onlyStoreId.equals(nearby.outlet().store().id()))
                 .toList();
-        return new Shelves(stores, now).find(search);
+        return new Shelves(stores, at == null ? now : at).find(search);
     }
 }

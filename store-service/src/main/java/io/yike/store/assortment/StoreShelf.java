@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param open whether it takes orders for as soon as possible
 /// @param offered the capabilities that are within their hours
-public record StoreShelf(Nearby nearby, boolean open, Set<Capability> offered, Set<Licence> held) {
+/// @param showsKept whether the items that only rounds and programmes sell are visible
+public record StoreShelf(Nearby nearby, boolean open, Set<Capability> offered, Set<Licence> held, boolean showsKept) {
 
     /// When an item can be ordered, best first.
     public enum Availability {
@@ -38,7 +39,11 @@ public record StoreShelf(Nearby nearby, boolean open, Set<Capability> offered, S
                 held.add(licence);
             }
         }
-        return new StoreShelf(nearby, open, offered, held);
+        return new StoreShelf(nearby, open, offered, held, false);
+    }
+
+    StoreShelf withKept() {
+        return new StoreShelf(nearby, open, offered, held, true);
     }
 
     Outlet outlet() {
@@ -53,6 +58,7 @@ public record StoreShelf(Nearby nearby, boolean open, Set<Capability> offered, S
     @Nullable Availability availability(ShelfItem item) {
         Capability needed = item.capability();
         if (item.available() == ShelfItem.OFF_SALE
+                || (item.kept() && !showsKept)
                 || !item.restriction().allowsOnline(held)
                 || (needed != null && !store().profile().capabilities().containsKey(needed))) {
             return null;

@@ -32,8 +32,8 @@ import org.springframework.stereotype.Service;
 @Service
 class StoresInReach {
 
-    private static final Duration HORIZON = Duration.ofDays(7);
-    private static final Duration SLOT = Duration.ofMinutes(30);
+    static final Duration HORIZON = Duration.ofDays(7);
+    static final Duration SLOT = Duration.ofMinutes(30);
     private static final double FARTHEST_METRES = 10_000;
     private static final int MOST_CLOSED = 20;
 

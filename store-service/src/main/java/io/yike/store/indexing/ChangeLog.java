@@ -46,7 +46,7 @@ public class ChangeLog {
     private static final String SHELVED = """
             SELECT item.store_id, item.sku, item.name, item.category, item.picture, item.price_amount, item.price_currency,
                    item.capability, item.licence, item.on_sale, item.missing_since IS NOT NULL AS missing, item.on_hand,
-                   item.second_name, item.size, item.keywords,
+                   item.second_name, item.size, item.keywords, item.kept,
                    item.reserved, item.unit_grams, concat_ws(' ', item.barcode, item.other_barcodes) AS barcodes
             """;
 
@@ -215,7 +215,8 @@ public class ChangeLog {
                                 constantOrNull(
                                         Licence.class, row.findText("licence").orElse(null)),
                                 category),
-                        row.integer("unit_grams") > 0));
+                        row.integer("unit_grams") > 0,
+                        row.flag("kept")));
     }
 
     private record Standing(Store store, int openOrders) {

@@ -34,7 +34,7 @@ record Goods(@Nullable PassedOver reason, @Nullable Money price, SortedMap<Strin
         for (Map.Entry<String, Need> line : wanted.needs().entrySet()) {
             Need need = line.getValue();
             ShelfItem found = outlet.find(line.getKey());
-            ShelfItem item = found != null && need.fits(found) ? found : null;
+            ShelfItem item = found != null && need.fits(found) && wanted.terms().allows(found) ? found : null;
             PassedOver unsellable = item == null
                     ? PassedOver.ITEM_NOT_CARRIED
                     : Ranking.reasonAgainstSelling(item.capability(), item.restriction(), outlet.store(), at);

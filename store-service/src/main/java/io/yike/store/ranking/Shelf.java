@@ -40,7 +40,8 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
     }
 
     /// What many items have in common.
-    private record Terms(String currency, @Nullable Capability capability, Restriction restriction, boolean weighed) {}
+    private record Terms(
+            String currency, @Nullable Capability capability, Restriction restriction, boolean weighed, boolean kept) {}
 
     /// Some neighbours, in the order of their numbers.
     private static final class Board {
@@ -82,7 +83,8 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
                     told.capability,
                     labels[place],
                     told.restriction,
-                    told.weighed);
+                    told.weighed,
+                    told.kept);
         }
 
         Board part(int from, int to) {
@@ -108,7 +110,8 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
         }
 
         void set(int place, int number, ShelfItem item) {
-            Terms told = new Terms(item.price().currency(), item.capability(), item.restriction(), item.weighed());
+            Terms told = new Terms(
+                    item.price().currency(), item.capability(), item.restriction(), item.weighed(), item.kept());
             for (Terms known : terms) {
                 if (told.equals(known)) {
                     told = known;

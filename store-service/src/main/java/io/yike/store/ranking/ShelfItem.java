@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param available on hand and not reserved, the safety stock included; or [#OFF_SALE]
 /// @param weighed whether the price is per kilogram and the stock in grams
+/// @param kept whether only rounds and programmes sell it
 public record ShelfItem(
         int available,
         Money price,
         @Nullable Capability capability,
         Label label,
         Restriction restriction,
-        boolean weighed) {
+        boolean weighed,
+        boolean kept) {
 
     /// Marks an item that the store has withdrawn. Buyers do not see it, whereas they see one that is
     /// sold out.
@@ -25,11 +27,11 @@ public record ShelfItem(
     /// An item whose only restriction is the licence that it states.
     public ShelfItem(
             int available, Money price, @Nullable Capability capability, @Nullable Licence licence, Label label) {
-        this(available, price, capability, label, new Restriction(licence, null, false), false);
+        this(available, price, capability, label, new Restriction(licence, null, false), false, false);
     }
 
     ShelfItem with(Label shared) {
-        return new ShelfItem(available, price, capability, shared, restriction, weighed);
+        return new ShelfItem(available, price, capability, shared, restriction, weighed, kept);
     }
 
     /// Returns the stock that routed orders can have. The safety stock counts pieces, so weighed items

@@ -147,13 +147,23 @@ record StraightLineEstimate(
         if (!store.keepsHoursAt(start) || !store.keepsHoursAt(handOver)) {
             return Goods.against(PassedOver.STORE_CLOSED);
         }
+        if (store.lacksHeartbeat(wanted.now())) {
+            return Goods.against(PassedOver.STORE_PAUSED);
+        }
         if (wanted.window() == null && outlet.openOrders() >= store.profile().loadCap()) {
             return Goods.against(PassedOver.LOAD_CAP);
         }
-        return Goods.on(outlet, wanted, start);
+        Goods found = Goods.on(outlet, wanted, start);
+        // Checked last, so that a machine without the goods does not hide why the other stores were skipped.
+        return found.reason() == null && store.profile().unattended() && !wanted.suitsUnattended()
+                ? Goods.against(PassedOver.CAPABILITY_MISSING)
+                : found;
     }
 
     static boolean isReached(Wanted wanted, Store store, double metres) {
+        if (store.profile().unattended() && wanted.fulfilment() == Fulfilment.DELIVERY) {
+            return false;
+        }
         return switch (store.profile().reach()) {
             case Reach.Radius(int reach) -> metres <= reach;
             case Reach.Polygon polygon -> polygon.covers(store.profile().point(), wanted.destination());

@@ -26,7 +26,8 @@ public record Wanted(
         Instant now,
         Duration longestPromise,
         Map<UUID, PassedOver> asked,
-        @Nullable UUID quotedStoreId) {
+        @Nullable UUID quotedStoreId,
+        Terms terms) {
 
     public Wanted {
         needs = Collections.unmodifiableSortedMap(new TreeMap<>(needs));
@@ -41,7 +42,26 @@ public record Wanted(
             Instant now,
             Duration longestPromise,
             Map<UUID, PassedOver> asked) {
-        this(fulfilment, needs, destination, window, now, longestPromise, asked, null);
+        this(fulfilment, needs, destination, window, now, longestPromise, asked, null, Terms.UNKNOWN);
+    }
+
+    /// What the order may buy, and how it is paid.
+    ///
+    /// @param includeKept whether it belongs to a round or a programme
+    /// @param paidAtHandOver whether the buyer pays in cash or by card on receiving it
+    public record Terms(boolean includeKept, boolean paidAtHandOver) {
+
+        /// For the catalogue, where there is no order yet.
+        public static final Terms UNKNOWN = new Terms(false, false);
+
+        boolean allows(ShelfItem item) {
+            return includeKept || !item.kept();
+        }
+    }
+
+    /// Whether a machine can take the order. It takes no money, and any piece may jam.
+    boolean suitsUnattended() {
+        return !terms.paidAtHandOver() && needs.values().stream().allMatch(need -> need.required() == 0);
     }
 
     /// A courier rides to the door; a buyer walks to the store.

@@ -4,6 +4,7 @@ import io.yike.kit.deadline.Deadlines;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Store;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ public class ChangeAvailability {
     /// Kind of the deadline that takes an open offer back, whose id it has.
     public static final String WITHDRAW = "store-withdraw";
 
+    /// The longest time that one heartbeat keeps an unattended store open, whatever its clock says.
+    private static final Duration LONGEST_HEARTBEAT = Duration.ofMinutes(3);
+
     private final Stores stores;
     private final Deadlines deadlines;
     private final Clock clock;
@@ -34,7 +38,8 @@ public class ChangeAvailability {
     public Store change(UUID storeId, Availability.State state, @Nullable Instant until) {
         Instant now = clock.instant();
         Store store = stores.lock(storeId).orElseThrow();
-        Store changed = available(store, new Availability(state, until, now));
+        Store changed = available(
+                store, new Availability(state, until, now, store.availability().pausedAfter()));
         if (until == null) {
             deadlines.clear(RETURN, storeId.toString());
         } else {
@@ -47,12 +52,28 @@ public class ChangeAvailability {
         return changed;
     }
 
+    /// Records a heartbeat. The state stays as it is, so that a machine does not undo an operator's pause.
+    public Store heartbeat(UUID storeId, Instant pausedAfter) {
+        Store store = stores.lock(storeId).orElseThrow();
+        Instant now = clock.instant();
+        Instant latest = now.plus(LONGEST_HEARTBEAT);
+        Instant expiry = pausedAfter.isAfter(latest) ? latest : pausedAfter.isBefore(now) ? now : pausedAfter;
+        Availability set = store.availability();
+        return available(store, new Availability(set.state(), set.until(), set.since(), expiry));
+    }
+
     /// Does nothing if the store changed its word meanwhile.
     public void returnToOpen(UUID storeId, Instant now) {
         Store store = stores.lock(storeId).orElseThrow();
         Instant until = store.availability().until();
         if (until != null && !now.isBefore(until)) {
-            available(store, new Availability(Availability.State.OPEN, null, until));
+            available(
+                    store,
+                    new Availability(
+                            Availability.State.OPEN,
+                            null,
+                            until,
+                            store.availability().pausedAfter()));
         }
     }
 

@@ -78,12 +78,15 @@ class ListStores {
         }
     }
 
+    /// An unattended store is not published, because city-service would count it as a shop.
     private void tell(List<UUID> storeIds) {
         if (!storeIds.isEmpty()) {
             jdbc.sql("""
-                            UPDATE store SET listed = true, listings = listings + 1
-                             WHERE id = ANY (CAST(:ids AS uuid[])) AND NOT listed AND confirmed_by IS NOT NULL
-                            RETURNING *""")
+                            WITH marked AS (
+                                UPDATE store SET listed = true, listings = listings + 1
+                                 WHERE id = ANY (CAST(:ids AS uuid[])) AND NOT listed AND confirmed_by IS NOT NULL
+                                RETURNING *)
+                            SELECT * FROM marked WHERE NOT unattended""")
                     .param("ids", storeIds.stream().map(UUID::toString).toArray(String[]::new))
                     .query(Row.to(this::event))
                     .list()

@@ -63,11 +63,12 @@ public class Stores {
                 INSERT INTO store (id, chain_id, name, address, phone, latitude, longitude, time_zone, hours, capabilities, reach,
                                    licences, preparation_seconds, load_cap, auto_accept, safety_stock, availability,
                                    available_until, available_since, version, registered_at, confirmed_by,
-                                   confirmed_version, second_name, legal_name, registration_number)
+                                   confirmed_version, second_name, legal_name, registration_number, unattended)
                 VALUES (:id, :chain, :name, :address, :phone, :latitude, :longitude, :zone, CAST(:hours AS jsonb),
                         CAST(:capabilities AS jsonb), CAST(:reach AS jsonb), CAST(:licences AS jsonb), :preparation,
                         :loadCap, :autoAccept, :safetyStock, :availability, :until, :since, :version, :registeredAt,
-                        :confirmedBy, :version, :secondName, :legalName, :registrationNumber)"""), store)
+                        :confirmedBy, :version, :secondName, :legalName, :registrationNumber, :unattended)"""), store)
+                .param("unattended", store.profile().unattended())
                 .param("registeredAt", Row.utc(store.registeredAt()))
                 .param("confirmedBy", confirmedBy)
                 .update();
@@ -82,7 +83,8 @@ public class Stores {
                        preparation_seconds = :preparation, load_cap = :loadCap, auto_accept = :autoAccept,
                        safety_stock = :safetyStock, availability = :availability, available_until = :until,
                        available_since = :since, version = :version, second_name = :secondName,
-                       legal_name = :legalName, registration_number = :registrationNumber
+                       legal_name = :legalName, registration_number = :registrationNumber,
+                       paused_after = :pausedAfter
                  WHERE id = :id""").update();
     }
 
@@ -195,6 +197,7 @@ public class Stores {
                 .param("safetyStock", profile.safetyStock())
                 .param("availability", word(store.availability().state()))
                 .param("until", timeOrNull(store.availability().until()))
+                .param("pausedAfter", timeOrNull(store.availability().pausedAfter()))
                 .param("since", Row.utc(store.availability().since()))
                 .param("version", store.version());
     }
@@ -238,11 +241,13 @@ public class Stores {
                 new PublicNames(
                         row.findText("second_name").orElse(null),
                         row.findText("legal_name").orElse(null),
-                        row.findText("registration_number").orElse(null)));
+                        row.findText("registration_number").orElse(null)),
+                row.flag("unattended"));
         Availability availability = new Availability(
                 constant(Availability.State.class, row.text("availability")),
                 row.findInstant("available_until").orElse(null),
-                row.instant("available_since"));
+                row.instant("available_since"),
+                row.findInstant("paused_after").orElse(null));
         return new Store(row.uuid("id"), profile, availability, row.number("version"), row.instant("registered_at"));
     }
 

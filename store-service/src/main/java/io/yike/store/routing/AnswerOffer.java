@@ -390,6 +390,7 @@ public class AnswerOffer {
     }
 
     /// A substitute may be age-restricted only if the order already is, because only then is the age checked.
+    /// It is never a kept item, because the limits of a round or a programme did not count it.
     private Map<String, Replacement> replacements(List<LineChange> changes, Open open, Store store, Instant now) {
         Map<String, Replacement> replacements = new HashMap<>();
         for (LineChange change : changes) {
@@ -398,6 +399,7 @@ public class AnswerOffer {
                         new LicenceCheck(restricted.rules(), open.routing().order(), store, now);
                 items.find(store.id(), change.substitute().sku())
                         .filter(item -> item.sale().on()
+                                && !item.sale().kept()
                                 && isOffered(item, store, now)
                                 && licences.allows(item)
                                 && (open.offer().ageRestricted() || !licences.isAgeRestricted(item)))

@@ -84,6 +84,7 @@ final class RoutingFacts {
                         .number(shortNumber(offer))
                         .ageRestricted(offer.ageRestricted() ? Boolean.TRUE : null)
                         .load(load(offer))
+                        .unattended(store.profile().unattended() ? Boolean.TRUE : null)
                         .changedAt(changedAt));
     }
 

@@ -49,7 +49,7 @@ public class Routings {
             routing.destination_latitude, routing.destination_longitude, routing.window_start, routing.window_end,
             routing.placed_at, routing.state, routing.store_id, routing.offer_id, routing.offer_at, routing.route_until,
             routing.reason, routing.attempts, routing.sequence, routing.quoted_store_id, routing.only_store_id,
-            routing.round_id, routing.programme_id
+            routing.round_id, routing.programme_id, routing.paid_at_hand_over
             """;
 
     private static final String CHANGED = """
@@ -112,10 +112,11 @@ public class Routings {
         return jdbc.sql("""
                         INSERT INTO routing (order_id, kind, fulfilment, counter_store_id, lines, at_store_prices, destination_latitude,
                                              destination_longitude, window_start, window_end, placed_at, state, attempts,
-                                             sequence, changed_at, quoted_store_id, only_store_id, round_id, programme_id)
+                                             sequence, changed_at, quoted_store_id, only_store_id, round_id, programme_id,
+                                             paid_at_hand_over)
                         VALUES (:order, :kind, :fulfilment, :counterStore, CAST(:lines AS jsonb), :atStorePrices, :latitude, :longitude,
                                 :start, :end, :placedAt, 'awaiting_payment', 0, 0, :now, :quotedStore, :onlyStore,
-                                :round, :programme)
+                                :round, :programme, :paidAtHandOver)
                         ON CONFLICT (order_id) DO NOTHING""")
                         .param("order", order.id())
                         .param("kind", order.counterStoreId() == null ? "routed" : "counter")
@@ -125,6 +126,7 @@ public class Routings {
                         .param("onlyStore", order.onlyStoreId())
                         .param("round", order.roundId())
                         .param("programme", order.programmeId())
+                        .param("paidAtHandOver", order.paidAtHandOver())
                         .param(
                                 "lines",
                                 json.writeValueAsString(order.lines().stream()
@@ -376,7 +378,8 @@ public class Routings {
                 row.findUuid("quoted_store_id").orElse(null),
                 row.findUuid("only_store_id").orElse(null),
                 row.findUuid("round_id").orElse(null),
-                row.findUuid("programme_id").orElse(null));
+                row.findUuid("programme_id").orElse(null),
+                row.flag("paid_at_hand_over"));
         return new Routing(order, state(row), row.integer("attempts"), row.number("sequence"));
     }
 

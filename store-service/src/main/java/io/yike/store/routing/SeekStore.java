@@ -296,7 +296,8 @@ public class SeekStore {
                 now,
                 settings.longestPromise(),
                 reasons,
-                order.quotedStoreId());
+                order.quotedStoreId(),
+                order.terms());
         UUID only = order.onlyStoreId();
         List<Candidate> ranked =
                 only == null ? index.rank(wanted, Ranking.MOST_CANDIDATES) : index.rankOnly(wanted, only);
@@ -357,7 +358,7 @@ public class SeekStore {
         if (!(reservation instanceof Reservation.Reserved(Map<String, Item> shelf))) {
             return reservation instanceof Reservation.SoldOut ? PassedOver.ITEM_SOLD_OUT : PassedOver.ITEM_NOT_CARRIED;
         }
-        if (!picks.match(shelf)) {
+        if (!picks.match(shelf) || !order.mayBuy(shelf, pieces)) {
             return PassedOver.ITEM_NOT_CARRIED;
         }
         var licences = new LicenceCheck(rules, order, store, now);
@@ -391,7 +392,7 @@ public class SeekStore {
         if (order.roundId() != null) {
             return null;
         }
-        return switch (store.availability().stateAt(now)) {
+        return switch (store.stateAt(now)) {
             case BUSY -> PassedOver.STORE_BUSY;
             case PAUSED -> PassedOver.STORE_PAUSED;
             case CLOSED -> PassedOver.STORE_CLOSED;

@@ -36,7 +36,8 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Starts routing an order: the order is stored when it is placed, and routed when its payment is
 /// authorised. A counter order already has its store. Its goods are taken from that store's stock, and
-/// missing units are recorded instead of rejected. Only a missing licence or a wrong unit rejects it.
+/// missing units are recorded instead of rejected. Only a missing licence, a wrong unit, a kept item or an
+/// unattended store rejects it.
 @Service
 @Transactional
 public class StartRouting {
@@ -128,6 +129,10 @@ public class StartRouting {
             return;
         }
         Store store = found.get();
+        if (store.profile().unattended()) {
+            endRouting.fail(routing, NobodyLeft.CAPABILITY_MISSING, List.of(), now);
+            return;
+        }
         Picks picks = new Picks(order, Map.of(), UnaryOperator.identity());
         Map<String, Item> carried = items.read(storeId, picks.stock().keySet());
         if (carried.size() < picks.stock().size()) {
@@ -139,7 +144,7 @@ public class StartRouting {
             endRouting.fail(routing, NobodyLeft.LICENCE_MISSING, List.of(), now);
             return;
         }
-        if (!picks.match(carried)) {
+        if (!picks.match(carried) || !order.mayBuy(carried, picks.stock())) {
             endRouting.fail(routing, NobodyLeft.ITEM_NOT_CARRIED, List.of(), now);
             return;
         }

@@ -66,8 +66,10 @@ public class AskServiceability {
             Coordinate destination,
             @Nullable Window window,
             Set<UUID> declined,
+            boolean includeKept,
             boolean isTest) {
-        List<Candidate> candidates = index.rank(wanted(fulfilment, needs, destination, window, declined), 1);
+        List<Candidate> candidates =
+                index.rank(wanted(fulfilment, needs, destination, window, declined, includeKept), 1);
         return first(candidates, needs.keySet())
                 .orElseGet(() -> isTest
                         ? new Answer.NotServiceable(candidates, NobodyLeft.of(candidates))
@@ -81,8 +83,10 @@ public class AskServiceability {
             Fulfilment fulfilment,
             SortedMap<String, Need> needs,
             Coordinate destination,
-            @Nullable Window window) {
-        List<Candidate> candidates = index.rankOnly(wanted(fulfilment, needs, destination, window, Set.of()), storeId);
+            @Nullable Window window,
+            boolean includeKept) {
+        List<Candidate> candidates =
+                index.rankOnly(wanted(fulfilment, needs, destination, window, Set.of(), includeKept), storeId);
         return first(candidates, needs.keySet())
                 .orElseGet(() -> new Answer.NotServiceable(
                         candidates, candidates.isEmpty() ? NobodyLeft.STORE_UNKNOWN : NobodyLeft.of(candidates)));
@@ -113,10 +117,11 @@ public class AskServiceability {
             Fulfilment fulfilment,
             Map<String, Need> needs,
             @Nullable Coordinate destination,
-            @Nullable Window window) {
+            @Nullable Window window,
+            boolean includeKept) {
         if (index.map()
                 .find(storeId)
-                .filter(outlet -> reasonAgainstCounter(outlet, fulfilment, needs) == null)
+                .filter(outlet -> reasonAgainstCounter(outlet, fulfilment, needs, includeKept) == null)
                 .isEmpty()) {
             index.catchUp();
         }
@@ -126,23 +131,28 @@ public class AskServiceability {
         }
         Coordinate point = outlet.store().profile().point();
         Coordinate place = destination == null ? point : destination;
-        Candidate candidate = ranking.figures(wanted(fulfilment, new TreeMap<>(), place, window, Set.of()), outlet);
+        Candidate candidate =
+                ranking.figures(wanted(fulfilment, new TreeMap<>(), place, window, Set.of(), includeKept), outlet);
         if (fulfilment == Fulfilment.DELIVERY
                 && !outlet.store().profile().reach().covers(point, place)) {
             return new Answer.NotServiceable(List.of(candidate), NobodyLeft.OUT_OF_REACH);
         }
-        NobodyLeft reason = reasonAgainstCounter(outlet, fulfilment, needs);
+        NobodyLeft reason = reasonAgainstCounter(outlet, fulfilment, needs, includeKept);
         return reason == null
                 ? serviceable(List.of(candidate), candidate, outlet, needs.keySet())
                 : new Answer.NotServiceable(List.of(candidate), reason);
     }
 
-    private @Nullable NobodyLeft reasonAgainstCounter(Outlet outlet, Fulfilment fulfilment, Map<String, Need> needs) {
+    private @Nullable NobodyLeft reasonAgainstCounter(
+            Outlet outlet, Fulfilment fulfilment, Map<String, Need> needs, boolean includeKept) {
+        if (outlet.store().profile().unattended()) {
+            return NobodyLeft.CAPABILITY_MISSING;
+        }
         boolean delivered = fulfilment == Fulfilment.DELIVERY;
         NobodyLeft reason = null;
         for (Map.Entry<String, Need> need : needs.entrySet()) {
             ShelfItem item = outlet.find(need.getKey());
-            if (item == null || !need.getValue().fits(item)) {
+            if (item == null || !need.getValue().fits(item) || (item.kept() && !includeKept)) {
                 reason = NobodyLeft.ITEM_NOT_CARRIED;
             } else if (!item.restriction().allowsAtCounter(outlet.store(), delivered, clock.instant())) {
                 return NobodyLeft.LICENCE_MISSING;
@@ -167,8 +177,18 @@ public class AskServiceability {
             SortedMap<String, Need> needs,
             Coordinate destination,
             @Nullable Window window,
-            Set<UUID> declined) {
+            Set<UUID> declined,
+            boolean includeKept) {
         Map<UUID, PassedOver> asked = declined.stream().collect(Collectors.toMap(id -> id, _ -> PassedOver.DECLINED));
-        return new Wanted(fulfilment, needs, destination, window, clock.instant(), settings.longestPromise(), asked);
+        return new Wanted(
+                fulfilment,
+                needs,
+                destination,
+                window,
+                clock.instant(),
+                settings.longestPromise(),
+                asked,
+                null,
+                new Wanted.Terms(includeKept, false));
     }
 }

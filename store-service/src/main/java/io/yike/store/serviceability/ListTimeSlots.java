@@ -61,7 +61,7 @@ class ListTimeSlots {
         Function<@Nullable Window, Wanted> wanted = window ->
                 new Wanted(fulfilment, new TreeMap<>(), place, window, now, settings.longestPromise(), Map.of());
         Wanted atOnce = wanted.apply(null);
-        List<SlotStore> stores = reaching(place, onlyStoreId)
+        List<SlotStore> stores = reaching(place, fulfilment, onlyStoreId)
                 .map(outlet -> new SlotStore(
                         outlet,
                         now.plus(CHECKOUT)
@@ -89,13 +89,14 @@ class ListTimeSlots {
                         || store.outlet().store().keepsHoursAt(slot.end().minusSeconds(1)));
     }
 
-    private Stream<Outlet> reaching(Coordinate place, @Nullable UUID onlyStoreId) {
+    private Stream<Outlet> reaching(Coordinate place, Fulfilment fulfilment, @Nullable UUID onlyStoreId) {
         Stream<Outlet> near = onlyStoreId == null
                 ? index.map().near(place, FARTHEST_METRES).stream().map(StoreMap.Nearby::outlet)
                 : index.map().find(onlyStoreId).stream();
         return near.filter(outlet -> {
                     var profile = outlet.store().profile();
-                    return profile.reach().covers(profile.point(), place);
+                    return profile.reach().covers(profile.point(), place)
+                            && (fulfilment == Fulfilment.PICKUP || !profile.unattended());
                 })
                 .limit(MOST_STORES);
     }

@@ -72,7 +72,8 @@ class ServiceabilityController implements ServiceabilityApi {
         }
         Answer answer = question.getStoreId() == null
                 ? askRouted(question, fulfilment, needs, Objects.requireNonNull(destination), window)
-                : askServiceability.askCounter(question.getStoreId(), fulfilment, needs, destination, window);
+                : askServiceability.askCounter(
+                        question.getStoreId(), fulfilment, needs, destination, window, includesKept(question));
         return ResponseEntity.ok(
                 switch (answer) {
                     case Serviceable serviceable -> wire(serviceable, question);
@@ -96,11 +97,21 @@ class ServiceabilityController implements ServiceabilityApi {
             @Nullable Window window) {
         UUID only = question.getOnlyStoreId();
         if (only != null) {
-            return askServiceability.askOnly(only, fulfilment, needs, destination, window);
+            return askServiceability.askOnly(only, fulfilment, needs, destination, window, includesKept(question));
         }
         Set<UUID> declined = Set.copyOf(Objects.requireNonNullElse(question.getExceptStoreIds(), List.of()));
         return askServiceability.ask(
-                fulfilment, needs, destination, window, declined, Boolean.TRUE.equals(question.getTest()));
+                fulfilment,
+                needs,
+                destination,
+                window,
+                declined,
+                includesKept(question),
+                Boolean.TRUE.equals(question.getTest()));
+    }
+
+    private static boolean includesKept(ServiceabilityQuestionJson question) {
+        return Boolean.TRUE.equals(question.getIncludeKept());
     }
 
     private static ServiceabilityJson wire(Serviceable answer, ServiceabilityQuestionJson question) {

@@ -47,7 +47,7 @@ public class Items {
             INSERT INTO item (store_id, sku, name, price_amount, price_currency, capability, licence, category, picture,
                               barcode, weight_grams, volume_millilitres, cold, on_sale, sale_changed_at, on_hand, reserved,
                               shortage, counted_at, updated_at, other_barcodes, unit_grams, missing_since,
-                              second_name, size, keywords, details, second_details)
+                              second_name, size, keywords, details, second_details, kept)
             SELECT :store, * FROM unnest(CAST(:skus AS text[]), CAST(:names AS text[]), CAST(:amounts AS bigint[]),
                                          CAST(:currencies AS text[]), CAST(:capabilities AS text[]),
                                          CAST(:licences AS text[]), CAST(:categories AS text[]),
@@ -61,7 +61,8 @@ public class Items {
                                          CAST(:otherBarcodes AS text[]), CAST(:unitGrams AS integer[]),
                                          CAST(:missingSince AS timestamptz[]), CAST(:secondName AS text[]),
                                          CAST(:size AS text[]), CAST(:keywords AS text[]),
-                                         CAST(:details AS text[]), CAST(:secondDetails AS text[]))
+                                         CAST(:details AS text[]), CAST(:secondDetails AS text[]),
+                                         CAST(:kept AS boolean[]))
             """;
 
     private static final String NAMED =
@@ -196,7 +197,8 @@ public class Items {
                            updated_at = excluded.updated_at, other_barcodes = excluded.other_barcodes,
                            unit_grams = excluded.unit_grams, missing_since = excluded.missing_since,
                            second_name = excluded.second_name, size = excluded.size, keywords = excluded.keywords,
-                           details = excluded.details, second_details = excluded.second_details""").update();
+                           details = excluded.details, second_details = excluded.second_details,
+                           kept = excluded.kept""").update();
         }
     }
 
@@ -258,6 +260,7 @@ public class Items {
                         "cold",
                         items.stream().map(item -> item.description().cold()).toArray(Boolean[]::new))
                 .param("onSale", items.stream().map(item -> item.sale().on()).toArray(Boolean[]::new))
+                .param("kept", items.stream().map(item -> item.sale().kept()).toArray(Boolean[]::new))
                 .param("saleChanged", times(items, item -> item.sale().changedAt()))
                 .param("onHand", numbers(items, Stock::onHand))
                 .param("reserved", numbers(items, Stock::reserved))
@@ -407,7 +410,8 @@ public class Items {
                 new Sale(
                         row.flag("on_sale"),
                         row.findInstant("sale_changed_at").orElse(null),
-                        row.findInstant("missing_since").orElse(null)),
+                        row.findInstant("missing_since").orElse(null),
+                        row.flag("kept")),
                 new Stock(row.integer("on_hand"), row.integer("reserved"), row.integer("shortage")),
                 row.findUuid("photo_id").orElse(null),
                 row.findInstant("counted_at").orElse(null),

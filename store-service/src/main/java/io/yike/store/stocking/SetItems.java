@@ -220,22 +220,27 @@ public class SetItems {
 
     /// Takes an item off sale, or puts it back.
     ///
+    /// @param kept null leaves it as it is
     /// @param happenedAt null for now
-    public ItemDecision changeSale(UUID storeId, String sku, boolean onSale, @Nullable Instant happenedAt) {
+    public ItemDecision changeSale(
+            UUID storeId, String sku, boolean onSale, @Nullable Boolean kept, @Nullable Instant happenedAt) {
         Instant now = clock.instant();
         Item item = items.lock(storeId, List.of(sku)).get(sku);
         if (item == null) {
             return refused(ItemRefusal.NO_SUCH_ITEM);
         }
-        if (item.sale().on() == onSale) {
-            return new ItemDecision.Done(item);
+        Item changed = item.kept(kept, now);
+        if (item.sale().on() != onSale) {
+            Optional<Instant> at =
+                    ReportedTime.notBefore(happenedAt, item.sale().changedAt(), now);
+            if (at.isEmpty()) {
+                return refused(ItemRefusal.HAPPENED_AT_INVALID);
+            }
+            changed = changed.onSale(onSale, at.get(), now);
         }
-        Optional<Instant> at = ReportedTime.notBefore(happenedAt, item.sale().changedAt(), now);
-        if (at.isEmpty()) {
-            return refused(ItemRefusal.HAPPENED_AT_INVALID);
+        if (!changed.equals(item)) {
+            items.save(storeId, List.of(changed));
         }
-        Item changed = item.onSale(onSale, at.get(), now);
-        items.save(storeId, List.of(changed));
         return new ItemDecision.Done(changed);
     }
 
@@ -271,7 +276,8 @@ public class SetItems {
             return refused(ItemRefusal.UNIT_IN_USE);
         }
         Boolean onSale = setting.onSale();
-        Item item = onSale == null || onSale == described.sale().on() ? described : described.onSale(onSale, now, now);
+        Item item = (onSale == null || onSale == described.sale().on() ? described : described.onSale(onSale, now, now))
+                .kept(setting.kept(), now);
         BigDecimal counted = setting.counted();
         if (counted == null) {
             return new ItemDecision.Done(changesUnit ? item.counted(Stock.NONE, now, now) : item);

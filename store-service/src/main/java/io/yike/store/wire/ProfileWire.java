@@ -19,6 +19,7 @@ import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Converts the public parts of a store's profile to JSON.
 public final class ProfileWire {
@@ -38,7 +39,13 @@ public final class ProfileWire {
                 .point(Wire.point(profile.point()))
                 .timeZone(profile.zone().getId())
                 .hours(hours(profile.hours()))
+                .unattended(unattended(profile))
                 .licences(licences(profile.licences()));
+    }
+
+    /// Returns null for a store with staff, whose responses lack the field.
+    public static @Nullable Boolean unattended(Profile profile) {
+        return profile.unattended() ? Boolean.TRUE : null;
     }
 
     public static HoursJson hours(OpeningHours hours) {

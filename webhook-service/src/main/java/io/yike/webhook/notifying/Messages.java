@@ -32,13 +32,14 @@ class Messages {
     }
 
     /// `order.ready.v1` does not say how the order is fulfilled, so this reads the order's earlier events.
+    /// False at an unattended store, where the order becomes ready in the buyer's presence.
     boolean isPickupOrder(UUID orderId) {
         return jdbc.sql("""
-                        select exists (
-                            select from party_event join published_event event on event.id = event_id
-                            where party_event.subject = :orderId
-                                and party_event.type in ('order.placed.v1', 'order.accepted.v1')
-                                and event.data::json ->> 'fulfilment' = 'pickup')
+                        select coalesce(bool_or(event.data::json ->> 'fulfilment' = 'pickup')
+                            and bool_and(event.data::json ->> 'unattended' is null), false)
+                        from party_event join published_event event on event.id = event_id
+                        where party_event.subject = :orderId
+                            and party_event.type in ('order.placed.v1', 'order.accepted.v1')
                         """).param("orderId", orderId).query(Boolean.class).single();
     }
 

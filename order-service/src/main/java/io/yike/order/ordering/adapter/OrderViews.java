@@ -194,6 +194,7 @@ class OrderViews {
                         .storePoint(Wire.point(acceptance.storePoint()))
                         .number(acceptance.number())
                         .ageRestricted(acceptance.ageRestricted())
+                        .unattended(acceptance.unattended())
                         .promiseAt(WireValues.time(acceptance.promiseAt()))
                         .agreedPromiseAt(WireValues.time(acceptance.agreedPromiseAt())));
         if (order.delivery() instanceof Delivery.Begun begun) {

@@ -69,8 +69,7 @@ class PickupController implements PickupApi {
         Order order = own(orderId, found -> OrderAccess.isBuyer(found, caller));
         var code = openCode(order);
         var answer = new PickupCodeJson(orderId, code.digits(), code.triesLeft(), WireValues.time(code.issuedAt()));
-        order.state()
-                .findReadyAt()
+        order.findCollectableAt()
                 .map(ready -> order.collectBy(ready, settings.waits().pickup()))
                 .map(WireValues::time)
                 .ifPresent(answer::collectBy);

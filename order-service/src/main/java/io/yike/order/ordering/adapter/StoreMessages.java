@@ -150,7 +150,8 @@ class StoreMessages {
                 load(accepted.load()),
                 accepted.changedAt(),
                 number(accepted.number()),
-                Boolean.TRUE.equals(accepted.ageRestricted()));
+                Boolean.TRUE.equals(accepted.ageRestricted()),
+                Boolean.TRUE.equals(accepted.unattended()));
     }
 
     private static StoreAnswer answer(Event<StoreCounterReserved> event) {

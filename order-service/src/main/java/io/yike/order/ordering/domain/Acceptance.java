@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// @param agreedAt the time that the buyer agreed to before this store was asked; null if there is none
 /// @param number the order's short number; null for orders of earlier releases
 /// @param ageRestricted true if the order has alcohol or tobacco, and otherwise null
+/// @param unattended true at a vending machine or a micro-market, and otherwise null
+/// @param dispensingUntil the end of the time for dispensing; null until the code is entered there
 public record Acceptance(
         UUID storeId,
         @Nullable String storeName,
@@ -34,7 +36,9 @@ public record Acceptance(
         @Nullable Instant changedAt,
         @Nullable Instant agreedAt,
         @Nullable Integer number,
-        @Nullable Boolean ageRestricted) {
+        @Nullable Boolean ageRestricted,
+        @Nullable Boolean unattended,
+        @Nullable Instant dispensingUntil) {
 
     public Acceptance {
         lines = List.copyOf(lines);
@@ -42,6 +46,31 @@ public record Acceptance(
 
     public boolean isAgeRestricted() {
         return Boolean.TRUE.equals(ageRestricted);
+    }
+
+    public boolean hasNoStaff() {
+        return Boolean.TRUE.equals(unattended);
+    }
+
+    Acceptance dispensing(Instant until) {
+        return new Acceptance(
+                storeId,
+                storeName,
+                storePoint,
+                lines,
+                goodsTotal,
+                storeTotal,
+                expectedReadyAt,
+                promiseAt,
+                shownPromiseAt,
+                acceptedAt,
+                load,
+                changedAt,
+                agreedAt,
+                number,
+                ageRestricted,
+                unattended,
+                until);
     }
 
     /// The promise that the buyer can rely on: no store puts it off by promising something else.

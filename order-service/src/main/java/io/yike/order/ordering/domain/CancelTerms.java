@@ -26,6 +26,13 @@ public record CancelTerms(int percentOfGoods, long atMost, Duration laterAtMost)
         if (order.state() instanceof OrderState.Ended) {
             return new CancelQuote.NoLonger();
         }
+        if (order.isAtUnattendedStore() && named.isTheBuyers()) {
+            // Nothing is prepared, so cancelling is free until the goods leave the machine.
+            return order.state() instanceof OrderState.Ready
+                            || order.findDispensingUntil(now).isPresent()
+                    ? new CancelQuote.NoLonger()
+                    : new CancelQuote.Possible(named, order.nothing(), order.total());
+        }
         return quote(order, named, order.delivery().bagIsOut(), now);
     }
 

@@ -69,6 +69,24 @@ public record Order(
         return state.findAcceptance().filter(Acceptance::isAgeRestricted).isPresent();
     }
 
+    /// Whether a vending machine or a micro-market has accepted the order.
+    public boolean isAtUnattendedStore() {
+        return state.findAcceptance().filter(Acceptance::hasNoStaff).isPresent();
+    }
+
+    /// Returns the end of the time that an unattended store has for dispensing, if that time is running.
+    public Optional<Instant> findDispensingUntil(Instant now) {
+        return state instanceof OrderState.Accepted(Acceptance acceptance)
+                ? Optional.ofNullable(acceptance.dispensingUntil()).filter(now::isBefore)
+                : Optional.empty();
+    }
+
+    /// Returns since when the buyer can collect a pickup order. A machine packs nothing in advance.
+    public Optional<Instant> findCollectableAt() {
+        return state.findReadyAt()
+                .or(() -> state.findAcceptance().filter(Acceptance::hasNoStaff).map(Acceptance::expectedReadyAt));
+    }
+
     /// Returns the buyer's choice, except that age-restricted goods are never left at the door.
     public Unreachable ifUnreachable() {
         return isAgeRestricted() ? Unreachable.RETURN : unreachable;
@@ -285,22 +303,44 @@ public record Order(
         };
     }
 
+    /// Handles a code that was entered at an unattended store. Until `until`, the buyer cannot cancel and
+    /// the order does not expire, because the goods would then leave the machine unpaid.
+    public Decision beginDispensing(Instant at, Instant until) {
+        return switch (state) {
+            case OrderState.Accepted(Acceptance acceptance) ->
+                Decision.Changed.to(
+                        with(delivery, new OrderState.Accepted(acceptance.dispensing(until)), sequence, at));
+            case OrderState.Ready _ -> new Decision.Ignored("already dispensed");
+            case OrderState.Waiting _ -> new Decision.Forbidden(OrderRefusal.NOT_ACCEPTED_YET);
+            case OrderState.Ended _ -> new Decision.Forbidden(OrderRefusal.ORDER_FINAL);
+        };
+    }
+
     /// Returns the pickup deadline: `pickup` after packing, but not before the end of the window.
     public Instant collectBy(Instant readyAt, Duration pickup) {
         Instant patience = readyAt.plus(pickup);
         return window != null && window.end().isAfter(patience) ? window.end() : patience;
     }
 
-    /// Handles a pickup order that was not collected in time.
+    /// Handles a pickup order that was not collected in time. An unattended store is paid only for an order
+    /// that it completed with the code. Until it reports ready, the goods have not moved and are not returned.
     public Decision giveUpOnResident(Instant at) {
+        if (state instanceof OrderState.Accepted && isAtUnattendedStore()) {
+            return findDispensingUntil(at).isPresent()
+                    ? new Decision.Ignored("the store is dispensing")
+                    : cancelled("not_collected", Fault.NOBODY, nothing(), Actor.SYSTEM, at);
+        }
         return state instanceof OrderState.Ready ready && fulfilment == Fulfilment.PICKUP
-                ? returned(ready.acceptance(), "not_collected", Fault.RESIDENT, at)
+                ? returned(
+                        ready.acceptance(), "not_collected", isAtUnattendedStore() ? Fault.NOBODY : Fault.RESIDENT, at)
                 : late();
     }
 
     /// Reminds the resident that the pickup deadline is near.
     public Decision remindOfPickup(Duration remaining, Instant at) {
-        return state instanceof OrderState.Ready && fulfilment == Fulfilment.PICKUP
+        return state instanceof OrderState.UnderWay
+                        && findCollectableAt().isPresent()
+                        && fulfilment == Fulfilment.PICKUP
                 ? changed(state, at, new OrderEvent.PickupReminded(at, Actor.SYSTEM, remaining))
                 : late();
     }

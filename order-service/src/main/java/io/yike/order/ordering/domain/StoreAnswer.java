@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param changedAt when it took something out again or replaced it; null when it takes the order
 /// @param number the order's short number; null if the store gave none
 /// @param ageRestricted whether the order has alcohol or tobacco
+/// @param unattended whether the store is a vending machine or a micro-market
 public record StoreAnswer(
         UUID storeId,
         @Nullable String storeName,
@@ -28,10 +29,41 @@ public record StoreAnswer(
         @Nullable BagLoad load,
         @Nullable Instant changedAt,
         @Nullable Integer number,
-        boolean ageRestricted) {
+        boolean ageRestricted,
+        boolean unattended) {
 
     public StoreAnswer {
         lines = List.copyOf(lines);
+    }
+
+    /// Creates the answer of a store with staff.
+    public StoreAnswer(
+            UUID storeId,
+            @Nullable String storeName,
+            Coordinate storePoint,
+            List<Line> lines,
+            Money storeTotal,
+            Instant readyAt,
+            Instant promiseAt,
+            Instant acceptedAt,
+            @Nullable BagLoad load,
+            @Nullable Instant changedAt,
+            @Nullable Integer number,
+            boolean ageRestricted) {
+        this(
+                storeId,
+                storeName,
+                storePoint,
+                lines,
+                storeTotal,
+                readyAt,
+                promiseAt,
+                acceptedAt,
+                load,
+                changedAt,
+                number,
+                ageRestricted,
+                false);
     }
 
     /// What the store puts into the bag for one line.

@@ -26,7 +26,11 @@ final class StoreAnswers {
             case PartialAccept.Verdict.TooDear _ -> order.unfulfilled("price_higher", at);
             case PartialAccept.Verdict.Permitted(List<Filled> filled) -> {
                 Acceptance acceptance = acceptance(
-                        answer, filled, offered == null ? null : offered.offer().promiseAt(), agreedAt(order, offered));
+                        answer,
+                        filled,
+                        offered == null ? null : offered.offer().promiseAt(),
+                        agreedAt(order, offered),
+                        null);
                 yield order.changed(
                         new OrderState.Accepted(acceptance),
                         at,
@@ -67,7 +71,8 @@ final class StoreAnswers {
         }
         return ofPieces(order, filled) > ofPieces(order, before.lines())
                 ? Optional.empty()
-                : Optional.of(acceptance(answer, filled, before.shownPromiseAt(), before.agreedAt()));
+                : Optional.of(acceptance(
+                        answer, filled, before.shownPromiseAt(), before.agreedAt(), before.dispensingUntil()));
     }
 
     /// Returns the total of the lines that were ordered by the piece, in minor units.
@@ -91,7 +96,11 @@ final class StoreAnswers {
     }
 
     private static Acceptance acceptance(
-            StoreAnswer answer, List<Filled> filled, @Nullable Instant shownPromiseAt, @Nullable Instant agreedAt) {
+            StoreAnswer answer,
+            List<Filled> filled,
+            @Nullable Instant shownPromiseAt,
+            @Nullable Instant agreedAt,
+            @Nullable Instant dispensingUntil) {
         return new Acceptance(
                 answer.storeId(),
                 answer.storeName(),
@@ -107,6 +116,8 @@ final class StoreAnswers {
                 answer.changedAt(),
                 agreedAt,
                 answer.number(),
-                answer.ageRestricted() ? Boolean.TRUE : null);
+                answer.ageRestricted() ? Boolean.TRUE : null,
+                answer.unattended() ? Boolean.TRUE : null,
+                dispensingUntil);
     }
 }

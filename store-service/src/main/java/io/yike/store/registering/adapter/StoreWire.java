@@ -83,7 +83,20 @@ final class StoreWire {
                 new PublicNames(
                         stated(wire.getSecondName(), names.secondName()),
                         stated(wire.getLegalName(), names.legalName()),
-                        stated(wire.getRegistrationNumber(), names.registrationNumber())));
+                        stated(wire.getRegistrationNumber(), names.registrationNumber())),
+                unattended(wire.getUnattended(), before));
+    }
+
+    /// Open orders and the licences that count depend on it, so it never changes.
+    private static boolean unattended(@Nullable Boolean stated, @Nullable Profile before) {
+        if (before == null) {
+            return Boolean.TRUE.equals(stated);
+        }
+        if (stated != null && stated != before.unattended()) {
+            throw new ProblemException(
+                    Problem.malformed("unattended", "not_allowed", "cannot change after registration"));
+        }
+        return before.unattended();
     }
 
     /// Rejects a new number that cannot exist. A stored one does not block other changes.
@@ -134,6 +147,7 @@ final class StoreWire {
                 .preparationSeconds((int) profile.preparation().toSeconds())
                 .loadCap(profile.loadCap())
                 .autoAccept(profile.autoAccept())
+                .unattended(ProfileWire.unattended(profile))
                 .safetyStock(profile.safetyStock())
                 .availability(availability(store, now))
                 .version(store.version())
@@ -157,11 +171,15 @@ final class StoreWire {
     static AvailabilityJson availability(Store store, Instant now) {
         Availability availability = store.availability();
         boolean returned = availability.stateAt(now) != availability.state();
+        Instant since = returned && availability.until() != null ? availability.until() : availability.since();
+        boolean isSilent = store.stateAt(now) != availability.stateAt(now);
+        Instant pausedAfter = availability.pausedAfter();
         return new AvailabilityJson()
-                .state(AvailabilityStateJson.fromValue(word(availability.stateAt(now))))
-                .until(returned ? null : timeOrNull(availability.until()))
-                .since(time(returned && availability.until() != null ? availability.until() : availability.since()))
-                .openNow(store.isOpenAt(now));
+                .state(AvailabilityStateJson.fromValue(word(store.stateAt(now))))
+                .until(returned || isSilent ? null : timeOrNull(availability.until()))
+                .pausedAfter(timeOrNull(pausedAfter))
+                .since(time(isSilent && pausedAfter != null ? pausedAfter : since))
+                .openNow(store.isOpenNow(now));
     }
 
     static StoreSummaryJson summary(Store store, @Nullable Double metres, Instant now) {
@@ -179,9 +197,9 @@ final class StoreWire {
                         .sorted()
                         .map(Wire::capability)
                         .toList())
-                .availability(AvailabilityStateJson.fromValue(
-                        word(store.availability().stateAt(now))))
-                .openNow(store.isOpenAt(now));
+                .availability(AvailabilityStateJson.fromValue(word(store.stateAt(now))))
+                .unattended(ProfileWire.unattended(profile))
+                .openNow(store.isOpenNow(now));
     }
 
     static Capability capability(CapabilityJson wire) {

@@ -182,7 +182,7 @@ class StoresController implements StoresApi {
     @Override
     public ResponseEntity<AvailabilityJson> changeAvailability(
             UUID storeId, AvailabilityChangeJson availabilityChange) {
-        access.own(storeId);
+        Store store = access.own(storeId);
         State state = constant(State.class, availabilityChange.getState().getValue());
         OffsetDateTime until = availabilityChange.getUntil();
         Instant now = clock.instant();
@@ -193,7 +193,16 @@ class StoresController implements StoresApi {
                 && (!until.toInstant().isAfter(now) || until.toInstant().isAfter(now.plus(LONGEST_ABSENCE)))) {
             throw refused("until", "until_not_ahead", "The end time must be within the next 30 days");
         }
-        Store changed = changeAvailability.change(storeId, state, until == null ? null : until.toInstant());
+        OffsetDateTime pausedAfter = availabilityChange.getPausedAfter();
+        if (pausedAfter != null && (state != State.OPEN || !store.profile().unattended())) {
+            throw refused(
+                    "pausedAfter",
+                    "heartbeat_not_possible",
+                    "A heartbeat needs an unattended store and the state open");
+        }
+        Store changed = pausedAfter == null
+                ? changeAvailability.change(storeId, state, until == null ? null : until.toInstant())
+                : changeAvailability.heartbeat(storeId, pausedAfter.toInstant());
         return ResponseEntity.ok(StoreWire.availability(changed, clock.instant()));
     }
 

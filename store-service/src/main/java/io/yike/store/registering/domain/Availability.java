@@ -7,7 +7,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param until when it is [State#OPEN] again by itself; null means until it says so
 /// @param since when it said so
-public record Availability(State state, @Nullable Instant until, Instant since) {
+/// @param pausedAfter when the last heartbeat of an unattended store expires; null if there was none
+public record Availability(
+        State state,
+        @Nullable Instant until,
+        Instant since,
+        @Nullable Instant pausedAfter) {
+
+    public Availability(State state, @Nullable Instant until, Instant since) {
+        this(state, until, since, null);
+    }
 
     public enum State {
         OPEN,

@@ -7,5 +7,10 @@ public enum Licence {
     MEDICINE,
     TOBACCO,
     ALCOHOL,
-    PUBLICATIONS
+    PUBLICATIONS;
+
+    /// Whether a person must hand the goods over, so that no unattended store may sell them.
+    boolean needsStaff() {
+        return this == MEDICINE || this == TOBACCO || this == ALCOHOL;
+    }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param loadCap most orders offered or accepted and not yet ready, at once
 /// @param autoAccept offers are accepted whole the moment they are made
 /// @param safetyStock pieces of each item that are not sold to routed orders
+/// @param unattended a vending machine or a micro-market; fixed at registration
 public record Profile(
         String name,
         @Nullable UUID chainId,
@@ -34,11 +35,13 @@ public record Profile(
         int loadCap,
         boolean autoAccept,
         int safetyStock,
-        PublicNames names) {
+        PublicNames names,
+        boolean unattended) {
 
     public Profile {
         capabilities = Map.copyOf(capabilities);
         licences = Map.copyOf(licences);
+        autoAccept |= unattended;
     }
 
     /// A store without a phone.
@@ -71,7 +74,8 @@ public record Profile(
                 loadCap,
                 autoAccept,
                 safetyStock,
-                PublicNames.NONE);
+                PublicNames.NONE,
+                false);
     }
 
     /// The same store elsewhere, and otherwise licensed.
@@ -91,7 +95,8 @@ public record Profile(
                 loadCap,
                 autoAccept,
                 safetyStock,
-                names);
+                names,
+                unattended);
     }
 
     /// A licence as the authority gave it.

@@ -25,11 +25,30 @@ public record Store(UUID id, Profile profile, Availability availability, long ve
 
     public boolean isLicensedAt(Licence licence, Instant instant) {
         Profile.HeldLicence held = profile.licences().get(licence);
-        return held != null && held.isValidOn(instant.atZone(profile.zone()).toLocalDate());
+        return held != null
+                && !(profile.unattended() && licence.needsStaff())
+                && held.isValidOn(instant.atZone(profile.zone()).toLocalDate());
     }
 
     /// Within its hours and neither paused nor closed.
     public boolean isOpenAt(Instant instant) {
         return !availability.stateAt(instant).withdrawsOffers() && keepsHoursAt(instant);
+    }
+
+    /// Like [#isOpenAt], but also false without a heartbeat, which is known only for the present.
+    public boolean isOpenNow(Instant now) {
+        return isOpenAt(now) && !lacksHeartbeat(now);
+    }
+
+    /// Whether the store is unattended and its last heartbeat has expired.
+    public boolean lacksHeartbeat(Instant now) {
+        Instant pausedAfter = availability.pausedAfter();
+        return profile.unattended() && (pausedAfter == null || !now.isBefore(pausedAfter));
+    }
+
+    /// Returns the state that the store has set, or `PAUSED` if it would take orders but lacks a heartbeat.
+    public Availability.State stateAt(Instant now) {
+        Availability.State set = availability.stateAt(now);
+        return !set.withdrawsOffers() && lacksHeartbeat(now) ? Availability.State.PAUSED : set;
     }
 }

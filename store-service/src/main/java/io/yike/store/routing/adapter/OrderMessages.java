@@ -142,7 +142,9 @@ class OrderMessages {
                 placed.quotedStoreId(),
                 placed.onlyStoreId(),
                 placed.roundId(),
-                placed.programmeId());
+                placed.programmeId(),
+                placed.paymentMethod() == OrderPlaced.PaymentMethod.CASH
+                        || placed.paymentMethod() == OrderPlaced.PaymentMethod.CARD_AT_DOOR);
     }
 
     private static RoutedOrder.Line line(OrderedLine line) {

@@ -3,10 +3,13 @@ package io.yike.store.routing.domain;
 import io.yike.payments.Money;
 import io.yike.store.ranking.Need;
 import io.yike.store.ranking.Wanted.Fulfilment;
+import io.yike.store.ranking.Wanted.Terms;
 import io.yike.store.ranking.Wanted.Window;
+import io.yike.store.stocking.domain.Item;
 import io.yike.travel.Coordinate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param onlyStoreId the only candidate of a routed order; null if any store may fulfil it
 /// @param roundId the group-buying round of the order; null for none
 /// @param programmeId the programme under which the order was placed; null for none
+/// @param paidAtHandOver whether the buyer pays in cash or by card on receiving the order
 public record RoutedOrder(
         UUID id,
         Fulfilment fulfilment,
@@ -35,7 +39,8 @@ public record RoutedOrder(
         @Nullable UUID quotedStoreId,
         @Nullable UUID onlyStoreId,
         @Nullable UUID roundId,
-        @Nullable UUID programmeId) {
+        @Nullable UUID programmeId,
+        boolean paidAtHandOver) {
 
     public RoutedOrder {
         lines = List.copyOf(lines);
@@ -63,6 +68,17 @@ public record RoutedOrder(
             @Nullable Money storePriceAtMost,
             @Nullable Integer grams,
             boolean limitByDefault) {}
+
+    public Terms terms() {
+        return new Terms(roundId != null || programmeId != null, paidAtHandOver);
+    }
+
+    /// Whether the order may buy every item of which it takes pieces. See [Terms#includeKept].
+    public boolean mayBuy(Map<String, Item> items, Map<String, Integer> pieces) {
+        return terms().includeKept()
+                || items.values().stream()
+                        .noneMatch(item -> item.sale().kept() && pieces.getOrDefault(item.sku(), 0) > 0);
+    }
 
     /// Returns the most that a store may ask for a piece of the line, or null for no limit.
     public @Nullable Money limit(Line line) {

@@ -188,7 +188,8 @@ class ItemsController implements ItemsApi {
                 itemSetting.getCountedAt() == null
                         ? null
                         : itemSetting.getCountedAt().toInstant(),
-                false);
+                false,
+                itemSetting.getKept());
         return ResponseEntity.ok(wire(store, done(setItems.set(storeId, setting))));
     }
 
@@ -199,7 +200,8 @@ class ItemsController implements ItemsApi {
         Instant happenedAt = instantOrNull("happenedAt", change.getHappenedAt());
         return ResponseEntity.ok(wire(
                 store,
-                done(setItems.changeSale(storeId, barcodes.skuOf(storeId, sku), change.getOnSale(), happenedAt))));
+                done(setItems.changeSale(
+                        storeId, barcodes.skuOf(storeId, sku), change.getOnSale(), change.getKept(), happenedAt))));
     }
 
     @Override
@@ -344,6 +346,7 @@ class ItemsController implements ItemsApi {
                 .volumeMillilitres(known(description.millilitres()))
                 .cold(description.cold())
                 .onSale(item.sale().on())
+                .kept(item.sale().kept() ? Boolean.TRUE : null)
                 .onHand(item.stock().onHand())
                 .reserved(item.stock().reserved())
                 .available(item.isMissing() ? 0 : item.stock().available())

@@ -25,12 +25,14 @@ public record Item(
     ///
     /// @param changedAt when it was taken off sale or put back; null if it never was
     /// @param missingSince when the store reported it as missing; null after the next count or receipt
+    /// @param kept whether only rounds and programmes sell it
     public record Sale(
             boolean on,
             @Nullable Instant changedAt,
-            @Nullable Instant missingSince) {
+            @Nullable Instant missingSince,
+            boolean kept) {
 
-        public static final Sale ON = new Sale(true, null, null);
+        public static final Sale ON = new Sale(true, null, null, false);
     }
 
     /// On sale, and nothing there yet.
@@ -80,7 +82,7 @@ public record Item(
                 storeId,
                 sku,
                 description,
-                new Sale(sale.on(), sale.changedAt(), since),
+                new Sale(sale.on(), sale.changedAt(), since, sale.kept()),
                 stock,
                 photoId,
                 countedAt,
@@ -106,6 +108,24 @@ public record Item(
 
     public Item onSale(boolean on, Instant at, Instant now) {
         return new Item(
-                storeId, sku, description, new Sale(on, at, sale.missingSince()), stock, photoId, countedAt, now);
+                storeId,
+                sku,
+                description,
+                new Sale(on, at, sale.missingSince(), sale.kept()),
+                stock,
+                photoId,
+                countedAt,
+                now);
+    }
+
+    /// Keeps it for rounds and programmes, or releases it.
+    ///
+    /// @param kept null leaves it as it is
+    public Item kept(@Nullable Boolean kept, Instant now) {
+        if (kept == null || kept == sale.kept()) {
+            return this;
+        }
+        Sale changed = new Sale(sale.on(), sale.changedAt(), sale.missingSince(), kept);
+        return new Item(storeId, sku, description, changed, stock, photoId, countedAt, now);
     }
 }

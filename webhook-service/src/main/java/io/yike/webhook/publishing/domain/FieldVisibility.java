@@ -28,7 +28,7 @@ public final class FieldVisibility {
         // What is in the bag, and what the buyer pays for it.
         known(
                 EnumSet.allOf(Visibility.class),
-                "number ageRestricted kind fulfilment pricedBy lines line sku quantity weightGrams weighed unitPrice substitution substituteFor outcome goodsTotal deliveryFee total amount currency");
+                "number ageRestricted unattended kind fulfilment pricedBy lines line sku quantity weightGrams weighed unitPrice substitution substituteFor outcome goodsTotal deliveryFee total amount currency");
         // What happened, when and why.
         known(
                 EnumSet.allOf(Visibility.class),
