@@ -19,6 +19,7 @@ const categories = later(() => import('./stores/categories.js'));
 const storeCards = later(() => import('./stores/store.js'), aLine);
 const platformCard = later(() => import('./payees/platform.js'), aLine);
 const merchantsCard = later(() => import('./payees/merchants.js'), aLine);
+const machineCard = later(() => import('./stores/machine.js'), aLine);
 const chainCard = later(() => import('./stores/chain.js'), aLine);
 const places = later(() => import('./placed.js'), aLine);
 const ROWS = 100;
@@ -120,7 +121,7 @@ function thingPage(name, id) {
   const back = html`<a class="button plain square" href=${link({ id: '' })} aria-label=${say.back}>${icon('back')}</a>`;
   if (!thing && !isNew) return html`<main class="narrow"><div class="row">${back}</div>${wrong ? html`<p class="note hot" role="alert">${icon('warn')}<span>${wrong}</span></p>` : html`<div class="card"><p class="ghost"></p><p class="ghost"></p></div>`}</main>`;
   return html`<main class="split"><section class="stack">
-      <div class="row">${back}<h2 class="grow">${isNew ? words.add[name] : kind.name(thing)}<small>${isNew ? '' : kind.about(thing)}</small></h2>${isOver ? html`<span class="chip off">${words.retired}</span>` : nothing}</div>
+      <div class="row">${back}<h2 class="grow">${!isNew ? kind.name(thing) : name === 'stores' && view().machine ? words.newMachine : words.add[name]}<small>${isNew ? '' : kind.about(thing)}</small></h2>${isOver ? html`<span class="chip off">${words.retired}</span>` : nothing}</div>
       ${isLocked ? storeCards(({ reviewCard }) => reviewCard(thing, opened.match, request => write(name, request))) : nothing}
       <form class="card" @submit=${(/** @type {SubmitEvent} */ event) => save(name, event)}>
         ${repeat(kind.fields(thing), field => `${id} ${field.name} ${field.value}`, fieldPart)}
@@ -129,6 +130,7 @@ function thingPage(name, id) {
         <button class="go" ?disabled=${isLocked || isUnderWay('save')}>${isNew ? words.addIt : say.save}</button>
       </form></section>
     ${isNew ? nothing : html`<section class="stack">
+      ${thing.unattended ? machineCard(module => module.machineCard(thing)) : nothing}
       ${name === 'stores' ? storeCards(module => module.storeCards(thing, opened.match, request => write(name, request))) : nothing}
       ${name === 'stores' ? merchantsCard(module => module.merchantsCard(id)) : nothing}
       ${kind.party && kind.role ? peopleOf(`${kind.party}:${id}`, kind.role) : name === 'organisations' ? peopleOf(thing.party, thing.kind) : nothing}
@@ -167,7 +169,7 @@ export function bookPage() {
   const wanted = search.toLowerCase();
   const found = (source.value ?? []).filter(thing => `${kind.name(thing)} ${kind.about(thing)}`.toLowerCase().includes(wanted)).sort((a, b) => Number(isWaiting(b)) - Number(isWaiting(a)) || Number(kind.isOver(a)) - Number(kind.isOver(b)) || kind.name(a).localeCompare(kind.name(b), say.language, { numeric: true }));
   return html`<main>${kindPicks(name)}
-    <div class="row wrap">${searchPart(words.nameOrStreet)}<a class="button" href=${link({ id: NEW })}>${icon('plus')}${words.add[name]}</a>${applicationsLink}${recyclingLink}</div>
+    <div class="row wrap">${searchPart(words.nameOrStreet)}<a class="button" href=${link({ id: NEW, machine: '' })}>${icon('plus')}${words.add[name]}</a>${name === 'stores' ? html`<a class="button" href=${link({ id: NEW, machine: 1 })}>${icon('plus')}${words.newMachine}</a>` : nothing}${applicationsLink}${recyclingLink}</div>
     ${source.value && !found.length ? html`<div class="card empty">${icon(search ? 'search' : kind.icon)}<p><b>${search ? words.nothingHere : words.noneYet}</b></p></div>` : html`<ul class="card list stock book">${repeat(found.slice(0, ROWS), kind.id, thing => html`
       <li class=${kind.isOver(thing) ? 'over' : ''}>${icon(kind.icon)}<a class="grow" href=${link({ kind: name, id: kind.id(thing) })}>${kind.name(thing)}</a>${isWaiting(thing) ? html`<span class="chip hot">${words.waitsForYou}</span>` : html`<span class="soft">${kind.isOver(thing) ? words.retired : kind.about(thing)}</span>`}</li>`)}</ul>`}
     ${found.length > ROWS ? html`<p class="soft">${words.moreFound(found.length - ROWS)}</p>` : nothing}

@@ -1,5 +1,6 @@
 /// What is kept in the book, and how each is read, written and retired.
 import { all, insist, send } from '../shared/api.js';
+import { view } from '../shared/address.js';
 import { fresh } from '../shared/fresh.js';
 import { nameOf } from '../shared/names.js';
 import { cityZone } from '../shared/words.js';
@@ -46,7 +47,7 @@ const minutesOf = (/** @type {any} */ store) => Math.round((store?.preparationSe
 /** Seconds that the form shows rounded stay as they are unless the minutes were edited. @param {Answers} answers @param {Point | undefined} point @param {any} [store] */
 const storeAnswers = (answers, point, store) => ({
   ...only(answers, ['name', 'address', 'phone', 'timeZone']), chainId: answers.chainId || undefined, loadCap: Number(answers.cap), ...(point && { point }),
-  preparationSeconds: store && Number(answers.minutes) === minutesOf(store) ? store.preparationSeconds : 60 * Number(answers.minutes),
+  preparationSeconds: store && (store.unattended || Number(answers.minutes) === minutesOf(store)) ? store.preparationSeconds : 60 * Number(answers.minutes),
 });
 
 /** A store keeps its chain also while the chain is retired or the list has not loaded. @param {string} [own] @returns {[string, string][]} */
@@ -61,14 +62,24 @@ const NEW_STORE = [
   { name: 'radius', label: words.radius, kind: 'number', value: 3000, min: 50, max: 20_000 },
 ];
 
+/** A machine never closes, serves those who walk to it, and packs nothing. @type {Field[]} */
+const NEW_MACHINE = [
+  { name: 'opens', label: words.opens, kind: 'time', value: '00:00' }, { name: 'closes', label: words.closes, hint: words.allDay, kind: 'time', value: '00:00' },
+  { name: 'radius', label: words.machineRadius, kind: 'number', value: 500, min: 50, max: 20_000 },
+];
+const MACHINE = { unattended: true, preparationSeconds: 30 };
+/** @param {any} [store] none for a new one */
+const isMachine = store => Boolean(store ? store.unattended : view().machine);
+
 /** @type {Record<'stores' | 'couriers' | 'points' | 'facilities' | 'organisations', Kind>} */
 export const KINDS = {
   stores: {
-    icon: 'shop', party: 'store', role: 'store', list: stores, id: store => store.id, name: nameOf, about: store => store.address, isOver: () => false, isWaiting: store => Boolean(store.waiting), point: store => store.point,
+    icon: 'shop', party: 'store', role: 'store', list: stores, id: store => store.id, name: nameOf, about: store => (store.unattended ? `${words.machine} · ${store.address}` : store.address), isOver: () => false, isWaiting: store => Boolean(store.waiting), point: store => store.point,
     fields: store => [{ ...name(store), max: 100 }, address(store), { name: 'phone', label: words.phone, kind: 'tel', value: store?.phone, isOptional: true }, { name: 'chainId', label: words.chain, kind: 'choice', value: store?.chainId, options: [['', words.itsOwn], ...chains(store?.chainId)], isOptional: true },
-      { name: 'minutes', label: words.packsIn, kind: 'number', value: minutesOf(store), min: 0, max: 120 }, { name: 'cap', label: words.ordersAtOnce, kind: 'number', value: store?.loadCap ?? 10, min: 1, max: 1000 }, zone('timeZone', store?.timeZone), ...(store ? [] : NEW_STORE)],
+      ...(isMachine(store) ? [] : [/** @type {Field} */ ({ name: 'minutes', label: words.packsIn, kind: 'number', value: minutesOf(store), min: 0, max: 120 })]),
+      { name: 'cap', label: words.ordersAtOnce, kind: 'number', value: store?.loadCap ?? (isMachine(store) ? 50 : 10), min: 1, max: 1000 }, zone('timeZone', store?.timeZone), ...(store ? [] : isMachine() ? NEW_MACHINE : NEW_STORE)],
     read: id => send('GET', `/v1/stores/${id}`),
-    add: (answers, point) => insist('POST', '/v1/stores', { ...storeAnswers(answers, point), hours: { weekly: DAYS.map(day => ({ day, opens: answers.opens, closes: answers.closes })) }, reach: { radiusMetres: Number(answers.radius) } }),
+    add: (answers, point) => insist('POST', '/v1/stores', { ...storeAnswers(answers, point), ...(isMachine() && MACHINE), hours: { weekly: DAYS.map(day => ({ day, opens: answers.opens, closes: answers.closes })) }, reach: { radiusMetres: Number(answers.radius) } }),
     change: (store, answers, match, point) => changeStore(store, storeAnswers(answers, point, store), match),
   },
   couriers: {

@@ -22,7 +22,7 @@ const GIVEN = /** @type {const} */ (['operator', 'agent', 'platform', 'chain', '
 const invitations = later(() => import('./invitations/invitations.js'), aLine);
 const contacts = later(() => import('./contacts.js'), aLine);
 const users = fresh(() => all('/v1/users', MOST / 200), 60);
-const ofParty = freshBy(party => all(`/v1/memberships?party=${encodeURIComponent(party)}`, MOST / 200), 30);
+export const ofParty = freshBy(party => all(`/v1/memberships?party=${encodeURIComponent(party)}`, MOST / 200), 30);
 const ofSubject = freshBy(subject => all(`/v1/memberships?subjectId=${encodeURIComponent(subject)}`, MOST / 200), 30);
 
 /** Easily read aloud and typed: no 0 or O, no 1 or l. */

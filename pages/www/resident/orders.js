@@ -44,7 +44,7 @@ export function stage(order) {
   if (delivery?.state === 'returning') return 'returning';
   if (delivery?.state === 'at_dropoff') return 'atDoor';
   if (delivery?.state === 'picked_up') return 'riding';
-  if (state === 'accepted') return 'packing';
+  if (state === 'accepted' && !order.unattended) return 'packing';
   return fulfilment === 'pickup' ? 'toFetch' : 'packed';
 }
 

@@ -95,6 +95,7 @@ export default {
   offSale: 'Not on sale',
   sellAgain: 'Put on sale',
   cold: 'Keep chilled',
+  machine: 'This is a vending machine. Its maker’s cloud dispenses the orders, and it is paused while that cloud is offline.',
   findStore: 'Name or street',
   bringFile: 'Import spreadsheet',
 

@@ -96,6 +96,7 @@ async function save(from) {
       ...changedPresentation(form, item),
       ...(text('licence') !== (item.licence ?? '') && { licence: text('licence') || undefined }),
       ...(form.has('onSale') !== (item.onSale ?? true) && { onSale: form.has('onSale') }),
+      ...(form.has('kept') !== (item.kept ?? false) && { kept: form.has('kept') }),
       ...(form.has('cold') !== (item.cold ?? false) && { cold: form.has('cold') }),
     };
     if (isUnknown) {
@@ -168,6 +169,7 @@ export const itemSheet = () => edited && sheet(isUnknown ? words.newItem : itemN
     ${fieldPart({ name: 'licence', label: terms.licenceNeeded, kind: 'choice', value: edited.licence ?? '', isOptional: true, options: [['', terms.noneNeeded], ...Object.entries(terms.kinds)] })}
     ${edited.categoryLicence ? html`<p class="soft">${terms.byCategory(terms.kinds[edited.categoryLicence])}</p>` : nothing}
     <div class="row">${tick(words.onSale, 'onSale', edited.onSale ?? true)}${tick(words.cold, 'cold', edited.cold ?? false)}</div>
+    <div class="row">${tick(terms.kept, 'kept', edited.kept ?? false)}</div>
     ${photoField(edited)}
     ${presentationFields(edited)}
     <p class="wrong" role="alert">${wrong}</p>

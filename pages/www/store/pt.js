@@ -97,6 +97,7 @@ export default {
   offSale: 'Fora de venda',
   sellAgain: 'Pôr à venda',
   cold: 'Manter no frio',
+  machine: 'Esta é uma máquina de venda. A plataforma do fabricante entrega as encomendas, e a máquina fica em pausa enquanto essa plataforma estiver desligada.',
   findStore: 'Nome ou rua',
   bringFile: 'Importar tabela',
 

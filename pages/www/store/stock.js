@@ -100,7 +100,7 @@ const obstacle = item => (item.onSale === false ? '' : obstacleOf(item, shop.pro
 /** @param {Item} item */
 function restriction(item) {
   const text = item.missingSince ? goods.missingSince(`${date(item.missingSince)} ${clock(item.missingSince)}`) : obstacle(item);
-  return text ? html`<small class="hot">${text}</small>` : item.counterOnly ? html`<small>${terms.counterOnly}</small>` : nothing;
+  return text ? html`<small class="hot">${text}</small>` : item.kept ? html`<small>${terms.kept}</small>` : item.counterOnly ? html`<small>${terms.counterOnly}</small>` : nothing;
 }
 
 /** @param {Item} item @param {number} amount pieces or grams */

@@ -71,7 +71,7 @@ function page() {
   if (name === 'part') return html`${part(module => module.part(id))}${news}`;
   // Elsewhere, too, a new order is a tap away.
   const call = name && ringing().length ? html`<a class="note now-rings" href="#/">${icon('bell')}<span>${words.newOrders(ringing().length)}</span>${icon('go')}</a>` : nothing;
-  return html`${bar(name, html`${news}${call}${reviewNote(name)}`)}${(VIEWS[name] ?? orders)()}`;
+  return html`${bar(name, html`${news}${call}${reviewNote(name)}${shop.profile?.unattended ? html`<p class="note">${words.machine}</p>` : nothing}`)}${(VIEWS[name] ?? orders)()}`;
 }
 
 const nobody = () => html`<header class="bar">${icon('mark', 'mark')}<h1>${say.yike}</h1></header>

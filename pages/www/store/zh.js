@@ -92,6 +92,7 @@ export default {
   offSale: '已下架',
   sellAgain: '重新上架',
   cold: '需冷藏',
+  machine: '这是一台自动售货机。订单由厂商云平台控制出货，云平台离线期间自动暂停接单。',
   findStore: '店名或街道',
   bringFile: '导入表格',
 

@@ -2,7 +2,7 @@
 import { Refused, insist } from '../../shared/api.js';
 import { draw, html, icon, nothing } from '../../shared/draw.js';
 import { money } from '../../shared/words.js';
-import { isUnpaid } from '../orders.js';
+import { isOver, isUnpaid } from '../orders.js';
 import { choice } from '../shared/form.js';
 import { attempt, deed, whyRefused } from '../shared/deed.js';
 import { go } from '../shared/frame.js';
@@ -66,7 +66,7 @@ export function cancelView(id) {
   return {
     title: words.cancel, back: '#/',
     content: shown(`/v1/orders/${id}/cancellation-terms?reason=${reason}`, (/** @type {Terms} */ terms) => (!terms.allowed
-      ? html`<p class="note">${words.tooLate}</p><a class="button" href="#/">${words.toOrder}</a>`
+      ? html`<p class="note">${order?.unattended && !isOver(order) ? words.dispensing : words.tooLate}</p><a class="button" href="#/">${words.toOrder}</a>`
       : order ? form(id, terms, ['provider', 'credit'].includes(order.payment?.method) && !isUnpaid(order)) : shown(`/v1/orders/${id}`, () => nothing))),
   };
 }

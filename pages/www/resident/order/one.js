@@ -6,7 +6,7 @@ import { weight } from '../../shared/weights.js';
 import { inThrees, money, say } from '../../shared/words.js';
 import { keep, recall } from '../offline.js';
 import { phone } from '../../shared/phone.js';
-import { countdown, due, goods, isOver, isUnpaid, shortNumber, stage, whenDue } from '../orders.js';
+import { countdown, due, goods, isOver, isUnpaid, moment, shortNumber, stage, whenDue } from '../orders.js';
 import { words as common } from '../words.js';
 import { aloud, me } from '../shared/frame.js';
 import { failed, known, whyNot } from '../shared/known.js';
@@ -79,15 +79,17 @@ export function story(id) {
 
 /** @param {Order} order */
 const codeFor = order => (order.locker?.state === 'stored' ? `${say.codes.locker} · ${words.codeForLocker(order.locker.facilityName ?? '', order.locker.cell ?? '')}`
-  : order.fulfilment === 'pickup' ? `${say.codes.collection} · ${words.codeForStore(storeNameOf(order))}` : `${say.codes.delivery} · ${words.codeForCourier}`);
+  : order.fulfilment === 'pickup' ? `${say.codes.collection} · ${(order.unattended ? words.codeForMachine : words.codeForStore)(storeNameOf(order))}` : `${say.codes.delivery} · ${words.codeForCourier}`);
 
 /** @param {Story} story */
-const coming = ({ order, code }) => {
+const coming = ({ order, code, path }) => {
   const left = countdown(order);
+  const collectBy = order.unattended && path && known(path)?.collectBy;
   return html`<section class="card ${left ? 'now' : 'warn'}">
-    <header class=${left ? 'head' : ''}><p class="soft" role="status">${common.states[stage(order)]}</p><h2 class="say">${whenDue(order)}</h2>${left}</header>
+    <header class=${left ? 'head' : ''}><p class="soft" role="status">${order.unattended ? words.machine : common.states[stage(order)]}</p><h2 class="say">${whenDue(order)}</h2>${left}</header>
     ${code ? html`<p><small>${codeFor(order)}</small><b class="digits">${inThrees(code)}</b></p>` : me.isAgent ? html`<p class="soft">${words.codeElsewhere(me.name)}</p>` : nothing}
     ${order.payment?.status === 'due' ? html`<p class="row">${icon('till')}<b>${words.haveReady(money(order.total))}</b></p>` : nothing}
+    ${collectBy ? html`<p class="soft">${words.atMachine(moment(collectBy))}</p>` : nothing}
     ${order.ageRestricted ? html`<p class="row">${icon('user')}<span>${words.showId}</span></p>` : nothing}
     ${isUnpaid(order) ? html`<a class="button go big" href=${payingPage('order', order.orderId)}>${words.payNow(money(order.total))}</a>` : nothing}
   </section>${comingBack(order)}`;

@@ -14,7 +14,7 @@ function said({ type, at, storeName, amount }, order) {
   switch (type) {
     case 'order.placed': return { text: words.steps.placed, at };
     case 'order.accepted': return { text: words.steps.accepted(storeNameOf(order, storeName)), at };
-    case 'order.ready': return { text: words.steps.ready, at };
+    case 'order.ready': return { text: order.unattended ? words.dispensed : words.steps.ready, at };
     case 'order.redirected': return { text: order.locker && order.locker.state !== 'at_door' ? words.steps.toLocker : words.steps.redirected, at };
     case 'delivery.picked_up': return { text: words.steps.pickedUp, at };
     case 'delivery.at_dropoff': return { text: words.steps.atDoor, at };
@@ -36,7 +36,7 @@ function ahead(order, entries) {
   const end = due(order) && !has('delivery.at_dropoff') ? new Date(due(order)).toISOString() : undefined;
   return [
     ...(has('order.accepted') ? [] : [{ text: words.steps.toAccept }]),
-    ...(has('order.ready') ? [] : [{ text: words.steps.toPack, at: isBrought ? undefined : end }]),
+    ...(has('order.ready') || order.unattended ? [] : [{ text: words.steps.toPack, at: isBrought ? undefined : end }]),
     ...(!isBrought || has('delivery.picked_up') ? [] : [{ text: words.steps.toPickUp }]),
     { text: isBrought ? words.steps.toDoor : words.steps.toFetch, at: isBrought ? end : undefined },
   ];

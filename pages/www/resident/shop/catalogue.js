@@ -75,7 +75,8 @@ export function promise() {
   if (!point()) return words.chooseAddressWhy;
   const all = sellers();
   if (!all) return '';
-  const [best] = all;
+  // A machine has too few goods to speak for the shop.
+  const best = all.find(each => !each.unattended) ?? all[0];
   if (!best) return home() ? words.notServed : words.chooseAddressWhy;
   if (!best.promiseSeconds) return `${best.opensAt ? opening(best.opensAt) : words.notNow} · ${words.orderAhead}`;
   const minutes = Math.ceil(best.promiseSeconds / 60);

@@ -1,6 +1,7 @@
 /// The shop: categories, search results, and what the resident buys most.
 import { draw, html, icon, nothing, repeat } from '../../shared/draw.js';
 import { picture } from '../../shared/goods.js';
+import { later } from '../../shared/later.js';
 import { say } from '../../shared/words.js';
 import { go, me, tabs } from '../shared/frame.js';
 import { failed, known, renew, whyNot } from '../shared/known.js';
@@ -19,6 +20,8 @@ const PAGE = 40;
 const USUAL = 4;
 /** A pause in typing after which the search runs, in ms. */
 const TYPING = 250;
+
+const machines = later(() => import('./seller/machines.js'), () => /** @type {import('../../shared/draw.js').Part} */ (nothing));
 
 /** Where the cart stands beside the goods; the same width as in shop.css. */
 const wide = matchMedia('(min-width: 64em)');
@@ -126,6 +129,7 @@ export function goodsView(query, categoryId) {
     title: words.shop, header: header(query), layout: 'aisles', footer: cartBar(),
     content: html`${rail(query ? null : categoryId)}
       <div class="wares">
+        ${query || categoryId ? nothing : machines(module => module.machinesNearby(list))}
         ${favourites.length ? html`<h2>${words.usual}</h2>${list(favourites)}` : nothing}
         ${isApproximate && items.length ? html`<p class="soft similar">${words.similar(query)}</p>${elsewhere(query)}` : nothing}
         ${others.length ? html`<h2>${query ? words.results : category ? categoryName(category) : words.popular}</h2>${list(others)}` : nothing}

@@ -323,6 +323,7 @@ export default {
   unsupported_media_type: 'This file type is not supported.',
   until_not_ahead: 'Choose a time within the next 30 days.',
   until_without_reason: 'An open store needs no reopening time.',
+  heartbeat_not_possible: 'Only an open vending machine can send a heartbeat.',
   url_address_not_allowed: 'This address is not publicly reachable.',
   url_scheme_not_allowed: 'The address must use https.',
   username_taken: 'This username is taken.',

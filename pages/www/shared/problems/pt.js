@@ -325,6 +325,7 @@ export default {
   unsupported_media_type: 'Não é possível ler este tipo de ficheiro.',
   until_not_ahead: 'A hora tem de ser no futuro, até 30 dias.',
   until_without_reason: 'Uma loja aberta não precisa de hora de reabertura.',
+  heartbeat_not_possible: 'Só uma máquina de venda aberta pode enviar um sinal de vida.',
   url_address_not_allowed: 'Este endereço não é acessível do exterior.',
   url_scheme_not_allowed: 'O endereço tem de ser https.',
   username_taken: 'Este nome de utilizador já existe.',

@@ -321,6 +321,7 @@ export default {
   unsupported_media_type: '不支持该文件格式。',
   until_not_ahead: '恢复时间须在未来 30 天内。',
   until_without_reason: '营业中无需设置恢复时间。',
+  heartbeat_not_possible: '只有营业中的自动售货机才能发送心跳。',
   url_address_not_allowed: '该地址无法从公网访问。',
   url_scheme_not_allowed: '地址必须使用 https。',
   username_taken: '该用户名已被使用。',

@@ -54,6 +54,8 @@ export default {
   expiredLicence: kinds => `Not on sale. Licence expired: ${kinds}`,
   lacksService: service => `Not on sale. Service not offered: ${service}`,
   counterOnly: 'Sold at the counter only',
+  kept: 'Only for group buys and programmes',
+  notAtMachine: 'Not on sale. A machine may not sell tobacco, alcohol or medicine.',
   blocked: count => `${many(count, 'item is', 'items are')} not on sale because a licence or service is missing.`,
   toLicences: 'Licences and services',
 };

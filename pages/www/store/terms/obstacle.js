@@ -4,6 +4,7 @@ import { words } from './words.js';
 
 /** @param {import('../../types.js').Item} item @param {import('../../types.js').Store | null} store @returns {string} empty if nothing prevents its sale */
 export function obstacleOf({ missingLicences: missing = [], capability }, store) {
+  if (store?.unattended && missing.some(kind => ['tobacco', 'alcohol', 'medicine'].includes(kind))) return words.notAtMachine;
   if (missing.length) {
     const areAllIn = (/** @type {{licence: string}[]} */ list = []) => missing.every(kind => list.some(each => each.licence === kind));
     const isWaiting = store?.proposed?.state === 'waiting' && areAllIn(store.proposed.licences);

@@ -56,6 +56,8 @@ export default {
   expiredLicence: kinds => `Fora de venda. Licença caducada: ${kinds}`,
   lacksService: service => `Fora de venda. Serviço não prestado: ${service}`,
   counterOnly: 'Venda só ao balcão',
+  kept: 'Só para compras em grupo e programas',
+  notAtMachine: 'Não está à venda. Uma máquina não pode vender tabaco, álcool nem medicamentos.',
   blocked: count => `${many(count, 'artigo está', 'artigos estão')} fora de venda por falta de licença ou serviço.`,
   toLicences: 'Licenças e serviços',
 };

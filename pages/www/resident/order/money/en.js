@@ -10,6 +10,7 @@ export default {
   free: 'You can cancel for free now.',
   keepIt: 'Keep order',
   tooLate: 'The order has ended and cannot be cancelled.',
+  dispensing: 'The machine is dispensing the order, so it cannot be cancelled now.',
   toOrder: 'View order',
   cancel: 'Cancel order',
   youLose: 'Not refunded',

@@ -12,6 +12,7 @@ export default {
   free: 'Cancelar agora é grátis.',
   keepIt: 'Manter',
   tooLate: 'A encomenda terminou e não pode ser cancelada.',
+  dispensing: 'A máquina está a entregar a encomenda, que por isso não pode ser cancelada agora.',
   toOrder: 'Ver encomenda',
   cancel: 'Cancelar encomenda',
   youLose: 'Não reembolsado',

@@ -9,6 +9,7 @@ export default {
   free: '现在取消不收取费用。',
   keepIt: '暂不取消',
   tooLate: '订单已结束，无法取消。',
+  dispensing: '售货机正在出货，暂时无法取消。',
   toOrder: '查看订单',
   cancel: '取消订单',
   youLose: '不退',

@@ -7,7 +7,7 @@ import { why } from '../../orders.js';
 import { attempt, deed, whyRefused } from '../../shared/deed.js';
 import { aloud } from '../../shared/frame.js';
 import { failed } from '../../shared/known.js';
-import { basket, changed, costOf, pieces } from '../basket.js';
+import { basket, changed, costOf, isPaidBefore, pieces } from '../basket.js';
 import { cartLines, emptyCart, fulfilmentSwitch } from '../cart.js';
 import { sellerName } from '../catalogue.js';
 import { door, home } from '../doors.js';
@@ -15,6 +15,7 @@ import { sellerCard } from '../seller/seller.js';
 import { openSheet, sheetOf, sheetWithClose } from '../sheets.js';
 import { invoiceSheet, note, noteSheet, substitutesName, substitutesSheet } from './extras.js';
 import { handOverName, handOverSheet, hasHandOverChoice } from './hand-over.js';
+import { isAtMachine } from './machines.js';
 import { paymentList, selected } from './payment.js';
 import { isWorse, offer, order, price, priceAgain } from './quote.js';
 import { isClosedNow, preselectSlot, slotName, timeSheet } from './times.js';
@@ -40,7 +41,7 @@ function placeRow(quote) {
   const where = door();
   if (basket.fulfilment === 'delivery') return html`<li><a class="grow row" href="#/door">${rowContent('pin', where?.address ?? '', `${where?.name} ${phone(where?.phone ?? '')}`)}</a></li>`;
   const store = quote?.storeId;
-  return html`<li><button class="entry" ?disabled=${!store} @click=${() => openSheet('seller', store)}>${rowContent('shop', store ? words.pickUpAt(sellerName(store) ?? quote.storeName ?? '') : words.nearestStore, words.near(home()?.address ?? ''))}</button></li>`;
+  return html`<li><button class="entry" ?disabled=${!store} @click=${() => openSheet('seller', store)}>${rowContent('shop', store ? words.pickUpAt(sellerName(store) ?? quote.storeName ?? '') : words.nearestStore, isAtMachine(quote) ? words.atMachine : words.near(home()?.address ?? ''))}</button></li>`;
 }
 
 /** @param {Quote | null} quote */
@@ -91,6 +92,7 @@ function placing(quote) {
   if (offer.failure) return failed(offer.failure, priceAgain);
   if (quote && !quote.serviceable) return warning(why(quote.reason));
   if (quote && !selected()) return warning(words.choosePayment);
+  if (isAtMachine(quote) && !isPaidBefore()) return warning(words.machineNeedsPayment);
   return html`${isWorse() && before?.total ? warning(words.hasChanged(money(before.total), clock(before.promiseAt ?? ''))) : nothing}${isAgeRestricted ? ageCheck() : nothing}${whyRefused()}
     <button class="go big" ?disabled=${deed.isBusy || !quote?.total} @click=${() => attempt(submit)}><span class="grow">${deed.isBusy ? words.placing : words.placeOrder}</span>${quote?.total ? html`<b>${money(quote.total)}</b>` : nothing}</button>`;
 }

@@ -8,6 +8,8 @@ export default {
   pickUpAt: store => `Pick up at ${store}`,
   nearestStore: 'Pick up at the nearest store',
   near: address => `Near ${address}`,
+  atMachine: 'Vending machine: enter your code there',
+  machineNeedsPayment: 'Only a vending machine has these items, and it needs payment in advance.',
 
   arrivesBy: time => `Arrives by ${time}`,
   readyBy: time => `Ready by ${time}`,

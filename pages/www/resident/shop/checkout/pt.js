@@ -10,6 +10,8 @@ export default {
   pickUpAt: store => `Levantar em ${store}`,
   nearestStore: 'Levantar na loja mais próxima',
   near: address => `Perto de ${address}`,
+  atMachine: 'Máquina de venda: introduza lá o seu código',
+  machineNeedsPayment: 'Só uma máquina de venda tem estes artigos, e exige pagamento antecipado.',
 
   arrivesBy: time => `Chega até às ${time}`,
   readyBy: time => `Pronta até às ${time}`,

@@ -9,6 +9,7 @@ import { online, payingPage } from '../../shared/wallet.js';
 import { me } from '../../shared/frame.js';
 import { basket, emptied, isPaidBefore, openBasket, pieces, underWay } from '../basket.js';
 import { door, home } from '../doors.js';
+import { skippedMachines } from './machines.js';
 
 /** @typedef {import('../../../types.js').Quote} Quote */
 
@@ -40,10 +41,15 @@ const wish = () => ({
   ...(me.isAgent ? { residentId: me.id } : {}),
 });
 
+/** @param {string[]} [exceptStoreIds] @returns {Promise<Quote>} */
+const quoteFor = exceptStoreIds => ask('POST', '/v1/quotes', { key: newKey(), body: { ...wish(), destination: home()?.point, exceptStoreIds } });
+
 async function look() {
   const mine = asked;
   try {
-    const quote = await ask('POST', '/v1/quotes', { key: newKey(), body: { ...wish(), destination: home()?.point } });
+    const skipped = skippedMachines(null);
+    const elsewhere = skipped.length ? await quoteFor(skipped) : null;
+    const quote = elsewhere?.serviceable ? elsewhere : await quoteFor();
     if (mine !== asked) return;
     offer.quote = quote;
     offer.failure = null;
@@ -56,7 +62,7 @@ async function look() {
 
 /** Asks what is not known yet, or no longer. */
 export function price() {
-  const next = JSON.stringify([wish(), home()?.point]);
+  const next = JSON.stringify([wish(), home()?.point, skippedMachines(offer.quote)]);
   const ends = Date.parse(offer.quote?.expiresAt ?? '');
   const isOld = ends - now() < FRESH;
   if (!basket.lines.length || !home() || (next === asked && !isOld && !isOver)) return;

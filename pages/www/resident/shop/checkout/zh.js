@@ -5,6 +5,8 @@ export default {
   pickUpAt: (/** @type {string} */ store) => `自提门店：${store}`,
   nearestStore: '到最近有货的门店自提',
   near: (/** @type {string} */ address) => `${address}附近`,
+  atMachine: '自动售货机：输入自提码即可出货',
+  machineNeedsPayment: '这些商品只有自动售货机有售，需要先在线付款。',
 
   arrivesBy: (/** @type {string} */ time) => `立即送出 · 预计 ${time} 送达`,
   readyBy: (/** @type {string} */ time) => `立即备货 · 预计 ${time} 可取`,

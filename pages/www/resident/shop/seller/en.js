@@ -9,6 +9,8 @@ export default {
   verified: 'Verified',
   validUntil: day => `valid until ${day}`,
   allDay: 'Open 24 hours',
+  machineNearby: name => `Self-service nearby: ${name}`,
+  machine: 'Vending machine. Pay in advance, then enter your code at the machine.',
   closedToday: 'Closed today',
   afterSales: 'Refunds',
   afterSalesHow: 'Report a problem on the order’s page',

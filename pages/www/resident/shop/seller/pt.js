@@ -11,6 +11,8 @@ export default {
   verified: 'Verificada',
   validUntil: day => `válida até ${day}`,
   allDay: 'Aberto 24 horas',
+  machineNearby: name => `Self-service perto de si: ${name}`,
+  machine: 'Máquina de venda. Pague antes e introduza o seu código na máquina.',
   closedToday: 'Fechado hoje',
   afterSales: 'Reembolsos',
   afterSalesHow: 'Comunique o problema na página da encomenda',

@@ -41,6 +41,7 @@ function ratings(storeId) {
 /** @param {string} storeId */
 export const sellerCard = storeId => shown(`/v1/sellers/${storeId}`, (/** @type {Seller} */ seller) => html`<section class="card snug seller" aria-label=${words.seller}>
   <div class="row"><span class="badge">${icon('shop')}</span><span class="grow"><b>${nameOf(seller)}</b><small>${seller.address} · ${hoursToday(seller)}</small></span></div>
+  ${seller.unattended ? html`<p class="note">${words.machine}</p>` : nothing}
   <dl class="particulars">${particular(words.seller, seller.legalName ?? nameOf(seller))}${particular(words.registration, seller.registrationNumber)}
     ${seller.licences.map(({ licence, number, validUntil }) => particular(words.licences[licence], `${number ?? words.verified}${validUntil ? ` · ${words.validUntil(longDay(validUntil))}` : ''}`))}
     ${particular(words.afterSales, words.afterSalesHow)}</dl>

@@ -6,6 +6,8 @@ export default {
   verified: '已核验',
   validUntil: (/** @type {string} */ day) => `有效期至 ${day}`,
   allDay: '24 小时营业',
+  machineNearby: (/** @type {string} */ name) => `附近自助取货：${name}`,
+  machine: '自动售货机：先付款，再到机器上输入自提码。',
   closedToday: '今天休息',
   afterSales: '售后',
   afterSalesHow: '商品有问题，可在订单页申请售后',
