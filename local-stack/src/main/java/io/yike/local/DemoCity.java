@@ -55,6 +55,14 @@ public interface DemoCity extends AutoCloseable {
     /// @param line receives one line, the outcome
     void addSampleData(String providerKey, Consumer<String> line);
 
+    /// Adds the vending machine and connects its maker's simulated cloud, unless that has happened.
+    void connectVendingMachine();
+
+    /// Enters a pickup code at the vending machine, and returns the text for its display.
+    ///
+    /// @param jams whether one piece stays in the machine
+    String enterAtVendingMachine(String code, boolean jams);
+
     /// Places one order as the demo platform and tells its timeline, a line at a time, as it happens.
     ///
     /// @return whether it was delivered

@@ -48,6 +48,7 @@ public final class SyntheticCity implements DemoCity {
     private @Nullable Workforce workforce;
     private volatile @Nullable Sharing sharing;
     private @Nullable Workloads workloads;
+    private @Nullable VendingCloud vendingCloud;
     private volatile @Nullable SampleData sampleData;
     private List<Collecting.Crew> crews = List.of();
 
@@ -233,8 +234,16 @@ public final class SyntheticCity implements DemoCity {
 
     @Override
     public void addSampleData(String providerKey, Consumer<String> line) {
-        var samples = new SampleData(stack, Registry.in(stack.demoFolder(), district.seed()), known(workloads), crews);
+        var registry = Registry.in(stack.demoFolder(), district.seed());
+        var samples = new SampleData(stack, registry, known(workloads), crews);
         sampleData = samples;
+        people.execute(() -> {
+            try {
+                vendingCloud(registry);
+            } catch (ApiException failure) {
+                LOG.log(patience.lasts() ? Level.WARNING : Level.DEBUG, "the vending machine was not added", failure);
+            }
+        });
         people.execute(() -> {
             try {
                 line.accept("sample data added, with %,d orders in the past week".formatted(samples.add(providerKey)));
@@ -246,6 +255,26 @@ public final class SyntheticCity implements DemoCity {
                 Thread.currentThread().interrupt();
             }
         });
+    }
+
+    @Override
+    public void connectVendingMachine() {
+        vendingCloud(Registry.in(stack.demoFolder(), district.seed()));
+    }
+
+    @Override
+    public String enterAtVendingMachine(String code, boolean jams) {
+        return vendingCloud(Registry.in(stack.demoFolder(), district.seed())).enter(code, jams);
+    }
+
+    private synchronized VendingCloud vendingCloud(Registry registry) {
+        var cloud = vendingCloud;
+        if (cloud == null) {
+            cloud = VendingCloud.connect(known(town), registry, connection);
+            vendingCloud = cloud;
+            people.execute(cloud);
+        }
+        return cloud;
     }
 
     @Override

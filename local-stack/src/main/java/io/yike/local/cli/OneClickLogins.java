@@ -45,6 +45,7 @@ public final class OneClickLogins implements AutoCloseable {
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         players.forEach(player -> server.createContext("/" + player.name(), exchange -> welcome(exchange, player)));
         server.createContext("/order", this::showWindows);
+        server.createContext("/keypad", new VendingKeypad(city));
         server.start();
     }
 
@@ -54,7 +55,9 @@ public final class OneClickLogins implements AutoCloseable {
                 .collect(Collectors.joining(
                         "",
                         "Open in a browser, logged in as\n",
-                        "  %-42s  one order in three windows: buy, accept and deliver it%n".formatted(address())));
+                        "  %-42s  one order in three windows: buy, accept and deliver it%n".formatted(address())
+                                + "  %-42s  the keypad of the vending machine at the resident's building%n"
+                                        .formatted(address("localhost", "keypad"))));
     }
 
     URI address(Player player) {
@@ -106,7 +109,7 @@ public final class OneClickLogins implements AutoCloseable {
         }
     }
 
-    private static void answer(HttpExchange exchange, int status, String type, String text) throws IOException {
+    static void answer(HttpExchange exchange, int status, String type, String text) throws IOException {
         var content = text.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", type);
         exchange.sendResponseHeaders(status, content.length);

@@ -1,0 +1,68 @@
+package io.yike.platform.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A resident buys from the demo's vending machine, whose simulated cloud calls the real services.
+@ExtendWith(Neighbourhood.Visits.class)
+@EnabledIfSystemProperty(named = "yike.long", matches = "true")
+class MachineJourneyIT {
+
+    @Test
+    void paysForOneOfTwoCansIfTheOtherJams(Neighbourhood neighbourhood) {
+        var keypad = neighbourhood.visit("keypad", 390, "en-GB");
+        var phone = orderAtTheMachine(neighbourhood, "Chilled orange soda", 2);
+
+        enter(keypad, phone, "Dispensed 1 of 2");
+
+        assertThat(phone.locator("main")).containsText("Collected");
+        assertThat(phone.locator(".bill .sum dd")).hasText(Pattern.compile(".*4\\.00"));
+        assertThat(neighbourhood.complaints()).isEmpty();
+    }
+
+    @Test
+    void paysNothingIfNoCanFalls(Neighbourhood neighbourhood) {
+        var keypad = neighbourhood.visit("keypad", 390, "en-GB");
+        var phone = orderAtTheMachine(neighbourhood, "Chilled mint soda", 1);
+
+        enter(keypad, phone, "cancelled free of charge");
+
+        assertThat(phone.locator("main")).containsText("Cancelled");
+        var path = "/v1/orders/" + ShoppingJourneyIT.placedOrder(phone);
+        phone.waitForCondition(() -> Api.get(phone, path).at("/payment/status").asString().equals("released"));
+        assertThat(neighbourhood.complaints()).isEmpty();
+    }
+
+    private static Page orderAtTheMachine(Neighbourhood neighbourhood, String item, int cans) {
+        var phone = neighbourhood.visit("resident", 390, "en-GB");
+        phone.navigate(URI.create(phone.url()).resolve("/resident/shop/").toString());
+        phone.getByText("Self-service nearby").click();
+        phone.locator(".machine .switch button").last().click();
+        for (int can = 0; can < cans; can++) {
+            phone.locator(".machine .ware", new Page.LocatorOptions().setHasText(item)).getByRole(AriaRole.BUTTON).last().click();
+        }
+        phone.locator(".cart .go").click();
+        assertThat(phone.getByRole(AriaRole.ALERT)).containsText("needs payment in advance");
+        phone.locator(".payway").last().click();
+        assertThat(phone.locator("main")).containsText("Vending machine: enter your code there");
+        phone.locator("button.go.big").click();
+        return phone;
+    }
+
+    private static void enter(Page keypad, Page phone, String display) {
+        assertThat(phone.locator(".digits")).hasText(Pattern.compile("\\d{3} \\d{3}"));
+        assertThat(phone.locator("main")).containsText("Vending machine");
+        keypad.getByLabel("Collection code").fill(phone.locator(".digits").innerText());
+        keypad.getByLabel("One piece jams").check();
+        keypad.getByRole(AriaRole.BUTTON).click();
+        assertThat(keypad.getByRole(AriaRole.STATUS)).containsText(display);
+    }
+}
