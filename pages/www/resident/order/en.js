@@ -9,6 +9,7 @@ export default {
   codeForCourier: 'tell the courier at the door',
   codeForStore: store => `show it at ${store || 'the store'}`,
   machine: 'Vending machine',
+  collectAtMachine: 'Collect it at the machine',
   codeForMachine: store => `enter it at ${store}`,
   atMachine: time => `You pay only for what comes out. Collect it by ${time}, or the order is cancelled free of charge.`,
   dispensed: 'Dispensed',

@@ -86,7 +86,7 @@ const coming = ({ order, code, path }) => {
   const left = countdown(order);
   const collectBy = order.unattended && path && known(path)?.collectBy;
   return html`<section class="card ${left ? 'now' : 'warn'}">
-    <header class=${left ? 'head' : ''}><p class="soft" role="status">${order.unattended ? words.machine : common.states[stage(order)]}</p><h2 class="say">${whenDue(order)}</h2>${left}</header>
+    <header class=${left ? 'head' : ''}><p class="soft" role="status">${order.unattended ? words.machine : common.states[stage(order)]}</p><h2 class="say">${order.unattended ? words.collectAtMachine : whenDue(order)}</h2>${left}</header>
     ${code ? html`<p><small>${codeFor(order)}</small><b class="digits">${inThrees(code)}</b></p>` : me.isAgent ? html`<p class="soft">${words.codeElsewhere(me.name)}</p>` : nothing}
     ${order.payment?.status === 'due' ? html`<p class="row">${icon('till')}<b>${words.haveReady(money(order.total))}</b></p>` : nothing}
     ${collectBy ? html`<p class="soft">${words.atMachine(moment(collectBy))}</p>` : nothing}

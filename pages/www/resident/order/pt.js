@@ -11,6 +11,7 @@ export default {
   codeForCourier: 'diga-o ao estafeta na entrega',
   codeForStore: store => `mostre-o ${store ? `em ${store}` : 'na loja'}`,
   machine: 'Máquina de venda',
+  collectAtMachine: 'Levante na máquina',
   codeForMachine: store => `introduza-o em ${store}`,
   atMachine: time => `Só paga o que sair da máquina. Levante até ${time}, ou a encomenda é cancelada sem custos.`,
   dispensed: 'Saiu da máquina',

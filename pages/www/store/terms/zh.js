@@ -51,7 +51,7 @@ export default {
   expiredLicence: (/** @type {string} */ kinds) => `未在售，证照已过期：${kinds}`,
   lacksService: (/** @type {string} */ service) => `未在售，未开通服务：${service}`,
   counterOnly: '仅限柜台销售',
-  kept: '仅供团购和保障项目',
+  kept: '仅供团购和助餐保供项目',
   notAtMachine: '未上架：自动售货机不得销售烟草、酒类和药品。',
   blocked: (/** @type {number} */ count) => `${count} 种商品因缺少证照或服务项目而未在售。`,
   toLicences: '证照和服务',
