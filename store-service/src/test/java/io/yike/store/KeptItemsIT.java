@@ -61,7 +61,7 @@ class KeptItemsIT {
                 .isEqualTo("item_not_carried");
 
         city.awaitOffer(orderRice(Map.of("programmeId", UUID.randomUUID())), shop);
-        published.await("store.offer_made.v1", orderRice(Map.of("roundId", UUID.randomUUID(), "onlyStoreId", shop)));
+        city.awaitRouting(orderRice(Map.of("roundId", UUID.randomUUID(), "onlyStoreId", shop)), "scheduled");
         city.awaitRouting(
                 orderRice(Map.of("kind", "counter", "storeId", shop, "programmeId", UUID.randomUUID())), "accepted");
 
