@@ -30,6 +30,7 @@ export default {
     cancelled: 'Cancelled',
     unfulfilled: 'Not accepted',
     returned: 'Returned to the store',
+    joined: 'Waiting for the group buy to close',
     scheduled: 'Scheduled',
   },
   /// Why an order cannot be placed.

@@ -37,7 +37,7 @@ export function moment(at) {
 export function stage(order) {
   const { state, delivery, fulfilment, payment, locker } = order;
   if (isUnpaid(order)) return 'unpaid';
-  if (state === 'placed') return payment?.status === 'pending' ? 'paying' : order.window ? 'scheduled' : 'seeking';
+  if (state === 'placed') return payment?.status === 'pending' ? 'paying' : order.roundId ? 'joined' : order.window ? 'scheduled' : 'seeking';
   if (state === 'offered') return 'seeking';
   if (state === 'completed') return fulfilment === 'pickup' ? 'fetched' : locker?.state === 'stored' ? 'stored' : 'completed';
   if (state === 'cancelled' || state === 'unfulfilled' || state === 'returned') return state;
@@ -60,7 +60,7 @@ export function whenDue(order) {
   const at = due(order);
   const far = stage(order);
   if (isUnpaid(order)) return words.pleasePay;
-  if (far === 'toFetch') return words.fetchNow;
+  if (far === 'toFetch' && !order.roundId) return words.fetchNow;
   if (far === 'atDoor') return words.openDoor;
   if (far === 'returning') return words.goesBack;
   const { window, fulfilment } = order;

@@ -32,6 +32,7 @@ export default {
     cancelled: 'Cancelada',
     unfulfilled: 'Não aceite',
     returned: 'Devolvida à loja',
+    joined: 'À espera do fecho da compra em grupo',
     scheduled: 'Agendada',
   },
   reasons: {

@@ -28,6 +28,7 @@ export default {
     cancelled: '已取消',
     unfulfilled: '门店未接单',
     returned: '已退回门店',
+    joined: '已参团，等待截单',
     scheduled: '已预约',
   },
   /// 无法下单的原因。

@@ -4,7 +4,9 @@ import { many } from '../shared/words/en.js';
 /** @type {typeof import('./zh.js').default} */
 export default {
   tabs: { orders: 'Orders', stock: 'Items', sales: 'Sales', settings: 'Settings' },
-  views: { sales: 'Sales and payouts', ratings: 'Ratings and invoices', settings: 'Device and account', hours: 'Hours and phone', store: 'Licences and delivery' },
+  ofRounds: count => `Group buy orders: ${count}`,
+  showRounds: 'Show each',
+  views: { sales: 'Sales and payouts', rounds: 'Group buys', ratings: 'Ratings and invoices', settings: 'Device and account', hours: 'Hours and phone', store: 'Licences and delivery' },
   review: { store: 'This store is awaiting approval and cannot take orders yet.', change: 'A licence or address is awaiting approval.', refused: reason => `Not approved: ${reason}` },
   whichStore: 'Choose a store',
   noStore: 'Your account has no store',

@@ -22,8 +22,8 @@ export const due = offer => (offer.fulfilment === 'pickup' ? words.fetchedAt : s
 /** @param {NonNullable<Offer['window']>} window */
 export const scheduled = ({ start, end }) => words.scheduled(`${dayName(date(start))} ${clock(start)}–${clock(end)}`);
 
-/** How many things wait for the clerk. */
-export const waiting = () => inState('open').length + inState('accepted').length;
+/** How many things wait for the clerk. A round is packed in its own time. */
+export const waiting = () => inState('open').length + inState('accepted').filter(offer => !offer.roundId).length;
 
 /** What is on its way to the platform: it rings no more. @type {Set<string>} */
 const sending = new Set();

@@ -162,13 +162,26 @@ const column = (name, offers, card, { above, below } = {}) => html`<section clas
   ${offers.length ? nothing : html`<p class="soft empty">${words.noneIn[name]}</p>`}${below}
 </section>`;
 
+/** The many orders of a round would bury the others, so they are listed only on request. */
+let showsRounds = false;
+/** A courier needs the code of a packed delivery. @param {Offer} offer */
+const isFolded = offer => offer.roundId && (offer.state === 'accepted' || offer.fulfilment === 'pickup');
+/** @param {Offer[]} offers */
+const unfolded = offers => offers.filter(offer => showsRounds || !isFolded(offer));
+
+function roundsNote() {
+  const folded = [...inState('accepted'), ...inState('ready')].filter(isFolded);
+  return folded.length ? html`<p class="note"><span><a href="#/rounds/${folded[0]?.roundId}">${words.ofRounds(folded.length)}</a></span>
+    <label class="tick"><input type="checkbox" .checked=${showsRounds} @change=${() => { showsRounds = !showsRounds; draw(); }}>${words.showRounds}</label></p>` : nothing;
+}
+
 export const orders = () => html`
   <main class="snug">
     ${sounds() ? nothing : html`<p class="note">${icon('sound')}<span>${words.soundIsOff}</span><button class="go" @click=${allowSound}>${words.allowSound}</button></p>`}
-    <div class="board">
+    ${roundsNote()}<div class="board">
       ${column('open', inState('open'), ringingCard, { below: shop.isStaff ? html`<a class="button" href="#/counter">${icon('till')}${words.counter.title}</a>` : nothing })}
-      ${column('accepted', inState('accepted'), packingCard)}
-      ${column('ready', waitingOffers(), waitingCard, { above: html`${codeForm()}${notices()}` })}
+      ${column('accepted', unfolded(inState('accepted')), packingCard)}
+      ${column('ready', unfolded(waitingOffers()), waitingCard, { above: html`${codeForm()}${notices()}` })}
     </div>
   </main>
   ${declining ? declineSheet(declining) : handOverSheet() ?? sheets?.view() ?? nothing}`;

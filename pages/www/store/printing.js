@@ -19,10 +19,10 @@ export const tickets = () => inTurn(() => import('./ticket/ticket.js'));
 /** @param {import('../types.js').Offer} offer */
 export const printTicket = offer => once(`print ${offer.id}`, async () => (await tickets()).printOrder(offer, printer().width));
 
-/** Prints each accepted order once, also one that a colleague or the store's settings accepted. */
+/** Prints each accepted order once, also one that a colleague or the store's settings accepted. A round has its sheet instead. */
 export function printAccepted() {
   const { onAccept, printed } = printer();
-  const fresh = (shop.offers ?? []).filter(offer => ['accepted', 'ready'].includes(offer.state) && secondsTo(offer.answeredAt) > -RECENT && !printed.includes(offer.id));
+  const fresh = (shop.offers ?? []).filter(offer => !offer.roundId && ['accepted', 'ready'].includes(offer.state) && secondsTo(offer.answeredAt) > -RECENT && !printed.includes(offer.id));
   if (!fresh.length) return;
   // Also while the setting is off, so that turning it on prints no earlier order.
   setPrinter({ printed: [...fresh.map(offer => offer.id), ...printed].slice(0, REMEMBERED) });

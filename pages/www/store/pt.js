@@ -6,7 +6,9 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   tabs: { orders: 'Encomendas', stock: 'Artigos', sales: 'Vendas', settings: 'Definições' },
-  views: { sales: 'Vendas e pagamentos', ratings: 'Avaliações e faturas', settings: 'Dispositivo e conta', hours: 'Horário e telefone', store: 'Licenças e entregas' },
+  ofRounds: count => `Encomendas em grupo: ${count}`,
+  showRounds: 'Mostrar todas',
+  views: { sales: 'Vendas e pagamentos', rounds: 'Compras em grupo', ratings: 'Avaliações e faturas', settings: 'Dispositivo e conta', hours: 'Horário e telefone', store: 'Licenças e entregas' },
   review: { store: 'A loja aguarda a confirmação de um operador. Até lá, não recebe encomendas.', change: 'Uma licença ou morada aguarda confirmação.', refused: reason => `O operador recusou: ${reason}` },
   whichStore: 'Escolha a loja',
   noStore: 'A sua conta não tem loja',

@@ -14,7 +14,7 @@ import { isOpen, statePage, stateName } from './state.js';
 import { words } from './words.js';
 
 /** Each tab has its icon and its views; it opens on the first. */
-const TABS = /** @type {const} */ ([['orders', 'bell', ['']], ['stock', 'shelf', ['stock']], ['sales', 'till', ['sales', 'ratings']], ['settings', 'user', ['settings', 'hours', 'store']]]);
+const TABS = /** @type {const} */ ([['orders', 'bell', ['']], ['stock', 'shelf', ['stock']], ['sales', 'till', ['sales', 'rounds', 'ratings']], ['settings', 'user', ['settings', 'hours', 'store']]]);
 
 const board = later(() => import('./orders.js'));
 const choice = later(() => import('./choose.js'));
@@ -23,6 +23,7 @@ const hours = later(() => import('./hours.js'));
 const terms = later(() => import('./terms/page.js'));
 const sales = later(() => import('./sales/sales.js'));
 const ratings = later(() => import('./ratings/ratings.js'));
+const rounds = later(() => import('./rounds/rounds.js'));
 const counter = later(() => import('./counter.js'));
 const part = later(() => import('./part.js'));
 const settings = later(() => import('./settings.js'));
@@ -33,6 +34,7 @@ const orders = () => board(module => module.orders());
 const VIEWS = {
   stock: () => stock(module => module.stock()),
   sales: () => sales(module => module.salesPage()),
+  rounds: () => rounds(module => module.roundsPage(here().split('/')[2] ?? '')),
   ratings: () => ratings(module => module.ratingsPage()),
   settings: () => settings(module => module.settingsPage()),
   hours: () => hours(module => module.hoursPage()),

@@ -1,7 +1,9 @@
 /// 中文。en.js 里的键和这里一样。
 export default {
   tabs: { orders: '订单', stock: '商品', sales: '营业', settings: '设置' },
-  views: { sales: '销售与结算', ratings: '评价与发票', settings: '本机与账号', hours: '营业时间与电话', store: '证照与配送' },
+  ofRounds: (/** @type {number} */ count) => `团购订单 ${count} 单`,
+  showRounds: '逐单显示',
+  views: { sales: '销售与结算', rounds: '团购', ratings: '评价与发票', settings: '本机与账号', hours: '营业时间与电话', store: '证照与配送' },
   review: { store: '店铺等待审核，通过后才能接单。', change: '证照或地址等待审核。', refused: (/** @type {string} */ reason) => `审核未通过：${reason}` },
   whichStore: '选择门店',
   noStore: '该账号未关联门店',

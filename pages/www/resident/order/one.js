@@ -36,6 +36,9 @@ const checkouts = later(() => import('../pay/notes.js'), () => /** @type {import
 /** For an order that its named store did not take. */
 const nextStore = later(() => import('./money/next-store.js'), () => /** @type {import('../../shared/draw.js').Part} */ (nothing));
 
+/** The group buy that the order has joined. */
+const round = later(() => import('../round/joined.js'), () => /** @type {import('../../shared/draw.js').Part} */ (nothing));
+
 /** @param {Order} order */
 const comingBack = ({ orderId, payment, updatedAt }) => (payment?.checkout ? checkouts(({ refundsOf }) => refundsOf(`/v1/orders/${orderId}`, `${updatedAt} ${payment.status}`)) : nothing);
 
@@ -45,6 +48,8 @@ let isAsked = false;
 
 /** @param {Order} order */
 function onTheWay(order) {
+  // The map would lead to the store, and a round may be handed out elsewhere.
+  if (order.roundId && order.fulfilment === 'pickup') return nothing;
   if (!isAsked) {
     isAsked = true;
     import('./way.js').then(module => { way = module; draw(); }, () => { isAsked = false; });
@@ -78,7 +83,7 @@ export function story(id) {
 }
 
 /** @param {Order} order */
-const codeFor = order => (order.locker?.state === 'stored' ? `${say.codes.locker} · ${words.codeForLocker(order.locker.facilityName ?? '', order.locker.cell ?? '')}`
+const codeFor = order => (order.roundId && order.fulfilment === 'pickup' ? say.codes.collection : order.locker?.state === 'stored' ? `${say.codes.locker} · ${words.codeForLocker(order.locker.facilityName ?? '', order.locker.cell ?? '')}`
   : order.fulfilment === 'pickup' ? `${say.codes.collection} · ${(order.unattended ? words.codeForMachine : words.codeForStore)(storeNameOf(order))}` : `${say.codes.delivery} · ${words.codeForCourier}`);
 
 /** @param {Story} story */
@@ -100,7 +105,7 @@ const ended = ({ order, code }) => html`<section class="card">
   <h2 class="say">${common.states[stage(order)]}</h2>${accounts(({ endReason }) => endReason(order))}
   ${code ? html`<p><small>${codeFor(order)}</small><b class="digits">${inThrees(code)}</b></p>` : nothing}
   ${accounts(({ outcome }) => outcome(order))}${comingBack(order)}</section>
-  ${order.onlyStoreId && (order.state === 'unfulfilled' || (order.state === 'cancelled' && order.fault === 'store')) ? nextStore(({ nextStorePart }) => nextStorePart(order)) : nothing}`;
+  ${order.onlyStoreId && !order.roundId && (order.state === 'unfulfilled' || (order.state === 'cancelled' && order.fault === 'store')) ? nextStore(({ nextStorePart }) => nextStorePart(order)) : nothing}`;
 
 /** @param {ReturnType<typeof shownLines>[number]} line */
 const lineRow = line => {
@@ -132,9 +137,10 @@ export function oneView(id) {
   const { order, entries } = told;
   const isDone = isOver(order);
   const news = accounts(({ changes }) => changes(order));
+  const joined = order.roundId ? round(({ joinedPart }) => joinedPart(order)) : nothing;
   return {
     ...frame, title: order.number ? words.numbered(shortNumber(order)) : words.order, small: `${goods({ ...order, lines: shownLines(order) })} · ${money(order.total)}`,
-    content: html`${aloud(voice => voice.ofOrder(goods(order), common.states[stage(order)], isDone ? 0 : due(order), order.payment?.status === 'due' ? order.total : undefined))}${isDone ? html`${ended(told)}${news}${afterSales(({ claimsPart, ratingPart }) => html`${claimsPart(order)}${ratingPart(order)}`)}${steps(order, entries)}` : html`${onTheWay(order)}${news}${coming(told)}`}`,
+    content: html`${aloud(voice => voice.ofOrder(goods(order), common.states[stage(order)], isDone ? 0 : due(order), order.payment?.status === 'due' ? order.total : undefined))}${isDone ? html`${ended(told)}${joined}${news}${afterSales(({ claimsPart, ratingPart }) => html`${claimsPart(order)}${ratingPart(order)}`)}${steps(order, entries)}` : html`${onTheWay(order)}${news}${coming(told)}${joined}`}`,
     aside: html`${isDone ? nothing : html`${steps(order, entries)}${wishes(order)}`}
       ${bill(order)}${afterSales(({ invoicePart, shopPart }) => html`${shopPart(order)}${invoicePart(order)}`)}${choice(({ storeChoice }) => storeChoice(order, known, 'card'))}
       ${isDone ? html`<div class="pair"><a class="button go" href="/resident/shop/?again=${id}#/basket">${words.again}</a>${order.payment && !['released', 'refused'].includes(order.payment.status) ? html`<a class="button" href="#/refund">${words.wrong}</a>` : nothing}</div>`

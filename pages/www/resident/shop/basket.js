@@ -39,11 +39,14 @@ export const basket = {
   isAgeConfirmed: false,
 };
 
-const shelf = () => `basket ${me.id}`;
+/** A round's page has a basket of its own, and hands out at `point`. @type {{roundId: string, point?: {lat: number, lng: number}}} */
+export const scope = { roundId: '' };
+
+const shelf = () => `basket ${me.id}${scope.roundId}`;
 
 function addGuestLines() {
   /** @type {typeof basket | null} */
-  const guest = takeFromGuest('basket ');
+  const guest = takeFromGuest(`basket ${scope.roundId}`);
   if (!guest?.lines.length) return;
   basket.lines = [...basket.lines.filter(line => !guest.lines.some(({ sku }) => sku === line.sku)), ...guest.lines];
   basket.fulfilment = guest.fulfilment;
@@ -95,7 +98,7 @@ export function emptied() {
 }
 
 /** The name under which is kept that an order is on its way. */
-export const underWay = () => `ordering ${me.id}`;
+export const underWay = () => `ordering ${me.id}${scope.roundId}`;
 
 /** @param {string} sku */
 export const countOf = sku => basket.lines.find(line => line.sku === sku)?.quantity ?? 0;

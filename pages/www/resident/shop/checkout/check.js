@@ -100,11 +100,11 @@ function placing(quote) {
 /** @param {Quote} quote @param {import('../../../types.js').Money} total */
 const readOut = (quote, total) => aloud(voice => voice.ofBasket(basket.lines.map(line => ({ ...line, name: nameOf(line) })), total, basket.window?.end ?? quote.promiseAt ?? quote.createdAt, basket.fulfilment === 'pickup' ? '' : basket.locker?.name ?? door()?.address));
 
-/** @returns {import('../../shared/frame.js').View} */
-export function checkView() {
+/** @param {{place: Part, time: Part}} [fixed] the rows of a round, whose pickup place and time are given @returns {import('../../shared/frame.js').View} */
+export function checkView(fixed) {
   if (!basket.lines.length) return { title: words.checkout, back: '#/', content: html`<div class="card">${emptyCart()}<a class="button go" href="#/">${words.keepShopping}</a></div>` };
   price();
-  preselectSlot();
+  if (!fixed) preselectSlot();
   const { quote } = offer;
   if (quote?.serviceable) isAgeRestricted = Boolean(quote.ageRestricted);
   // The courier must see the recipient of age-restricted goods.
@@ -116,7 +116,7 @@ export function checkView() {
   const sheet = Object.keys(SHEETS).find(sheetOf);
   return {
     title: words.checkout, back: '#/', layout: 'snug checkout',
-    content: html`${fulfilmentSwitch()}<ul class="card list">${placeRow(quote)}${timeRow(quote)}</ul>${paymentList()}`,
+    content: html`${fulfilmentSwitch()}<ul class="card list">${fixed && !isDelivered ? fixed.place : placeRow(quote)}${fixed?.time ?? timeRow(quote)}</ul>${paymentList()}`,
     aside: html`${goodsCard(quote)}
       <ul class="card list">
         ${extra('substitutes', words.ifSoldOut, substitutesName())}

@@ -7,7 +7,7 @@ import { keep, recall } from '../../offline.js';
 import { cellFor, isUnpaid } from '../../orders.js';
 import { online, payingPage } from '../../shared/wallet.js';
 import { me } from '../../shared/frame.js';
-import { basket, emptied, isPaidBefore, openBasket, pieces, underWay } from '../basket.js';
+import { basket, emptied, isPaidBefore, openBasket, pieces, scope, underWay } from '../basket.js';
 import { door, home } from '../doors.js';
 import { skippedMachines } from './machines.js';
 
@@ -34,20 +34,24 @@ let isOver = false;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
 
+/** Where it is delivered, or near which it is picked up. */
+const point = () => (basket.fulfilment === 'pickup' && scope.point) || home()?.point;
+
 const wish = () => ({
   fulfilment: basket.fulfilment,
   lines: basket.lines.map(line => ({ sku: line.sku, name: nameOf(line), quantity: line.quantity, weightGrams: line.grams, substitution: line.isExact ? 'refused' : 'allowed' })),
   ...(basket.window ? { window: basket.window } : {}),
+  ...(scope.roundId ? { roundId: scope.roundId } : {}),
   ...(me.isAgent ? { residentId: me.id } : {}),
 });
 
 /** @param {string[]} [exceptStoreIds] @returns {Promise<Quote>} */
-const quoteFor = exceptStoreIds => ask('POST', '/v1/quotes', { key: newKey(), body: { ...wish(), destination: home()?.point, exceptStoreIds } });
+const quoteFor = exceptStoreIds => ask('POST', '/v1/quotes', { key: newKey(), body: { ...wish(), destination: point(), exceptStoreIds } });
 
 async function look() {
   const mine = asked;
   try {
-    const skipped = skippedMachines(null);
+    const skipped = scope.roundId ? [] : skippedMachines(null);
     const elsewhere = skipped.length ? await quoteFor(skipped) : null;
     const quote = elsewhere?.serviceable ? elsewhere : await quoteFor();
     if (mine !== asked) return;
@@ -62,10 +66,10 @@ async function look() {
 
 /** Asks what is not known yet, or no longer. */
 export function price() {
-  const next = JSON.stringify([wish(), home()?.point, skippedMachines(offer.quote)]);
+  const next = JSON.stringify([wish(), point(), skippedMachines(offer.quote)]);
   const ends = Date.parse(offer.quote?.expiresAt ?? '');
   const isOld = ends - now() < FRESH;
-  if (!basket.lines.length || !home() || (next === asked && !isOld && !isOver)) return;
+  if (!basket.lines.length || !point() || (next === asked && !isOld && !isOver)) return;
   if (next === asked) offer.before ??= offer.quote;
   else offer.before = null;
   asked = next;
@@ -133,7 +137,7 @@ async function place() {
       payment: { method: basket.method, ...paying },
       // A store that is paid directly must be known before the payment.
       ...(paying?.checkout && quote.checkoutWays ? { onlyStoreId: quote.storeId } : {}),
-      ...(isBrought && where ? { destination: { point: where.point, address: where.address }, recipient: { name: where.name, phone: where.phone, note } } : { destination: { point: home()?.point } }),
+      ...(isBrought && where ? { destination: { point: where.point, address: where.address }, recipient: { name: where.name, phone: where.phone, note } } : { destination: { point: point() } }),
       ...(basket.invoice ? { invoice: basket.invoice } : {}),
       ...(quote.ageRestricted ? { ageConfirmed: basket.isAgeConfirmed } : {}),
       ...(isBrought && isPaidBefore() && basket.isLeft && !quote.ageRestricted ? { unreachable: 'leave_at_door' } : {}),

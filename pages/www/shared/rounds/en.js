@@ -1,0 +1,16 @@
+/// English. The keys are those of zh.js.
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  groupBuy: 'Group buy',
+  tomorrow: 'tomorrow',
+  until: time => `Closes ${time}`,
+  pickUpAt: place => `Pick up at ${place}`,
+  join: 'Join',
+  missing: count => `${count} more ${count === 1 ? 'order' : 'orders'} needed`,
+  enough: left => `Minimum reached, ${left} ${left === 1 ? 'place' : 'places'} left`,
+  count: (orders, fewest) => `${orders} of ${fewest}`,
+  refund: 'Full refund if too few join',
+  states: { full: 'No places left', closing: 'Closed', going_ahead: 'Going ahead', round_too_small: 'Cancelled: too few orders', round_called_off: 'Cancelled by the store' },
+  share: 'Share with neighbours',
+};

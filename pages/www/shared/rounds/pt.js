@@ -1,0 +1,18 @@
+/// European Portuguese. The keys are those of zh.js.
+
+export const isComplete = true;
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  groupBuy: 'Compra em grupo',
+  tomorrow: 'amanhã',
+  until: time => `Fecha ${time}`,
+  pickUpAt: place => `Levantar em ${place}`,
+  join: 'Aderir',
+  missing: count => (count === 1 ? 'Falta 1 encomenda' : `Faltam ${count} encomendas`),
+  enough: left => `Mínimo atingido, ${left} ${left === 1 ? 'lugar livre' : 'lugares livres'}`,
+  count: (orders, fewest) => `${orders} de ${fewest}`,
+  refund: 'Reembolso total se não avançar',
+  states: { full: 'Sem lugares', closing: 'Fechada', going_ahead: 'Confirmada', round_too_small: 'Cancelada: poucas encomendas', round_called_off: 'Cancelada pela loja' },
+  share: 'Partilhar com os vizinhos',
+};
