@@ -7,6 +7,7 @@ import io.yike.contracts.order.model.LockerChoiceJson;
 import io.yike.contracts.order.model.OrderJson;
 import io.yike.contracts.order.model.PaymentInstructionJson;
 import io.yike.contracts.order.model.PaymentMethodJson;
+import io.yike.contracts.order.model.PlaceOrderRequestJson;
 import io.yike.local.city.Wish.Payment;
 import io.yike.local.city.Wish.Way;
 import io.yike.local.city.api.Answer;
@@ -45,7 +46,17 @@ final class Customers {
 
     /// A form to be sent as it is, however often: its times do not move.
     Placing placing(Wish wish) {
-        var form = OrderForms.order(wish, town::storeId, town.clock().instant());
+        return placing(wish, OrderForms.order(wish, town::storeId, town.clock().instant()));
+    }
+
+    /// Like [#placing(Wish)], for a pickup in a round, at the round's own place.
+    Placing joining(Wish wish, UUID roundId) {
+        return placing(
+                wish,
+                OrderForms.order(wish, town::storeId, town.clock().instant()).roundId(roundId).destination(null));
+    }
+
+    private Placing placing(Wish wish, PlaceOrderRequestJson form) {
         if (payers.includes(wish)) {
             form.payment(new PaymentInstructionJson(PaymentMethodJson.PROVIDER).checkout(true));
         }

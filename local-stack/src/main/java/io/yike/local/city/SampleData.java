@@ -67,6 +67,7 @@ final class SampleData {
                         stack, providerKey, StoreForms.ZONE, town.district().seed())
                 .fill(originals, town.clock().instant());
         registry.once("sample ratings", () -> SampleRatings.add(town));
+        SampleRound.topUp(town);
         return added;
     }
 

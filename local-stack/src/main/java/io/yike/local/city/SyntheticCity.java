@@ -312,6 +312,11 @@ public final class SyntheticCity implements DemoCity {
         return known(workloads).rush(ordersPerSecond, time, elapsed -> elapsed.compareTo(time) <= 0);
     }
 
+    /// Holds short group-buying rounds for that long, and returns a summary.
+    public String rounds(Duration time) {
+        return known(workloads).rounds(time);
+    }
+
     /// Like [#rush], for as long as the condition holds.
     public Rushed rushWhile(double ordersPerSecond, BooleanSupplier condition) {
         return known(workloads).rush(ordersPerSecond, Duration.ofMinutes(1), _ -> condition.getAsBoolean());

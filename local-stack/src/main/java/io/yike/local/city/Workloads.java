@@ -51,6 +51,11 @@ record Workloads(
                 .run(ordersPerSecond, goesOn);
     }
 
+    String rounds(Duration time) {
+        var customers = customers(WalletPayers.troublesome(town));
+        return new RoundRush(town, customers, people, Names.ofRun("round", town.clock())).run(time);
+    }
+
     void stockUp() {
         workforce.awaitShifts();
         town.pace().quicken(Pace.DAY);

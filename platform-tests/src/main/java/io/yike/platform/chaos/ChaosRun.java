@@ -44,6 +44,9 @@ public final class ChaosRun {
     /// After the last fault; two processors need a minute for eight services that start at once.
     private static final Duration COMES_BACK_WITHIN = Duration.ofMinutes(3);
 
+    /// In a shorter run, the services are down for most of a round's time.
+    private static final Duration ROUNDS_FROM = Duration.ofMinutes(2);
+
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
     private final DataFolder data;
@@ -105,7 +108,7 @@ public final class ChaosRun {
         links.close();
     }
 
-    private ChaosReport trouble(StackAddresses addresses, DemoCity city, History history, HistoryRecorder scribe)
+    private ChaosReport trouble(StackAddresses addresses, SyntheticCity city, History history, HistoryRecorder scribe)
             throws IOException, SQLException {
         var check = RunCheck.begin(addresses, providerKey(), clock);
         var plan = FaultPlan.of(trial.seed(), trial.time(), targets(addresses));
@@ -148,11 +151,14 @@ public final class ChaosRun {
     }
 
     private DemoCity.Rushed rush(
-            StackAddresses addresses, DemoCity city, Saboteur saboteur, FaultPlan plan, double ordersPerSecond)
+            StackAddresses addresses, SyntheticCity city, Saboteur saboteur, FaultPlan plan, double ordersPerSecond)
             throws SQLException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var _ = HeldEvents.hold(addresses)) {
             var sabotage = threads.submit(() -> saboteur.carryOut(plan));
+            if (trial.time().compareTo(ROUNDS_FROM) >= 0) {
+                threads.execute(() -> lines.accept(city.rounds(trial.time())));
+            }
             var rushed = city.rush(ordersPerSecond, trial.time());
             saboteur.stop();
             sabotage.get();

@@ -38,6 +38,8 @@ class EveryPageIT {
                     "/store/#/",
                     "/store/#/stock",
                     "/store/#/sales",
+                    "/store/#/rounds",
+                    "/store/#/rounds/new",
                     "/store/#/settings",
                     "/store/#/hours",
                     "/store/#/store",

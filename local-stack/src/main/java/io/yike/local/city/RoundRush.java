@@ -1,0 +1,148 @@
+package io.yike.local.city;
+
+import io.yike.contracts.order.model.NewRoundJson;
+import io.yike.contracts.order.model.OrderJson;
+import io.yike.contracts.order.model.RoundJson;
+import io.yike.contracts.order.model.TimeWindowJson;
+import io.yike.local.city.api.Answer.Given;
+import io.yike.local.city.api.ApiException;
+import io.yike.local.city.Wish.Payment;
+import io.yike.local.city.Wish.Wanted;
+import io.yike.local.city.Wish.Way;
+import io.yike.local.city.district.Item;
+import io.yike.local.city.district.Item.Shelf;
+import io.yike.local.city.district.Shop;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Short rounds beside a rush: some have more buyers than places, some too few, and some are called off.
+/// They are at shops that accept by themselves, whose tills pack whatever is accepted.
+final class RoundRush {
+
+    private static final System.Logger LOG = System.getLogger(RoundRush.class.getName());
+
+    private static final Duration EVERY = Duration.ofSeconds(20);
+    private static final Duration OPEN_FOR = Duration.ofSeconds(30);
+    private static final Duration CALLED_OFF_AFTER = Duration.ofSeconds(25);
+    private static final Duration LEAVES_AFTER = Duration.ofSeconds(5);
+    private static final Duration PACKING = Duration.ofHours(2);
+    private static final int BUYERS = 6;
+
+    private enum Plan {
+        TOO_SMALL(10, 10),
+        OVERSUBSCRIBED(2, 4),
+        CALLED_OFF(2, 5);
+
+        private final int fewest;
+        private final int most;
+
+        Plan(int fewest, int most) {
+            this.fewest = fewest;
+            this.most = most;
+        }
+    }
+
+    private final Town town;
+    private final Customers customers;
+    private final Executor people;
+    private final String label;
+    private final AtomicInteger opened = new AtomicInteger();
+    private final AtomicInteger joined = new AtomicInteger();
+    private final AtomicInteger turnedAway = new AtomicInteger();
+
+    /// @param people who pay or leave after they have joined
+    RoundRush(Town town, Customers customers, Executor people, String label) {
+        this.town = town;
+        this.customers = customers;
+        this.people = people;
+        this.label = label;
+    }
+
+    /// Opens the rounds that close within that time, and returns a line for the console.
+    String run(Duration time) {
+        List<Shop> shops = town.district().shops().stream()
+                .filter(shop -> shop.autoAccept() && shop.neverCloses())
+                .toList();
+        long rounds = shops.isEmpty() ? 0 : time.minus(OPEN_FOR).dividedBy(EVERY);
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int next = 0; next < rounds && (next == 0 || town.patience().wait(EVERY)); next++) {
+                int number = next;
+                threads.execute(() -> tolerating(() -> hold(number, shops.get(number % shops.size()))));
+            }
+        }
+        return "%d rounds opened; %d orders joined them, and %d found one full"
+                .formatted(opened.get(), joined.get(), turnedAway.get());
+    }
+
+    private void hold(int number, Shop shop) {
+        Plan plan = Plan.values()[number % Plan.values().length];
+        Item item = shop.stock().stream()
+                .filter(stocked -> stocked.item().shelf() == Shelf.DRINKS)
+                .max(Comparator.comparingInt(Shop.Stocked::pieces))
+                .orElseThrow()
+                .item();
+        var closesAt = town.clock().instant().plus(OPEN_FOR).atOffset(ZoneOffset.UTC);
+        var form = new NewRoundJson(
+                town.storeId(shop),
+                item.label(),
+                List.of(item.sku()),
+                closesAt,
+                new TimeWindowJson(closesAt.plus(PACKING), closesAt.plus(PACKING).plusHours(1)),
+                plan.fewest,
+                plan.most);
+        var till = town.tillOf(shop);
+        UUID roundId = till.post("/v1/rounds", label + "-round-" + number, form, RoundJson.class).get().getRoundId();
+        opened.incrementAndGet();
+        try (var buyers = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int buyer = 1; buyer <= BUYERS; buyer++) {
+                var wish = wish(number * BUYERS + buyer, item);
+                buyers.execute(() -> tolerating(() -> join(wish, roundId)));
+            }
+        }
+        // Depending on the faults, this comes before or after the close.
+        if (plan == Plan.CALLED_OFF && town.patience().wait(CALLED_OFF_AFTER)) {
+            till.post("/v1/rounds/" + roundId + "/call-off", Map.of(), RoundJson.class).get();
+        }
+    }
+
+    /// Every other token payer uses a wallet instead, see [WalletPayers#troublesome].
+    private Wish wish(int number, Item item) {
+        var households = town.district().households();
+        return new Wish(
+                "%s-%05d".formatted(label, number),
+                new Way.Fetched(),
+                households.get(number % households.size()),
+                List.of(new Wanted(item, 1, true)),
+                number % 3 == 0 ? new Payment.Cash() : new Payment.Provider("tok_ok"),
+                false,
+                false,
+                number % 7 == 0 ? Optional.of(LEAVES_AFTER) : Optional.empty());
+    }
+
+    private void join(Wish wish, UUID roundId) {
+        var answer = customers.joining(wish, roundId).send();
+        if (answer instanceof Given<OrderJson>(var order, var _)) {
+            joined.incrementAndGet();
+            people.execute(() -> tolerating(() -> customers.afterwards(wish, order)));
+        } else if (answer.refusedWith("round_full")) {
+            turnedAway.incrementAndGet();
+        }
+    }
+
+    private static void tolerating(Runnable requests) {
+        try {
+            requests.run();
+        } catch (ApiException lost) {
+            LOG.log(Level.DEBUG, "a request of a round failed", lost);
+        }
+    }
+}
