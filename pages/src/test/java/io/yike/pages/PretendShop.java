@@ -21,6 +21,7 @@ final class PretendShop {
                 {'count': 2, 'averageStars': 4.5,
                  'items': [{'stars': 5, 'comment': '<b>很快</b>', 'ratedOn': '2026-11-23', 'reply': '谢谢'}]}""");
         answers("/v1/rounds", "{'items': []}");
+        answers("/v1/markets", "{'items': []}");
         answers("/v1/outlets", "{'items': [{'name': '老周修鞋', 'categories': ['repair'], 'distanceMetres': 230}]}");
         answers("/v1/markets", "{'items': []}");
     }

@@ -44,14 +44,16 @@ class RoundPageTest extends PageTest {
                  'total': %1$s, 'promiseAt': '%s', 'expiresAt': '%2$s'}""".formatted(yuan(2290), closes));
         api.answers("POST /v1/orders", "{'orderId': 'o1', 'state': 'placed'}");
         order("'state': 'placed'");
-        Page phone = browsers.open(platform.uri() + "/resident/", 390, "zh-CN", "guest home={\"point\":{\"lat\":31.23,\"lng\":121.47}}");
+        Page phone = browsers.open(
+                platform.uri() + "/resident/", 390, "zh-CN", "guest home={\"point\":{\"lat\":31.23,\"lng\":121.47}}");
         assertThat(phone.locator(".round")).containsText(TITLE);
         assertThat(phone.locator(".round")).containsText("¥22.90");
         assertThat(phone.locator(".round .progress")).containsText("还差 3 单成团17 / 20");
-        press(phone, "加入购物车：砂糖橘");
+        press(phone, "加入购物车：砂糖橘 2.5 kg");
         assertThat(Browsers.obstacles(phone)).isEmpty();
 
         phone.locator(".round").click();
+        assertThat(phone.locator("h1")).containsText("邻里团购");
         press(phone, "加入购物车：砂糖橘 2.5 kg");
         assertThat(Browsers.obstacles(phone)).isEmpty();
         assertThat(platform.asked).noneMatch(request -> request.contains("/session/start"));
@@ -69,7 +71,8 @@ class RoundPageTest extends PageTest {
         assertThat(order.at("/destination/point/lat").asDouble()).isEqualTo(31.24);
         assertThat(phone.locator("main")).containsText("已参团，等待截单");
         assertThat(phone.locator(".round")).containsText("南门自提");
-        assertThat(String.valueOf(phone.evaluate("localStorage.getItem('guest basket ')"))).contains("toast");
+        assertThat(String.valueOf(phone.evaluate("localStorage.getItem('guest basket ')")))
+                .contains("toast");
 
         round("'state': 'called_off', 'reason': 'round_too_small'");
         order("'state': 'cancelled', 'reason': 'round_too_small', 'fault': 'nobody'");
@@ -81,7 +84,9 @@ class RoundPageTest extends PageTest {
     @Test
     void theStorePrintsTheSheetMarksAllReadyAndRepeatsTheRound() {
         round("'state': 'going_ahead'");
-        platform.store.answer(platform.store.offer(A_MINUTE), "accept", Map.of()).put("roundId", "r1");
+        platform.store
+                .answer(platform.store.offer(A_MINUTE), "accept", Map.of())
+                .put("roundId", "r1");
         String line = "{'sku': 'toast', 'name': '砂糖橘 2.5 kg', 'quantity': 2}";
         api.answers("GET /v1/rounds/r1/sheet", """
                 {'totals': [%s], 'bags': [

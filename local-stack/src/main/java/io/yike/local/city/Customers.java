@@ -53,7 +53,9 @@ final class Customers {
     Placing joining(Wish wish, UUID roundId) {
         return placing(
                 wish,
-                OrderForms.order(wish, town::storeId, town.clock().instant()).roundId(roundId).destination(null));
+                OrderForms.order(wish, town::storeId, town.clock().instant())
+                        .roundId(roundId)
+                        .destination(null));
     }
 
     private Placing placing(Wish wish, PlaceOrderRequestJson form) {

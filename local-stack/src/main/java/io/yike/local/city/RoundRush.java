@@ -4,11 +4,11 @@ import io.yike.contracts.order.model.NewRoundJson;
 import io.yike.contracts.order.model.OrderJson;
 import io.yike.contracts.order.model.RoundJson;
 import io.yike.contracts.order.model.TimeWindowJson;
-import io.yike.local.city.api.Answer.Given;
-import io.yike.local.city.api.ApiException;
 import io.yike.local.city.Wish.Payment;
 import io.yike.local.city.Wish.Wanted;
 import io.yike.local.city.Wish.Way;
+import io.yike.local.city.api.Answer.Given;
+import io.yike.local.city.api.ApiException;
 import io.yike.local.city.district.Item;
 import io.yike.local.city.district.Item.Shelf;
 import io.yike.local.city.district.Shop;
@@ -96,11 +96,14 @@ final class RoundRush {
                 item.label(),
                 List.of(item.sku()),
                 closesAt,
-                new TimeWindowJson(closesAt.plus(PACKING), closesAt.plus(PACKING).plusHours(1)),
+                new TimeWindowJson(
+                        closesAt.plus(PACKING), closesAt.plus(PACKING).plusHours(1)),
                 plan.fewest,
                 plan.most);
         var till = town.tillOf(shop);
-        UUID roundId = till.post("/v1/rounds", label + "-round-" + number, form, RoundJson.class).get().getRoundId();
+        UUID roundId = till.post("/v1/rounds", label + "-round-" + number, form, RoundJson.class)
+                .get()
+                .getRoundId();
         opened.incrementAndGet();
         try (var buyers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int buyer = 1; buyer <= BUYERS; buyer++) {
@@ -110,7 +113,8 @@ final class RoundRush {
         }
         // Depending on the faults, this comes before or after the close.
         if (plan == Plan.CALLED_OFF && town.patience().wait(CALLED_OFF_AFTER)) {
-            till.post("/v1/rounds/" + roundId + "/call-off", Map.of(), RoundJson.class).get();
+            till.post("/v1/rounds/" + roundId + "/call-off", Map.of(), RoundJson.class)
+                    .get();
         }
     }
 

@@ -41,7 +41,8 @@ final class SampleRound {
         var shop = Players.shop(town.district());
         var storeId = town.storeId(shop);
         var till = town.tillOf(shop);
-        var rounds = till.get("/v1/rounds?storeId=" + storeId, RoundPageJson.class).get();
+        var rounds =
+                till.get("/v1/rounds?storeId=" + storeId, RoundPageJson.class).get();
         if (rounds.getItems().stream().anyMatch(round -> round.getState() == RoundStateJson.OPEN)) {
             return;
         }
@@ -49,16 +50,24 @@ final class SampleRound {
         till.put(
                         "/v1/stores/" + storeId + "/items/" + SKU,
                         Map.of(
-                                "name", MANDARINS.zh(),
-                                "secondName", MANDARINS.en(),
-                                "size", "2.5 kg",
-                                "picture", "goods/fruit/orange",
-                                "price", price,
-                                "onHand", STOCK,
-                                "kept", true),
+                                "name",
+                                MANDARINS.zh(),
+                                "secondName",
+                                MANDARINS.en(),
+                                "size",
+                                "2.5 kg",
+                                "picture",
+                                "goods/fruit/orange",
+                                "price",
+                                price,
+                                "onHand",
+                                STOCK,
+                                "kept",
+                                true),
                         JsonNode.class)
                 .get();
-        var tomorrow = LocalDate.ofInstant(town.clock().instant(), StoreForms.ZONE).plusDays(1);
+        var tomorrow =
+                LocalDate.ofInstant(town.clock().instant(), StoreForms.ZONE).plusDays(1);
         var form = new NewRoundJson(
                         storeId,
                         MANDARINS.both(),
@@ -70,7 +79,9 @@ final class SampleRound {
                 .place(new Name("南门", "South gate").both());
         var roundId = open(town, form).getRoundId();
         for (int number = 1; number <= ORDERS; number++) {
-            var line = new BasketLineJson(SKU, number % 4 == 0 ? 2 : 1).unitPrice(price).name(MANDARINS.both());
+            var line = new BasketLineJson(SKU, number % 4 == 0 ? 2 : 1)
+                    .unitPrice(price)
+                    .name(MANDARINS.both());
             var payment = number % 5 == 0
                     ? new PaymentInstructionJson(PaymentMethodJson.CASH)
                     : new PaymentInstructionJson(PaymentMethodJson.PROVIDER).token("tok_ok");

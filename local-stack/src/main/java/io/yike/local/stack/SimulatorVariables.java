@@ -24,7 +24,12 @@ record SimulatorVariables(PaymentProviderPart simulators, Secrets secrets, URI g
             "booking-overdue",
             "medicine-recalled");
     private static final List<String> WECHAT_ONLY_MOMENTS = List.of(
-            "store-offer-made", "round-closed", "booking-requested", "order-locker-choice-wanted", "order-refunded", "order-cancelled");
+            "store-offer-made",
+            "round-closed",
+            "booking-requested",
+            "order-locker-choice-wanted",
+            "order-refunded",
+            "order-cancelled");
 
     /// @param toProvider the address at which this instance reaches the simulators
     Map<String, String> of(Service service, UnaryOperator<URI> toProvider) {

@@ -18,7 +18,13 @@ final class RoundRules {
 
     static List<Rule> all() {
         return List.of(
-                new Rule(2, Harm.OVERSOLD, "No round is oversold", ORDER, "select count(*) from round", """
+                new Rule(
+                        2,
+                        Harm.OVERSOLD,
+                        "No round is oversold",
+                        ORDER,
+                        "select count(*) from round",
+                        """
                         select 'round ' || round.id || ' has ' || count(*) || ' orders for ' || most_orders || ' places'
                         """ + JOINED + """
                          where orders.state not in ('cancelled', 'unfulfilled') or orders.ended_at > round.closes_at

@@ -107,7 +107,8 @@ class RoundJourneyIT {
     /// From the shared link, without an account or an address.
     private static Page joinAsVisitor(Neighbourhood neighbourhood, String roundId) throws IOException {
         URI gateway = neighbourhood.data().findRunning("gateway|services").orElseThrow();
-        String number = "136" + Long.toString(System.nanoTime() % 100_000_000 + 100_000_000).substring(1);
+        String number = "136"
+                + Long.toString(System.nanoTime() % 100_000_000 + 100_000_000).substring(1);
         Page phone = neighbourhood.open(gateway.resolve("/resident/round/?id=" + roundId), 390, "en-GB");
         assertThat(phone.locator(".progress")).containsText("1 of 2");
         button(phone, "Add to cart").click();

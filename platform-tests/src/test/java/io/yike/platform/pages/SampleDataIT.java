@@ -37,7 +37,8 @@ class SampleDataIT {
                     .isNotEmpty();
             assertThat(items(operator, "/v1/ratings?storeId=" + ownId(visit(demo, "clerk"))))
                     .isNotEmpty();
-            assertThat(items(operator, "/v1/rounds").at("/0/placesLeft").asInt()).isEqualTo(43);
+            assertThat(items(operator, "/v1/rounds").at("/0/placesLeft").asInt())
+                    .isEqualTo(43);
             var crew = visit(demo, "crew");
             var route = "/v1/crews/" + ownId(crew) + "/route";
             crew.waitForCondition(() -> !Api.get(crew, route).path("stops").isEmpty());
