@@ -250,7 +250,11 @@ public abstract class ContractTest {
             if (parameter.path("in").asString().equals("path") && isId) {
                 String path =
                         operation.path().replace("{" + name + "}", "no-id").replaceAll("\\{[^}]+}", SOME_ID);
-                return caller.send(operation.method(), path + requiredQuery(operation, ""), null, "application/json");
+                return caller.send(
+                        operation.method(),
+                        path + requiredQuery(operation, ""),
+                        exampleOf(operation),
+                        contentType(operation));
             }
         }
         for (JsonNode parameter : operation.parameters()) {
