@@ -12,6 +12,8 @@ identity-service:
     any: {operator: helps a resident who lost their phone}
   findResidentByContact:
     any: {operator: helps a resident who lost their phone}
+  matchResidentsByPhone:
+    any: {service: links the members of a programme to their accounts}
   createResident:
     own: {platform: registers its own residents}
   getResidentRecord:

@@ -136,6 +136,44 @@ order-service:
   recordTransfer:
     own: {fleet: the party is one of its couriers}
     any: {operator: makes the payouts and receives cash}
+  createProgramme:
+    any: {operator: admits programmes}
+  editProgramme:
+    any: {operator: admits programmes}
+  listProgrammes:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  getProgramme:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  addProgrammeMember:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  listProgrammeMembers:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  saveProgrammeMember:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  removeProgrammeMember:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  replaceMemberCard:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  importProgrammeMembers:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  listProgrammeUses:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  exportProgrammeUses:
+    own: {platform: pays for the programme}
+    any: {operator: runs the programme for the office}
+  listAllowances:
+    own: {resident: is the member, agent: has a mandate from the member}
+  findAllowanceByCard:
+    own: {store: sells under the programme and has the card's number}
   getDailyOverview:
     any: {operator: oversees all orders}
   eraseResident:

@@ -279,6 +279,32 @@ paths:
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/resident-matches:
+    post:
+      tags: [ResidentContacts]
+      operationId: matchResidentsByPhone
+      summary: Find the residents who have verified these phone numbers
+      description: Internal, role `service`. order-service links the members of a programme to their accounts. Changes nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ResidentPhones'}
+            example: {phones: ['+8613800000001']}
+      responses:
+        '200':
+          description: The numbers that belong to a resident.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ResidentMatches'}
+              example: {residentIds: {'+8613800000001': 0199b3a0-0000-7000-8000-000000000007}}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/mandates:
     post:
       tags: [Mandates]
@@ -1774,6 +1800,17 @@ components:
         residentId: {type: string, format: uuid, description: The id of the resident.}
         userId: {type: string, format: uuid, description: The user who logs in with the contact. Absent if the resident has no login.}
         displayName: {type: string, description: The name shown for that user. Absent if there is none.}
+    ResidentPhones:
+      type: object
+      additionalProperties: false
+      required: [phones]
+      properties:
+        phones: {type: array, minItems: 1, maxItems: 1000, items: {type: string, maxLength: 20, pattern: '^\+[0-9]+$'}, description: Phone numbers in E.164.}
+    ResidentMatches:
+      type: object
+      required: [residentIds]
+      properties:
+        residentIds: {type: object, additionalProperties: {type: string, format: uuid}, description: Resident ids by phone number.}
     NewResident:
       type: object
       additionalProperties: false

@@ -43,6 +43,14 @@ tags:
     description: Balances, statements for any range of days, payouts and cash handed in.
   - name: AccountExports
     description: Statements as files.
+  - name: Programmes
+    description: Meal subsidies and emergency rations that an office pays for or limits, and their uses.
+  - name: ProgrammeMembers
+    description: The members of a programme and their cards.
+  - name: ProgrammeExports
+    description: A programme's uses as a file.
+  - name: Allowances
+    description: What a member of a programme has left.
   - name: Overviews
     description: The operator's daily figures.
   - name: Recipients
@@ -898,6 +906,7 @@ paths:
             `round_closes_in_the_past`. `round_closes_too_late`: it closes less than two hours before its window. `item_not_carried`: the store does not sell
             the item online. `round_not_serviceable`: the store could not take an order for this window and point, for example outside its opening hours;
             `detail` gives the reason. `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`, `idempotency_key_reused`.
+            Programmes: `programme_unknown`, `programme_not_running`, `store_not_in_programme`, `item_not_in_programme`, `head_start_not_possible`.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -910,7 +919,7 @@ paths:
       tags: [Rounds]
       operationId: listRounds
       summary: List rounds, newest first
-      description: Needs no token. Without `storeId`, it lists only rounds that are open.
+      description: Needs no token. Without `storeId` and `programmeId`, it lists only rounds that are open.
       security: []
       parameters:
         - name: lat
@@ -930,6 +939,10 @@ paths:
         - name: storeId
           in: query
           description: 'Only the rounds of this store, in every state. Default: all stores.'
+          schema: {type: string, format: uuid}
+        - name: programmeId
+          in: query
+          description: 'Only the rounds of this programme, in every state. Default: all rounds.'
           schema: {type: string, format: uuid}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
@@ -2000,6 +2013,389 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/programmes:
+    post:
+      tags: [Programmes]
+      operationId: createProgramme
+      summary: Create a programme
+      description: Operators only. The office that pays the subsidies is a platform.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ProgrammeTerms'}
+            example: {name: Lunch for older people, platformId: 01937f3c-0000-7000-8000-0000000000a1, storeIds: [01937f3c-0000-7000-8000-000000000001], from: '2026-11-01', period: day, goods: [{sku: lunch, name: Set lunch, mostPieces: 2, priceAtMost: {amount: 1200, currency: CNY}}]}
+      responses:
+        '201':
+          description: Created.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Programme'}
+              examples:
+                example: {$ref: '#/components/examples/Programme'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/IdempotencyConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/ProgrammeRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [Programmes]
+      operationId: listProgrammes
+      summary: List programmes, newest first
+      description: An operator sees all programmes, and a platform those that it pays for.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page of results.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProgrammePage'}
+              example: {items: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/programmes/{programmeId}:
+    parameters:
+      - {$ref: '#/components/parameters/ProgrammeId'}
+    get:
+      tags: [Programmes]
+      operationId: getProgramme
+      summary: Get a programme
+      description: Allowed for operators and the paying office.
+      responses:
+        '200':
+          description: The programme.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Programme'}
+              examples:
+                example: {$ref: '#/components/examples/Programme'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [Programmes]
+      operationId: editProgramme
+      summary: Change a programme
+      description: Operators only. `platformId` and `period` cannot change. To end a programme, set `until`. Existing orders keep their subsidy.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ProgrammeTerms'}
+            example: {name: Lunch for older people, platformId: 01937f3c-0000-7000-8000-0000000000a1, storeIds: [01937f3c-0000-7000-8000-000000000001], from: '2026-11-01', period: day, goods: [{sku: lunch, name: Set lunch, mostPieces: 2, priceAtMost: {amount: 1200, currency: CNY}}]}
+      responses:
+        '200':
+          description: Saved.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Programme'}
+              examples:
+                example: {$ref: '#/components/examples/Programme'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/ProgrammeStale'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/ProgrammeRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/programmes/{programmeId}/members:
+    parameters:
+      - {$ref: '#/components/parameters/ProgrammeId'}
+    post:
+      tags: [ProgrammeMembers]
+      operationId: addProgrammeMember
+      summary: Add a member without a known resident id
+      description: >-
+        Allowed for operators and the paying office. The member gets a card. If a resident has verified `phone`, that resident is the member. Otherwise the
+        member gets a new resident id, and buys with the card only.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MemberDetails'}
+            example: {name: Wang Xiulan, reference: A-0017, household: 3-201, subsidy: {amount: 700, currency: CNY}, first: false}
+      responses:
+        '201':
+          description: Added.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProgrammeMember'}
+              examples:
+                example: {$ref: '#/components/examples/ProgrammeMember'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/IdempotencyConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/MemberRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [ProgrammeMembers]
+      operationId: listProgrammeMembers
+      summary: List a programme's members, newest first
+      description: Allowed for operators and the paying office. Includes removed members.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page of results.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProgrammeMemberPage'}
+              example: {items: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/programmes/{programmeId}/members/{residentId}:
+    parameters:
+      - {$ref: '#/components/parameters/ProgrammeId'}
+      - {$ref: '#/components/parameters/MemberResidentId'}
+    put:
+      tags: [ProgrammeMembers]
+      operationId: saveProgrammeMember
+      summary: Add a resident as a member, or change a member
+      description: >-
+        Allowed for operators and the paying office. A removed member becomes a member again, with a new card. If the member has no account and a resident has
+        verified `phone`, the membership moves to that resident, and the response has the new `residentId`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MemberDetails'}
+            example: {name: Wang Xiulan, reference: A-0017, household: 3-201, subsidy: {amount: 700, currency: CNY}, first: false}
+      responses:
+        '200':
+          description: Saved.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProgrammeMember'}
+              examples:
+                example: {$ref: '#/components/examples/ProgrammeMember'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/MemberRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    delete:
+      tags: [ProgrammeMembers]
+      operationId: removeProgrammeMember
+      summary: Remove a member
+      description: >-
+        Allowed for operators and the paying office. The card stops working and the phone number is deleted. The name stays for the audit of earlier uses, until
+        the resident is erased.
+      responses:
+        '204':
+          description: Removed.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/programmes/{programmeId}/members/{residentId}/card:
+    parameters:
+      - {$ref: '#/components/parameters/ProgrammeId'}
+      - {$ref: '#/components/parameters/MemberResidentId'}
+    post:
+      tags: [ProgrammeMembers]
+      operationId: replaceMemberCard
+      summary: Replace a member's card
+      description: Allowed for operators and the paying office. The old card stops working at once.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The member with the new card.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProgrammeMember'}
+              examples:
+                example: {$ref: '#/components/examples/ProgrammeMember'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/IdempotencyConflict'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/programmes/{programmeId}/member-imports:
+    parameters:
+      - {$ref: '#/components/parameters/ProgrammeId'}
+    post:
+      tags: [ProgrammeMembers]
+      operationId: importProgrammeMembers
+      summary: Import members from a CSV file or a workbook
+      description: >-
+        Allowed for operators and the paying office. The columns are `name` (required), `reference`, `phone`, `household`, `subsidy` in major units, `first`
+        and `residentId`, under these or their usual names. A row updates the member with its `residentId`, else the one with its name and its
+        `reference`, `phone` or `household`. Other rows add members. An empty cell changes nothing, so importing a file again has no effect. The limits are 20,000 rows and 8 MB.
+      parameters:
+        - {name: trial, in: query, description: 'Dry run: validates the file and changes nothing. Default: false.', schema: {type: boolean, default: false}}
+        - {name: removeAbsent, in: query, description: 'Whether to remove the members that the file does not list. Default: false.', schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/FileColumns'}
+        - {$ref: '#/components/parameters/FileDecimalMark'}
+        - {$ref: '#/components/parameters/FileEncoding'}
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema: {type: string, format: binary}
+            example: |
+              reference,name,household,subsidy
+              A-0017,Wang Xiulan,3-201,7.00
+          application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: What the file changed, or would change.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MemberImport'}
+              example: {added: 1, changed: 0, unchanged: 0, absent: 0, rejected: 0, subsidy: {amount: 700, currency: CNY}, reading: {encoding: UTF-8, encodings: [UTF-8], decimalMark: point, headingLine: 1, fields: [name], columns: [], sampleRows: [], skippedCount: 0, skippedRows: []}}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/MemberImportRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/programmes/{programmeId}/uses:
+    parameters:
+      - {$ref: '#/components/parameters/ProgrammeId'}
+    get:
+      tags: [Programmes]
+      operationId: listProgrammeUses
+      summary: List a month's orders under a programme, latest hand-over first
+      description: Allowed for operators and the paying office.
+      parameters:
+        - {$ref: '#/components/parameters/UseMonth'}
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page of results, with the totals of the month.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProgrammeUsePage'}
+              example: {items: [], completed: 0, subsidyPaid: {amount: 0, currency: CNY}}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/programmes/{programmeId}/uses-export:
+    parameters:
+      - {$ref: '#/components/parameters/ProgrammeId'}
+    get:
+      tags: [ProgrammeExports]
+      operationId: exportProgrammeUses
+      summary: Export a month's uses as CSV
+      description: >-
+        For auditors. Has the rows of `listProgrammeUses`. Amounts are in major units with a decimal point, and times are in the city's time zone. The encoding
+        is UTF-8 with a byte order mark.
+      parameters:
+        - {$ref: '#/components/parameters/UseMonth'}
+      responses:
+        '200':
+          description: The CSV file.
+          content:
+            text/csv:
+              schema: {type: string}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/allowances:
+    get:
+      tags: [Allowances]
+      operationId: listAllowances
+      summary: List what a resident has left in their programmes
+      description: Roles `resident` and `agent`. Lists the programmes that run today or start within seven days.
+      parameters:
+        - {name: residentId, in: query, description: 'The resident for whom an agent acts. Default: the caller.', schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: One entry for each programme.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AllowanceList'}
+              example: {items: [{name: Lunch for older people, card: '4820193755610284', programmeId: 01937f3c-0000-7000-8000-0000000000b1, storeIds: [01937f3c-0000-7000-8000-000000000001], memberName: Wang Xiulan, period: day, periodStart: '2026-11-23', renewsOn: '2026-11-24', subsidy: {amount: 700, currency: CNY}, subsidyLeft: {amount: 700, currency: CNY}, goods: [{sku: lunch, name: Set lunch, mostPieces: 2, piecesLeft: 2}]}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/card-lookups:
+    post:
+      tags: [Allowances]
+      operationId: findAllowanceByCard
+      summary: Find what a card's holder has left
+      description: For a store's counter. Changes nothing. The number is in the body so that it stays out of access logs.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CardLookup'}
+            example: {storeId: 01937f3c-0000-7000-8000-000000000001, card: '4820193755610284'}
+      responses:
+        '200':
+          description: The allowance, without the programme's name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Allowance'}
+              example: {programmeId: 01937f3c-0000-7000-8000-0000000000b1, storeIds: [01937f3c-0000-7000-8000-000000000001], memberName: Wang Xiulan, period: day, periodStart: '2026-11-23', renewsOn: '2026-11-24', subsidy: {amount: 700, currency: CNY}, subsidyLeft: {amount: 700, currency: CNY}, goods: [{sku: lunch, name: Set lunch, mostPieces: 2, piecesLeft: 2}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/CardRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/daily-overviews/{day}:
     get:
       tags: [Overviews]
@@ -2537,6 +2933,26 @@ components:
       description: 'The payment provider: `wechatpay`, `alipay` or `stripe`.'
       schema: {type: string, maxLength: 9, pattern: '^(wechatpay|alipay|stripe)$'}
       example: wechatpay
+    ProgrammeId: {name: programmeId, in: path, required: true, description: The programme., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-0000000000b1}
+    MemberResidentId: {name: residentId, in: path, required: true, description: The member's resident id., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-0000000000b2}
+    UseMonth: {name: month, in: query, required: true, description: "The month of the requested hand-over, in the city's time zone.", schema: {type: string, pattern: '^20[0-9]{2}-(0[1-9]|1[0-2])$', maxLength: 7}, example: '2026-11'}
+    FileColumns:
+      name: columns
+      in: query
+      description: >-
+        Assigns the file's columns by position, separated by commas: one of `reading.fields`, `ignore`, or `auto` to go by the heading. Columns after the last entry are `auto`.
+        With this parameter, a file with unknown, missing or repeated headings is read instead of refused, so that a dry run with `auto` returns its columns.
+      schema: {type: string, maxLength: 4000, pattern: '^[A-Za-z,]+$'}
+    FileDecimalMark:
+      name: decimalMark
+      in: query
+      description: "How to read a number such as `1.250`: `point` or `comma` is the decimal mark. Default: what the file's other numbers show, else the custom of the city's country."
+      schema: {type: string, pattern: '^(point|comma)$'}
+    FileEncoding:
+      name: encoding
+      in: query
+      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content and the city's country."
+      schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}
     CashRefundId:
       name: refundId
       in: path
@@ -2624,6 +3040,8 @@ components:
               value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused, fields: [{field: Idempotency-Key, code: reused}]}
     BasketRefused:
       description: >-
+        Programmes: `programme_unknown`: the resident is no member, `card_unknown`, `programme_not_running`, `store_not_in_programme`, `item_not_in_programme`,
+        `price_above_ceiling`, `first_members_only`, `allowance_used`: `detail` gives what is left and when there is more.
         The basket violates a rule: `duplicate_sku`, `price_required`, `platform_only`, `discount_too_large`, `currency_mismatch`, `amount_too_large`,
         `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`, `window_not_possible`, `window_in_the_past`,
         `window_too_far_ahead`, `window_too_short`, `window_too_long`, `platform_unknown`, `store_unknown`, `resident_unknown`, `resident_required`; or
@@ -2652,6 +3070,8 @@ components:
         `quote_for_another_basket`, `quote_used`. Test orders: `sandbox_not_possible`: not enabled for this platform, or the outcome is impossible for this
         order. Rounds: `round_unknown`, `round_mismatch`: the kind, store or window is not the round's, `item_not_in_round`.
         Idempotency: `idempotency_key_reused`.
+        Programmes: `programme_unknown`: the resident is no member, `card_unknown`, `programme_not_running`, `store_not_in_programme`, `item_not_in_programme`,
+        `price_above_ceiling`, `first_members_only`, `allowance_used`: `detail` gives what is left and when there is more, `hand_over_not_possible`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2668,6 +3088,42 @@ components:
               value: {type: 'urn:yike:problem:sandbox_not_possible', title: This cannot be a test order, status: 422, code: sandbox_not_possible, fields: [{field: sandbox, code: sandbox_not_possible}]}
             leave_at_door_not_possible:
               value: {type: 'urn:yike:problem:leave_at_door_not_possible', title: The order cannot be left at the door, status: 422, code: leave_at_door_not_possible, fields: [{field: unreachable, code: leave_at_door_not_possible}]}
+    ProgrammeRefused:
+      description: >-
+        `duplicate_sku`: a good is listed twice. `range_not_possible`: `until` is before `from`. `programme_fixed`: `platformId` and `period` cannot change.
+        `currency_mismatch`, `idempotency_key_reused`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:programme_fixed', title: The office and the period of a programme cannot change, status: 422, code: programme_fixed}
+    ProgrammeStale:
+      description: >-
+        `stale`: the programme has changed since it was read. Read it again.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:stale', title: The programme has changed since it was read, status: 412, code: stale}
+    MemberRefused:
+      description: >-
+        `reference_taken`: another member has this number. `currency_mismatch`, `idempotency_key_reused`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:reference_taken', title: Another member has this number, status: 422, code: reference_taken}
+    MemberImportRefused:
+      description: >-
+        `nothing_imported`: no row is usable. `rows_rejected`: `removeAbsent` requires a file without rejected rows, because their members would be removed.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:nothing_imported', title: No row of the file was imported, status: 422, code: nothing_imported}
+    CardRefused:
+      description: >-
+        `card_unknown`: no member has this card, or it was replaced. `store_not_in_programme`, `programme_not_running`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example: {type: 'urn:yike:problem:card_unknown', title: No such card, status: 422, code: card_unknown}
     MerchantIdRefused:
       description: "`merchant_id_invalid`: the id does not have the provider's format. `merchant_id_differs`: the id to confirm is not the one that was entered."
       content:
@@ -2732,6 +3188,10 @@ components:
         place: East gate of Plane Tree Estate
         point: {lat: 31.2304, lng: 121.4737}
         openedAt: '2026-11-22T02:00:00Z'
+    Programme:
+      value: {programmeId: 01937f3c-0000-7000-8000-0000000000b1, name: Lunch for older people, platformId: 01937f3c-0000-7000-8000-0000000000a1, storeIds: [01937f3c-0000-7000-8000-000000000001], from: '2026-11-01', period: day, goods: [{sku: lunch, name: Set lunch, mostPieces: 2, priceAtMost: {amount: 1200, currency: CNY}}], createdAt: '2026-10-28T08:00:00Z'}
+    ProgrammeMember:
+      value: {residentId: 01937f3c-0000-7000-8000-0000000000b2, hasAccount: false, card: '4820193755610284', name: Wang Xiulan, reference: A-0017, household: 3-201, subsidy: {amount: 700, currency: CNY}, first: false, addedAt: '2026-10-28T08:00:00Z'}
     PlacedOrder:
       value:
         orderId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b03
@@ -2846,6 +3306,8 @@ components:
         discount: {$ref: '#/components/schemas/Price', description: 'Platforms only. A discount on the goods, distributed over the lines in proportion to their cost.'}
         destination: {$ref: '#/components/schemas/GeoPoint', description: Required except for a pickup ordered at a counter.}
         window: {$ref: '#/components/schemas/TimeWindow', description: 'The requested time window. Default: as soon as possible.'}
+        programmeId: {type: string, format: uuid, description: 'Residents, agents and counters only. Buys under this programme, at the prices of the store that `onlyStoreId` or `storeId` names; `unitPrice` is ignored. Default: the programme of `card` or of the round, otherwise none.'}
+        card: {$ref: '#/components/schemas/MemberCard', description: 'Counter orders only. Names the member of a programme. Default: none.'}
         test: {type: boolean, description: 'Whether the quote is for a test order. If it cannot be served, it does not count as unmet demand. Only for platforms that may place test orders. Default: false.'}
     BasketLine:
       type: object
@@ -2901,6 +3363,7 @@ components:
           description: If no store has everything, the items missing at the store that would get the first offer. Includes only lines that allow substitution. The total is reduced accordingly.
           items: {$ref: '#/components/schemas/MissingLine'}
         goodsTotal: {$ref: '#/components/schemas/Money', description: 'The total of the goods, after any discount.'}
+        subsidy: {$ref: '#/components/schemas/Money', description: 'Only under a programme. The subsidy as of now, already deducted from `goodsTotal`. A quote does not reserve it, so send `totalAtMost` with the order.'}
         deliveryFee: {$ref: '#/components/schemas/Money', description: Absent if not serviceable.}
         total: {$ref: '#/components/schemas/Money', description: Absent if not serviceable.}
         createdAt: {type: string, format: date-time, description: When the quote was made.}
@@ -2953,6 +3416,9 @@ components:
         takeBack: {$ref: '#/components/schemas/TakeBackWish', description: 'Old appliances to collect free of charge when new ones are bought. By default, each new appliance must cost at least 100.00. Only for deliveries to a registered resident.'}
         sandbox: {$ref: '#/components/schemas/TestRun', description: 'Makes this a test order. Only for platforms that the operator allows to test. Every order of a test-only platform is a test order, even without this field.'}
         ageConfirmed: {type: boolean, description: 'Whether the buyer has confirmed being of legal age. If the field is sent and the quote is `ageRestricted`, it must be true, and `locker` and `leave_at_door` are rejected. Default: not asked. Age-restricted goods are always handed over in person.'}
+        programmeId: {type: string, format: uuid, description: 'Residents, agents and counters only. Buys under this programme, at the prices of the store that `onlyStoreId` or `storeId` names; `unitPrice` is ignored. Default: the programme of `card` or of the round, otherwise none.'}
+        card: {$ref: '#/components/schemas/MemberCard', description: 'Counter orders only. Names the member of a programme. Default: none.'}
+        handedOver: {type: boolean, description: 'Only for a counter pickup under a programme. The member takes the goods at once, so the order completes as soon as the store has reserved them, without a pickup code. Default: false.'}
         invoice: {$ref: '#/components/schemas/InvoiceDetails', description: 'Requests an invoice from the store. Default: none.'}
     TestRun:
       type: object
@@ -3174,7 +3640,7 @@ components:
         state: {$ref: '#/components/schemas/OrderState'}
         reason: {$ref: '#/components/schemas/Reason', description: Why the order ended without being completed.}
         fault: {$ref: '#/components/schemas/Fault', description: The party responsible if the order ended without being completed.}
-        platformId: {type: string, format: uuid, description: The platform that placed the order. Absent if no platform placed it.}
+        platformId: {type: string, format: uuid, description: 'The platform that placed the order, or the office of its programme. Absent if there is neither.'}
         residentId: {type: string, format: uuid, description: The resident that the order is for. Absent if the buyer is not registered.}
         storeId: {type: string, format: uuid, description: The store that has the current offer or accepted the order.}
         storeName: {type: string, description: The name of the store.}
@@ -3188,7 +3654,8 @@ components:
           description: 'The items as ordered and, after acceptance, as supplied.'
           items: {$ref: '#/components/schemas/OrderLine'}
         goodsTotal: {$ref: '#/components/schemas/Money', description: The total of the goods. Reduced if a store accepts in part or charges less.}
-        discount: {$ref: '#/components/schemas/Money', description: 'The discount on the goods, already deducted from `goodsTotal`.'}
+        discount: {$ref: '#/components/schemas/Money', description: 'The discount on the goods, already deducted from `goodsTotal`. Under a programme, it is the subsidy on the goods that the store supplies.'}
+        programmeId: {type: string, format: uuid, description: 'The programme that the order is under. Absent if there is none, and for stores.'}
         deliveryFee: {$ref: '#/components/schemas/Money', description: The delivery fee that the buyer pays.}
         total: {$ref: '#/components/schemas/Money', description: The sum of `goodsTotal` and `deliveryFee`.}
         payment: {$ref: '#/components/schemas/Payment', description: Absent if there is nothing to pay.}
@@ -3504,6 +3971,8 @@ components:
         mostOrders: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of orders.}
         place: {type: string, minLength: 1, maxLength: 120, pattern: '^[\s\S]*\S[\s\S]*$', description: "Where pickup orders are handed out, such as an estate's gate. Default: at the store."}
         point: {$ref: '#/components/schemas/GeoPoint', description: "The location of `place`, within the store's delivery area. Default: the store's location."}
+        programmeId: {type: string, format: uuid, description: 'Only members of this programme can join, and their orders are under it. It must list the store and all `skus`. Default: anyone can join.'}
+        opensToAllAt: {type: string, format: date-time, description: 'Until this time, only members with `first` can join. It needs `programmeId`, and is at most `closesAt`. Default: no head start.'}
     RoundState:
       type: string
       description: '`open`: it takes orders until `closesAt`. `going_ahead`: it closed with enough orders. `called_off`: its orders are cancelled.'
@@ -3527,6 +3996,8 @@ components:
         placesLeft: {type: integer, format: int32, description: 'How many more orders can join. An order whose payment is pending holds a place. 0 unless the round is `open`.'}
         place: {type: string, description: Where pickup orders are handed out. Absent if that is the store.}
         point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of `place`, or of the store.'}
+        programmeId: {type: string, format: uuid, description: The programme whose members alone can join. Absent if anyone can.}
+        opensToAllAt: {type: string, format: date-time, description: 'Until this time, only members with `first` can join. Absent if there is no head start.'}
         openedAt: {type: string, format: date-time, description: When the round was opened.}
     RoundPage:
       type: object
@@ -3926,6 +4397,194 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/AccountTransfer'}, description: "The results on this page."}
         nextCursor: {type: string, description: "The cursor of the next page. Absent on the last page."}
+    ProgrammePeriod:
+      type: string
+      description: "How often subsidies and limits renew, at midnight in the city's time zone. A week starts on Monday."
+      enum: [day, week]
+    ProgrammeGood:
+      type: object
+      additionalProperties: false
+      required: [sku]
+      properties:
+        sku: {$ref: '#/components/schemas/Sku'}
+        name: {type: string, minLength: 1, maxLength: 200, description: 'The display name. Default: none.'}
+        mostPieces: {type: integer, format: int32, minimum: 1, maximum: 9999, description: 'The most pieces that a household can buy in a period. Default: no limit.'}
+        priceAtMost: {$ref: '#/components/schemas/Price', description: 'The highest price of one piece. Default: no ceiling.'}
+    ProgrammeTerms:
+      type: object
+      additionalProperties: false
+      required: [name, platformId, storeIds, from, period, goods]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100, pattern: '^.*\S.*$', description: 'The name that members see. Stores do not get it.'}
+        platformId: {type: string, format: uuid, description: The office that pays the subsidies.}
+        storeIds: {type: array, minItems: 1, maxItems: 200, items: {type: string, format: uuid}, description: The stores that sell under the programme.}
+        from: {type: string, format: date, description: "The first day, in the city's time zone."}
+        until: {type: string, format: date, description: 'The last day. Default: no end.'}
+        period: {$ref: '#/components/schemas/ProgrammePeriod'}
+        goods: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/ProgrammeGood'}, description: The only items that an order under the programme can have.}
+    Programme:
+      type: object
+      required: [programmeId, name, platformId, storeIds, from, period, goods, createdAt]
+      properties:
+        programmeId: {type: string, format: uuid, description: The id of the programme.}
+        name: {type: string, minLength: 1, maxLength: 100, pattern: '^.*\S.*$', description: 'The name that members see. Stores do not get it.'}
+        platformId: {type: string, format: uuid, description: The office that pays the subsidies.}
+        storeIds: {type: array, minItems: 1, maxItems: 200, items: {type: string, format: uuid}, description: The stores that sell under the programme.}
+        from: {type: string, format: date, description: "The first day, in the city's time zone."}
+        until: {type: string, format: date, description: 'The last day. Default: no end.'}
+        period: {$ref: '#/components/schemas/ProgrammePeriod'}
+        goods: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/ProgrammeGood'}, description: The only items that an order under the programme can have.}
+        createdAt: {type: string, format: date-time, description: When the programme was created.}
+    ProgrammePage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Programme'}, description: The results on this page.}
+        nextCursor: {type: string, description: The cursor of the next page. Absent on the last page.}
+    MemberCard:
+      type: string
+      pattern: '^[0-9]{16}$'
+      maxLength: 16
+      description: The random number on a member's printed card.
+    MemberDetails:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100, pattern: '^.*\S.*$', description: The name that is printed on the card.}
+        reference: {type: string, minLength: 1, maxLength: 64, pattern: '^.*\S.*$', description: "The member's number in the office's list, unique in the programme. Default: none."}
+        phone: {$ref: '#/components/schemas/Phone', description: "Links the member to the account that has verified this number. Default: none."}
+        household: {type: string, minLength: 1, maxLength: 100, pattern: '^.*\S.*$', description: 'Members with the same text share the limits on pieces. Case, spaces and character width do not matter. Default: a household of one.'}
+        subsidy: {$ref: '#/components/schemas/Price', description: 'The subsidy for each period. What is not used lapses. Default: none.'}
+        first: {type: boolean, description: 'Whether the member can join a round before its `opensToAllAt`. Default: false.'}
+    ProgrammeMember:
+      type: object
+      required: [residentId, hasAccount, name, subsidy, first, addedAt]
+      properties:
+        residentId: {type: string, format: uuid, description: The member's resident id.}
+        hasAccount: {type: boolean, description: 'False if the id was created for this membership, so that only the card names the member.'}
+        card: {$ref: '#/components/schemas/MemberCard', description: The current card. Absent for a removed member.}
+        name: {type: string, minLength: 1, maxLength: 100, pattern: '^.*\S.*$', description: The name that is printed on the card.}
+        reference: {type: string, minLength: 1, maxLength: 64, pattern: '^.*\S.*$', description: "The member's number in the office's list, unique in the programme. Default: none."}
+        phone: {$ref: '#/components/schemas/Phone', description: "Links the member to the account that has verified this number. Default: none."}
+        household: {type: string, minLength: 1, maxLength: 100, pattern: '^.*\S.*$', description: 'Members with the same text share the limits on pieces. Case, spaces and character width do not matter. Default: a household of one.'}
+        subsidy: {$ref: '#/components/schemas/Money', description: The subsidy for each period.}
+        first: {type: boolean, description: Whether the member can join a round before its `opensToAllAt`.}
+        addedAt: {type: string, format: date-time, description: When the member was first added.}
+        removedAt: {type: string, format: date-time, description: When the member was removed. Absent for a current member.}
+    ProgrammeMemberPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ProgrammeMember'}, description: The results on this page.}
+        nextCursor: {type: string, description: The cursor of the next page. Absent on the last page.}
+    MemberImport:
+      type: object
+      required: [added, changed, unchanged, absent, rejected, subsidy, reading]
+      properties:
+        added: {type: integer, format: int32, description: 'Rows that add a member, or bring a removed one back.'}
+        changed: {type: integer, format: int32, description: Rows that change a member.}
+        unchanged: {type: integer, format: int32, description: Rows that change nothing.}
+        absent: {type: integer, format: int32, description: Current members that no usable row lists.}
+        rejected: {type: integer, format: int32, description: 'Rows with an error. `reading.skippedRows` gives the reason: `unreadable`, `name_missing`, `text_too_long`, `code_mangled`, `phone_invalid`, `subsidy_invalid`, `currency_other`, `first_invalid`, `resident_invalid`, `member_twice`, `member_unclear` or `reference_taken`.'}
+        subsidy: {$ref: '#/components/schemas/Money', description: The sum of the subsidies of the listed members for one period.}
+        reading: {$ref: '#/components/schemas/TableReading'}
+    TableReading:
+      type: object
+      description: How the file was read. Only in the response to the upload.
+      required: [encodings, decimalMark, headingLine, fields, columns, sampleRows, skippedCount, skippedRows]
+      properties:
+        encoding: {type: string, description: Absent for a workbook.}
+        encodings: {type: array, items: {type: string}, description: Values for the parameter `encoding`; empty for a workbook.}
+        decimalMark: {type: string, description: '`point` or `comma`.'}
+        headingLine: {type: integer, format: int64, description: 'From 1; 0 if the file has no heading.'}
+        fields: {type: array, items: {type: string}, description: The fields that a column can be assigned to.}
+        columns: {type: array, items: {$ref: '#/components/schemas/TableColumn'}, description: 'The lines, in file order.'}
+        sampleRows: {type: array, items: {$ref: '#/components/schemas/TableSampleRow'}, description: 'The first five usable rows, and up to three later ones with letters outside ASCII.'}
+        skippedCount: {type: integer, format: int64, description: 'Rows that were left out, without blank ones.'}
+        skippedRows: {type: array, items: {$ref: '#/components/schemas/TableSkippedRow'}, description: 'The first 1,000 skipped rows.'}
+    TableColumn:
+      type: object
+      required: [heading, example]
+      properties:
+        heading: {type: string, description: Empty if the column has none.}
+        field: {type: string, description: Absent if the column is ignored.}
+        example: {type: string, description: Its first value; empty if it has none.}
+    TableSampleRow:
+      type: object
+      required: [line, values]
+      properties:
+        line: {type: integer, format: int64, description: 'The line number in the file, counted from 1.'}
+        values: {type: object, additionalProperties: {type: string}, description: 'By field. Numbers have a decimal point and no grouping.'}
+    TableSkippedRow:
+      type: object
+      required: [line, reason, text]
+      properties:
+        line: {type: integer, format: int64, description: 'The line number in the file, counted from 1.'}
+        reason: {type: string, description: '`above_heading`, `repeated_heading`, `note` (also totals), `unreadable`, `name_missing`, `place_missing`, `place_outside_city`, `people_missing` or `people_invalid`.'}
+        text: {type: string, description: The beginning of the row.}
+    ProgrammeUse:
+      type: object
+      required: [orderId, state, dueAt, placedAt, namedBy, pieces, subsidy, memberPays]
+      properties:
+        orderId: {type: string, format: uuid, description: The order.}
+        state: {$ref: '#/components/schemas/OrderState'}
+        storeId: {type: string, format: uuid, description: The store of the order. Absent if no store has had it.}
+        dueAt: {type: string, format: date-time, description: 'The requested hand-over, which decides the period.'}
+        placedAt: {type: string, format: date-time, description: When the order was placed.}
+        endedAt: {type: string, format: date-time, description: When the order ended. The office's statement has it on that day. Absent until then.}
+        namedBy: {type: string, description: "What named the member: `card`, the member's `login`, or an `agent` with a mandate."}
+        residentId: {type: string, format: uuid, description: The member. Absent after an erasure.}
+        name: {type: string, description: The member's name. Absent after an erasure.}
+        reference: {type: string, description: "The member's number in the office's list, if any."}
+        household: {type: string, description: "The member's present household, if any."}
+        pieces: {type: object, additionalProperties: {type: integer, format: int32}, description: 'By SKU: the pieces that are held for an open order, or were handed over.'}
+        subsidy: {$ref: '#/components/schemas/Money', description: 'Held for an open order. For an ended one, what the office pays after refunds.'}
+        memberPays: {$ref: '#/components/schemas/Money', description: "The member's share with any fee, before refunds."}
+    ProgrammeUsePage:
+      type: object
+      required: [items, completed, subsidyPaid]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ProgrammeUse'}, description: The results on this page.}
+        nextCursor: {type: string, description: The cursor of the next page. Absent on the last page.}
+        completed: {type: integer, format: int64, description: The number of completed orders in the month.}
+        subsidyPaid: {$ref: '#/components/schemas/Money', description: The subsidies of those orders.}
+    Allowance:
+      type: object
+      required: [programmeId, storeIds, memberName, period, periodStart, subsidy, subsidyLeft, goods]
+      properties:
+        programmeId: {type: string, format: uuid, description: Pass it as `programmeId` in quotes and orders.}
+        name: {type: string, description: The programme's name. Absent for a store.}
+        card: {$ref: '#/components/schemas/MemberCard', description: The member's card. Present only for the member's own login.}
+        storeIds: {type: array, items: {type: string, format: uuid}, description: The stores that sell under the programme.}
+        memberName: {type: string, description: The name on the card.}
+        period: {$ref: '#/components/schemas/ProgrammePeriod'}
+        periodStart: {type: string, format: date, description: 'The first day of the current period, or of the first one if the programme has not started.'}
+        renewsOn: {type: string, format: date, description: The first day of the next period. Absent if the programme ends before it.}
+        subsidy: {$ref: '#/components/schemas/Money', description: The subsidy for each period.}
+        subsidyLeft: {$ref: '#/components/schemas/Money', description: What is left of it in this period.}
+        goods: {type: array, items: {$ref: '#/components/schemas/AllowanceGood'}, description: The programme's goods.}
+    AllowanceGood:
+      type: object
+      required: [sku]
+      properties:
+        sku: {$ref: '#/components/schemas/Sku'}
+        name: {type: string, description: 'The display name, if the programme has one.'}
+        mostPieces: {type: integer, format: int32, description: The household's limit for each period. Absent if there is none.}
+        piecesLeft: {type: integer, format: int32, description: What is left of the limit in this period. Absent if there is no limit.}
+        priceAtMost: {$ref: '#/components/schemas/Money', description: The highest price of one piece. Absent if there is no ceiling.}
+    AllowanceList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Allowance'}, description: 'The allowances, oldest membership first.'}
+    CardLookup:
+      type: object
+      additionalProperties: false
+      required: [storeId, card]
+      properties:
+        storeId: {type: string, format: uuid, description: The caller's store.}
+        card: {$ref: '#/components/schemas/MemberCard'}
     DailyOverview:
       type: object
       description: "The city's figures for one day."

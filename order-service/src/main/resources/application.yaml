@@ -75,6 +75,11 @@ yike:
     public-url: ${YIKE_PUBLIC_URL:${yike.security.issuer}}
   security:
     public-paths: /v1/services/*/payment-notices/*, /v1/ratings, /v1/delivery-fee
+  http:
+    body-limits:
+      "[/v1/programmes/*/member-imports]": 8MB
+      "[/v1/programmes]": 256KB
+      "[/v1/programmes/*]": 256KB
   admission:
     most-waiting: ${YIKE_MOST_WAITING_ORDERS:500}
   streams:

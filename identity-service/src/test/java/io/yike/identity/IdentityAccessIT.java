@@ -331,6 +331,13 @@ class IdentityAccessIT {
                 .as(
                         Role.OPERATOR,
                         () -> by(Tokens.operator()).delete(contactsOf(signedUp(somePhone())) + "?kind=phone"))
+                .on("matchResidentsByPhone")
+                .as(Role.SERVICE, () -> {
+                    String phone = somePhone();
+                    return by(Tokens.service())
+                            .post("/v1/resident-matches", Map.of("phones", List.of(phone, somePhone())))
+                            .shows(signedUp(phone).text("/residentId"));
+                })
                 .on("findResidentByContact")
                 .as(Role.OPERATOR, () -> {
                     String phone = somePhone();

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicNode;
@@ -28,7 +29,7 @@ import org.springframework.context.annotation.Import;
 
 /// Who may do what to quotes, orders and statements, each tried as everybody else.
 @Import(PlayedWallet.Offered.class)
-class OrderAccessIT extends RoundJourney {
+class OrderAccessIT extends ProgrammeJourney {
 
     private static final Map<String, Object> POINT = Map.of("lat", 31.2304, "lng", 121.4737);
 
@@ -65,6 +66,7 @@ class OrderAccessIT extends RoundJourney {
         claims(walk);
         ratings(walk);
         rounds(walk);
+        programmes(walk);
         invoices(walk);
         checkouts(walk);
         handOvers(walk);
@@ -433,6 +435,79 @@ class OrderAccessIT extends RoundJourney {
                 + asPlatform()
                         .put("/v1/orders/" + collected() + "/rating", Map.of("stars", 5))
                         .text("/ratingId");
+    }
+
+    private void programmes(AccessWalk walk) {
+        managers(walk, Role.PLATFORM, platform);
+        managers(walk, Role.OPERATOR, operator);
+        walk.on("createProgramme")
+                .as(Role.OPERATOR, () -> by(operator).post("/v1/programmes", meals()))
+                .on("editProgramme")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(operator)
+                                .put("/v1/programmes/" + programme(meals()), meals())
+                                .withHeader("If-Match", "\"1\""))
+                .on("listAllowances")
+                .as(Role.RESIDENT, () -> by(resident).get("/v1/allowances").shows(programmeOf(residentId)))
+                .as(
+                        Role.AGENT,
+                        () -> by(agent)
+                                .get("/v1/allowances?residentId=" + residentId)
+                                .shows(programmeOf(residentId))
+                                .naming("residentId", neighbourId, programmeOf(neighbourId)))
+                .on("findAllowanceByCard")
+                .as(
+                        Role.STORE,
+                        () -> by(store)
+                                .post(
+                                        "/v1/card-lookups",
+                                        Map.of("storeId", STORE, "card", enrol(programme(meals()), residentId, wang())))
+                                .naming("storeId", NEXT_STORE));
+        for (String operation : List.of("createProgramme", "editProgramme")) {
+            walk.on(operation)
+                    .free("platformId", "an operator chooses the office")
+                    .free("storeIds", "an operator chooses the stores");
+        }
+        walk.on("createQuote").free("programmeId", "ProgrammesIT tries it as someone who is no member");
+        walk.on("placeOrder").free("programmeId", "ProgrammesIT tries it as someone who is no member");
+        walk.on("openRound").free("programmeId", "the programme must list the store");
+        walk.on("listRounds").free("programmeId", "every round is public");
+    }
+
+    private void managers(AccessWalk walk, Role role, Caller caller) {
+        Supplier<String> path = () -> "/v1/programmes/" + programmeOf(residentId);
+        String member = "/members/" + residentId;
+        walk.on("listProgrammes")
+                .as(role, () -> by(caller).get("/v1/programmes").shows(programme(meals())))
+                .on("getProgramme")
+                .as(role, () -> by(caller).get(path.get()))
+                .on("addProgrammeMember")
+                .as(role, () -> by(caller).post(path.get() + "/members", Map.of("name", "Li")))
+                .on("listProgrammeMembers")
+                .as(role, () -> by(caller).get(path.get() + "/members"))
+                .on("saveProgrammeMember")
+                .as(role, () -> by(caller).put(path.get() + member, wang()))
+                .on("removeProgrammeMember")
+                .as(role, () -> by(caller).delete(path.get() + member))
+                .on("replaceMemberCard")
+                .as(role, () -> by(caller).post(path.get() + member + "/card"))
+                .on("importProgrammeMembers")
+                .as(
+                        role,
+                        () -> by(caller)
+                                .post(path.get() + "/member-imports", "name,subsidy\nLi,7\n")
+                                .ofType("text/csv"))
+                .on("listProgrammeUses")
+                .as(role, () -> by(caller).get(path.get() + "/uses?month=2026-11"))
+                .on("exportProgrammeUses")
+                .as(role, () -> by(caller).get(path.get() + "/uses-export?month=2026-11"));
+    }
+
+    private UUID programmeOf(UUID memberId) {
+        UUID programmeId = programme(meals());
+        enrol(programmeId, memberId, wang());
+        return programmeId;
     }
 
     private void invoices(AccessWalk walk) {

@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// What the API answers when a rule, another's claim or a neighbour stands in the way.
-class OrderApiIT extends Journey {
+class OrderApiIT extends ProgrammeJourney {
 
     private static final Map<String, Object> POINT = Map.of("lat", 31.2304, "lng", 121.4737);
 
@@ -127,6 +127,20 @@ class OrderApiIT extends Journey {
                         .post("/v1/rounds", round));
 
         assertThat(opened.status()).isEqualTo(409);
+    }
+
+    @Test
+    void refusesAKeyOfAProgrammeWhoseFirstRequestIsStillInProgress() {
+        Caller operator = Tokens.operator();
+        ApiClient again = api.as(operator).withHeader("Idempotency-Key", "programme-key");
+        String members = members(programme(meals()));
+        Map<String, Supplier<Answer>> requests = Map.of(
+                "createProgramme", () -> again.post("/v1/programmes", meals()),
+                "addProgrammeMember", () -> again.post(members, wang()),
+                "replaceMemberCard", () -> again.post(members + "/" + UUID.randomUUID() + "/card"));
+
+        requests.forEach(
+                (operation, request) -> expect(409, whileInProgress(operator, operation, "programme-key", request)));
     }
 
     @Test

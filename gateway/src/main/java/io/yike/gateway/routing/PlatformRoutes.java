@@ -123,6 +123,7 @@ class PlatformRoutes {
                                 .and()
                                 .method(GET, HEAD)));
         add(routes, stream("order-events", ORDERS, "/v1/orders/*/events"));
+        add(routes, upload("member-import", ORDERS, "/v1/programmes/*/member-imports", limits.bulk()));
         // It asks every other service before its answer begins.
         add(routes, waiting("resident-export", ORDERS, "/v1/residents/*/export"));
         add(
@@ -144,6 +145,9 @@ class PlatformRoutes {
                                         "/v1/transfers/**",
                                         "/v1/cash-refunds/**",
                                         "/v1/daily-overviews/**",
+                                        "/v1/programmes/**",
+                                        "/v1/allowances",
+                                        "/v1/card-lookups",
                                         "/v1/order-tariff/**",
                                         "/v1/payment-methods/**",
                                         "/v1/erasures/**",

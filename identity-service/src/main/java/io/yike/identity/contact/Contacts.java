@@ -1,5 +1,7 @@
 package io.yike.identity.contact;
 
+import java.util.Map;
+import java.util.stream.Collectors;
 import io.yike.kit.jdbc.Row;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -81,6 +83,17 @@ public class Contacts {
                 .param("address", contact.address())
                 .query(Row.to(Contacts::row))
                 .optional();
+    }
+
+    /// Returns the residents who have proved these addresses, by address.
+    public Map<String, UUID> residentsOf(List<String> addresses) {
+        return jdbc
+                .sql("SELECT * FROM contact WHERE address = ANY(:addresses) AND proved")
+                .param("addresses", addresses.toArray(String[]::new))
+                .query(Row.to(Contacts::row))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(known -> known.contact().address(), Known::residentId));
     }
 
     /// Proved ones first.

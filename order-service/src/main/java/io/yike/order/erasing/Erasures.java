@@ -88,6 +88,9 @@ public class Erasures {
         jdbc.sql("""
                 delete from invoice_request where order_id in (select id from orders where resident_id = :resident)
                 """).param("resident", residentId).update();
+        jdbc.sql("delete from programme_member where resident_id = :resident")
+                .param("resident", residentId)
+                .update();
         // An answer that is kept for a request that comes again: it is still given, but says no more who and where.
         jdbc.sql("""
                 update idempotency_key

@@ -75,6 +75,17 @@ public class ExportResident {
                             order by q.created_at)
                         from quote q
                                 where q.asked_by like 'resident:%' and q.asked_by = 'resident:' || :resident::text), '[]'),
+                    'programmes', coalesce((
+                        select json_agg(json_strip_nulls(json_build_object(
+                            'programme', p.name, 'officeId', p.platform_id, 'name', m.name, 'reference', m.reference,
+                            'phone', m.phone, 'household', m.household, 'subsidy', m.subsidy, 'period', p.period,
+                            'first', m.first, 'card', m.card, 'addedAt', m.added_at, 'removedAt', m.removed_at,
+                            'uses', (
+                                select json_agg(json_build_object('orderId', u.order_id, 'namedBy', u.named_by,
+                                    'subsidy', u.subsidy, 'pieces', u.pieces) order by u.due_at)
+                                from programme_order u where u.member_id = m.id))) order by m.added_at)
+                        from programme_member m join programme p on p.id = m.programme_id
+                        where m.resident_id = :resident), '[]'),
                     'erasures', coalesce((
                         select json_agg(json_build_object('erasureId', e.id, 'requestedAt', e.requested_at,
                             'state', e.state) order by e.requested_at)

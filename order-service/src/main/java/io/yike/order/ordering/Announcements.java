@@ -143,11 +143,12 @@ final class Announcements {
                         money(order.goodsTotal()),
                         money(order.deliveryFee()),
                         placed.at())
-                .platformId(order.buyer().platformId())
+                .platformId(order.platformId())
                 .residentId(order.buyer().residentId())
                 .storeId(order.takenAt())
                 .onlyStoreId(order.agreement().onlyStoreId())
                 .roundId(order.agreement().roundId())
+                .programmeId(order.agreement().programmeId())
                 .pricedBy(as(OrderPlaced.PricedBy.class, order.buyer().pricedBy()))
                 .destination(pointOrNull(order.destination()))
                 .window(windowOrNull(order.window()))
@@ -207,7 +208,7 @@ final class Announcements {
                         acceptance.promiseAt(),
                         as(OrderAccepted.Unreachable.class, order.ifUnreachable()),
                         acceptance.acceptedAt())
-                .platformId(order.buyer().platformId())
+                .platformId(order.platformId())
                 .residentId(order.buyer().residentId())
                 .destination(pointOrNull(order.destination()))
                 .deliveryTariff(terms == null ? null : money(terms.deliveryTariff()))

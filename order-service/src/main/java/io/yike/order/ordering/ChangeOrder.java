@@ -36,7 +36,9 @@ public class ChangeOrder {
             case Decision.Changed(Order order, var events) -> {
                 Order saved = orders.save(order, events);
                 followUp.follow(before.state(), saved, events);
-                yield new Decision.Changed(saved, events);
+                yield saved.confirmHandOver() instanceof Decision.Changed handedOver
+                        ? carryOut(saved, handedOver)
+                        : new Decision.Changed(saved, events);
             }
             case Decision.Ignored _, Decision.Early _, Decision.Forbidden _ -> decision;
         };

@@ -38,8 +38,10 @@ public class KeepBooks {
 
     private final SettleOrder settleOrder;
     private final Resales resales;
+    private final ReleaseAllowance releaseAllowance;
 
-    KeepBooks(SettleOrder settleOrder, Resales resales) {
+    KeepBooks(SettleOrder settleOrder, Resales resales, ReleaseAllowance releaseAllowance) {
+        this.releaseAllowance = releaseAllowance;
         this.settleOrder = settleOrder;
         this.resales = resales;
     }
@@ -70,6 +72,7 @@ public class KeepBooks {
             settleOrder.prepaidTooMuch(
                     order.id(), rest, buyer(order), order.state().findEndedAt().orElseThrow());
         }
+        releaseAllowance.follow(order);
     }
 
     private static boolean isEnding(OrderEvent event) {
@@ -169,6 +172,7 @@ public class KeepBooks {
     /// Posts a refund that is paid by hand, as soon as it is granted.
     void cashRefundGranted(Order order, Refund refund) {
         settleOrder.cashRefundDue(order.id(), refund.id(), reversal(order, refund), refund.requestedAt());
+        releaseAllowance.follow(order);
     }
 
     /// Posts a refund that has reached the buyer. A cash refund is already posted, unless an earlier release
@@ -257,6 +261,7 @@ public class KeepBooks {
                     acceptance == null ? charge.total() : order.owedToStore(acceptance),
                     order.deliveryFee(),
                     coupon(order),
+                    order.platformId() == null ? seller(order) : "platform:" + order.platformId(),
                     terms == null ? 0 : terms.commissionBasisPoints(),
                     trip,
                     seller(order),
@@ -266,6 +271,9 @@ public class KeepBooks {
 
     /// The discount is spread over the lines, so goods that the store left out take their part of it along.
     private static Money coupon(Order order) {
+        if (order.agreement().programme() != null) {
+            return order.paidSubsidy();
+        }
         Money discount = Objects.requireNonNullElse(order.agreement().discount(), none(order));
         long ordered = order.goodsTotal().amount();
         return ordered == 0

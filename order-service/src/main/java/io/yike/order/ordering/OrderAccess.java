@@ -79,7 +79,7 @@ public class OrderAccess implements OrderSight {
         return isAtStoreOf(order, caller) ? Sight.AS_STORE : Sight.NOTHING;
     }
 
-    /// Whoever placed it, and the resident it is for.
+    /// The party that placed it, the resident it is for, and the office of its programme.
     public static boolean isBuyer(Order order, Caller caller) {
         UUID residentId = order.buyer().residentId();
         boolean placedIt = switch (order.buyer().role()) {
@@ -87,7 +87,10 @@ public class OrderAccess implements OrderSight {
             case RESIDENT -> caller.is(Role.RESIDENT, order.buyer().id());
             case STORE -> caller.is(Role.STORE, order.buyer().id());
         };
-        return placedIt || (residentId != null && caller.is(Role.RESIDENT, residentId));
+        UUID platformId = order.platformId();
+        return placedIt
+                || (residentId != null && caller.is(Role.RESIDENT, residentId))
+                || (platformId != null && caller.is(Role.PLATFORM, platformId));
     }
 
     public static boolean isAtStoreOf(Order order, Caller caller) {

@@ -5,9 +5,12 @@ import io.yike.order.ordering.PlacingRefusal.Rule;
 import io.yike.order.ordering.domain.Agreement;
 import io.yike.order.ordering.domain.Contacts;
 import io.yike.order.ordering.domain.LockerDrop;
+import io.yike.order.ordering.domain.ProgrammeTerms;
 import io.yike.order.ordering.domain.TestRun;
 import io.yike.order.ordering.domain.Unreachable;
 import io.yike.order.paying.domain.PaymentMethod;
+import io.yike.order.programmes.domain.Granting;
+import io.yike.order.programmes.domain.Programme;
 import io.yike.order.quoting.domain.Basket;
 import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.Fulfilment;
@@ -56,24 +59,36 @@ public record OrderDraft(
 
     /// The same order as a test.
     OrderDraft asTest() {
-        return agreement.testRun() != null
-                ? this
-                : new OrderDraft(
-                        buyer,
-                        basket,
-                        quoteId,
-                        payBy,
-                        token,
-                        contacts,
-                        unreachable,
-                        locker,
-                        reference,
-                        agreement.with(TestRun.DELIVERED),
-                        feeWithoutQuote,
-                        metresWithoutQuote,
-                        ageRestrictedWithoutQuote,
-                        takeBack,
-                        invoice);
+        return agreement.testRun() != null ? this : with(buyer, basket, agreement.with(TestRun.DELIVERED));
+    }
+
+    /// The same order for a member of a programme, less the subsidy.
+    OrderDraft under(Granting.Granted granted, boolean handedOver) {
+        Programme programme = granted.allowance().programme();
+        return with(
+                new Buyer(buyer.role(), buyer.id(), granted.allowance().member().residentId()),
+                basket.less(granted.subsidy()),
+                agreement.with(
+                        new ProgrammeTerms(programme.id(), programme.platformId(), handedOver), granted.subsidy()));
+    }
+
+    private OrderDraft with(Buyer newBuyer, Basket newBasket, Agreement newAgreement) {
+        return new OrderDraft(
+                newBuyer,
+                newBasket,
+                quoteId,
+                payBy,
+                token,
+                contacts,
+                unreachable,
+                locker,
+                reference,
+                newAgreement,
+                feeWithoutQuote,
+                metresWithoutQuote,
+                ageRestrictedWithoutQuote,
+                takeBack,
+                invoice);
     }
 
     /// What keeps it from being the test that it is to be. Cells and pickups of old appliances are real ones.

@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Converts between orders and their rows.
@@ -85,14 +86,14 @@ final class OrderRows {
         Double longitude = row.findReal("longitude").orElse(null);
         Instant windowStart = row.findInstant("window_start").orElse(null);
         Instant windowEnd = row.findInstant("window_end").orElse(null);
+        Agreement agreement = row.findText("agreement")
+                .map(json -> Rows.read(json, Agreement.class))
+                .orElse(Agreement.NOTHING_MORE);
         return new Order(
                 row.uuid("id"),
                 WireValues.constant(Kind.class, row.text("kind")),
                 WireValues.constant(Fulfilment.class, row.text("fulfilment")),
-                new Buyer(
-                        WireValues.constant(Buyer.Role.class, row.text("buyer_role")),
-                        row.uuid("buyer_id"),
-                        row.findUuid("resident_id").orElse(null)),
+                buyer(row, agreement),
                 row.findUuid("taken_at").orElse(null),
                 Arrays.stream(Rows.read(row.text("lines"), LineRow[].class))
                         .map(line -> line.toLine(currency))
@@ -105,9 +106,7 @@ final class OrderRows {
                 WireValues.constant(Unreachable.class, row.text("unreachable")),
                 row.findUuid("quote_id").orElse(null),
                 row.findText("reference").orElse(null),
-                row.findText("agreement")
-                        .map(agreement -> Rows.read(agreement, Agreement.class))
-                        .orElse(Agreement.NOTHING_MORE),
+                agreement,
                 row.flag("to_locker"),
                 row.flag("takes_old_ones"),
                 row.instant("placed_at"),
@@ -117,6 +116,20 @@ final class OrderRows {
                         ? new Delivery.NotBegun()
                         : Rows.read(row.text("delivery"), Delivery.Begun.class),
                 state(row));
+    }
+
+    /// The row of an order under a programme names the office, which lists it like any platform's order. The
+    /// member, or the counter that took the order, keeps the rights and debts of the buyer.
+    private static Buyer buyer(Row row, Agreement agreement) throws SQLException {
+        UUID residentId = row.findUuid("resident_id").orElse(null);
+        if (agreement.programme() == null) {
+            return new Buyer(
+                    WireValues.constant(Buyer.Role.class, row.text("buyer_role")), row.uuid("buyer_id"), residentId);
+        }
+        UUID counter = row.findUuid("taken_at").orElse(null);
+        return counter == null
+                ? new Buyer(Buyer.Role.RESIDENT, row.uuid("resident_id"), residentId)
+                : new Buyer(Buyer.Role.STORE, counter, residentId);
     }
 
     private static OrderState state(Row row) throws SQLException {
@@ -187,8 +200,10 @@ final class OrderRows {
         columns.put("lines", Rows.json(order.lines().stream().map(LineRow::of).toList()));
         columns.put("kind", WireValues.word(order.kind()));
         columns.put("fulfilment", WireValues.word(order.fulfilment()));
-        columns.put("buyerRole", WireValues.word(order.buyer().role()));
-        columns.put("buyerId", order.buyer().id());
+        UUID platformId = order.platformId();
+        columns.put(
+                "buyerRole", WireValues.word(platformId == null ? order.buyer().role() : Buyer.Role.PLATFORM));
+        columns.put("buyerId", platformId == null ? order.buyer().id() : platformId);
         columns.put("residentId", order.buyer().residentId());
         columns.put("takenAt", order.takenAt());
         columns.put("goodsTotal", order.goodsTotal().amount());

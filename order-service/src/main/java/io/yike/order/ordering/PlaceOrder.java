@@ -20,6 +20,10 @@ import io.yike.order.ordering.domain.SettlementTerms;
 import io.yike.order.paying.BeginPayment;
 import io.yike.order.paying.domain.Payment;
 import io.yike.order.paying.domain.PaymentMethod;
+import io.yike.order.programmes.Allowances;
+import io.yike.order.programmes.domain.Granting;
+import io.yike.order.programmes.domain.ProgrammeRefusal;
+import io.yike.order.programmes.domain.ProgrammeWish;
 import io.yike.order.quoting.BuyerTerms;
 import io.yike.order.quoting.PriceDelivery;
 import io.yike.order.quoting.Quotes;
@@ -56,6 +60,7 @@ public class PlaceOrder {
     private final Orders orders;
     private final Quotes quotes;
     private final Rounds rounds;
+    private final Allowances allowances;
     private final LockerDrops lockerDrops;
     private final InvoiceRequests invoices;
     private final BeginPayment beginPayment;
@@ -77,6 +82,7 @@ public class PlaceOrder {
             Orders orders,
             Quotes quotes,
             Rounds rounds,
+            Allowances allowances,
             LockerDrops lockerDrops,
             InvoiceRequests invoices,
             BeginPayment beginPayment,
@@ -94,6 +100,7 @@ public class PlaceOrder {
         this.orders = orders;
         this.quotes = quotes;
         this.rounds = rounds;
+        this.allowances = allowances;
         this.lockerDrops = lockerDrops;
         this.invoices = invoices;
         this.beginPayment = beginPayment;
@@ -113,7 +120,9 @@ public class PlaceOrder {
     }
 
     /// Runs in the caller's transaction.
-    public Placing place(OrderDraft asked) {
+    ///
+    /// @param programme null if the order is under none
+    public Placing place(OrderDraft asked, @Nullable ProgrammeWish programme) {
         Instant now = clock.instant();
         UUID platformId = asked.buyer().platformId();
         OrderDraft draft = sandbox.isForTests(platformId) ? asked.asTest() : asked;
@@ -145,6 +154,28 @@ public class PlaceOrder {
         if (refusal != null) {
             return refusal;
         }
+        return programme == null ? placeChecked(draft, quote, now) : placeUnder(programme, draft, quote, now);
+    }
+
+    /// Locks the household before any round, so that the round's lock is held no longer than for other orders.
+    private Placing placeUnder(ProgrammeWish wish, OrderDraft draft, Optional<Quote> quote, Instant now) {
+        if (draft.agreement().testRun() != null) {
+            return new PlacingRefusal(Rule.SANDBOX_NOT_POSSIBLE, "programmeId");
+        }
+        return switch (allowances.checkLocked(wish, draft.basket(), now)) {
+            case ProgrammeRefusal refusal -> new Placing.NotAllowed(refusal);
+            case Granting.Granted granted -> {
+                Placing placing = placeChecked(draft.under(granted, wish.handedOver()), quote, now);
+                if (placing instanceof Placing.Placed placed) {
+                    allowances.use(placed.order().id(), granted, wish, draft.basket(), now);
+                }
+                yield placing;
+            }
+        };
+    }
+
+    private Placing placeChecked(OrderDraft draft, Optional<Quote> quote, Instant now) {
+        UUID platformId = draft.buyer().platformId();
         Money fee = quote.flatMap(PlaceOrder::quotedFee).orElse(draft.feeWithoutQuote());
         Money total = draft.basket().goodsTotal().plus(fee);
         Money agreed = draft.agreement().totalAtMost();
@@ -185,7 +216,9 @@ public class PlaceOrder {
         PricedBy pricedBy = draft.buyer().pricedBy();
         StorePriceLimit limit = pricedBy == PricedBy.PLATFORM ? storePriceLimit : null;
         if (quote != null && quote.answer() instanceof Quote.Answer.Serviceable quoted) {
-            boolean bound = draft.basket().allowsPricesOf(quote.basket(), pricedBy);
+            // An order under a programme has the prices of its quote, less the subsidy.
+            boolean bound =
+                    draft.agreement().programme() != null || draft.basket().allowsPricesOf(quote.basket(), pricedBy);
             return new QuotedTerms(bound ? quoted.storeId() : null, quoted.promise(), limit);
         }
         return new QuotedTerms(draft.agreement().quotedTerms().storeId(), null, limit);

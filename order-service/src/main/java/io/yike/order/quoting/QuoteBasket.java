@@ -102,6 +102,7 @@ public class QuoteBasket {
                 answer,
                 terms.currentRates(buyer.platformId()),
                 now,
-                now.plus(settings.quoteHolds()));
+                now.plus(settings.quoteHolds()),
+                null);
     }
 }

@@ -38,13 +38,14 @@ public class Quotes {
     public void add(Quote quote) {
         Serviceable yes = quote.answer() instanceof Serviceable serviceable ? serviceable : null;
         CancellationRates cancellation = quote.cancellation();
+        Money subsidy = quote.subsidy();
         jdbc.sql("""
                 insert into quote (id, asked_by, basket, serviceable, reason, delivery_fee, currency, promise_at,
                     promise_seconds, metres, missing, cancellation_rates, created_at, expires_at, store_id, store,
-                    road_metres)
+                    road_metres, subsidy)
                 values (:id, :askedBy, :basket::jsonb, :serviceable, :reason, :deliveryFee, :currency, :promiseAt,
                     :promiseSeconds, :metres, :missing::jsonb, :cancellation::jsonb, :createdAt, :expiresAt, :storeId,
-                    :store::jsonb, :roadMetres)
+                    :store::jsonb, :roadMetres, :subsidy)
                 """)
                 .param("id", quote.id())
                 .param("askedBy", quote.askedBy())
@@ -61,6 +62,7 @@ public class Quotes {
                 .param("cancellation", cancellation == null ? null : Rows.json(cancellation))
                 .param("storeId", yes == null ? null : yes.storeId())
                 .param("store", quote.findStore().map(Rows::json).orElse(null))
+                .param("subsidy", subsidy == null ? null : subsidy.amount())
                 .param("createdAt", Row.utc(quote.createdAt()))
                 .param("expiresAt", Row.utc(quote.expiresAt()))
                 .update();
@@ -132,6 +134,7 @@ public class Quotes {
                                 .map(store -> Rows.read(store, QuotedStore.class))
                                 .orElse(null))
                 : new NotServiceable(row.text("reason"));
+        String currency = row.text("currency");
         return new Quote(
                 row.uuid("id"),
                 row.text("asked_by"),
@@ -141,6 +144,9 @@ public class Quotes {
                         .map(rates -> Rows.read(rates, CancellationRates.class))
                         .orElse(null),
                 row.instant("created_at"),
-                row.instant("expires_at"));
+                row.instant("expires_at"),
+                row.findNumber("subsidy")
+                        .map(amount -> new Money(amount, currency))
+                        .orElse(null));
     }
 }

@@ -49,11 +49,14 @@ public class Rounds {
 
     void add(Round round) {
         RoundTerms terms = round.terms();
+        Instant opensToAllAt = terms.opensToAllAt();
         jdbc.sql("""
                 insert into round (id, store_id, store_name, title, items, closes_at, window_start, window_end,
-                    fewest_orders, most_orders, place, latitude, longitude, opened_at, state)
+                    fewest_orders, most_orders, place, latitude, longitude, opened_at, state, programme_id,
+                    opens_to_all_at)
                 values (:id, :storeId, :storeName, :title, :items::jsonb, :closesAt, :start, :end,
-                    :fewest, :most, :place, :latitude, :longitude, :openedAt, 'open')
+                    :fewest, :most, :place, :latitude, :longitude, :openedAt, 'open', :programmeId,
+                    :opensToAllAt)
                 """)
                 .param("id", round.id())
                 .param("storeId", terms.storeId())
@@ -68,6 +71,8 @@ public class Rounds {
                 .param("place", terms.place())
                 .param("latitude", terms.point().latitude())
                 .param("longitude", terms.point().longitude())
+                .param("programmeId", terms.programmeId())
+                .param("opensToAllAt", opensToAllAt == null ? null : Row.utc(opensToAllAt))
                 .param("openedAt", Row.utc(round.openedAt()))
                 .update();
     }
@@ -127,12 +132,20 @@ public class Rounds {
                 .list();
     }
 
-    /// Lists all rounds of a store, or else the open rounds of all stores, newest first.
+    /// Lists all rounds of a store or a programme, or else the open rounds of all stores, newest first.
     ///
     /// @param near null for anywhere
     public List<Round> list(
-            @Nullable UUID storeId, @Nullable Coordinate near, @Nullable Cursor after, int limit, Instant now) {
-        String scope = storeId == null ? "state = 'open' and closes_at > :now" : "store_id = :storeId";
+            @Nullable UUID storeId,
+            @Nullable UUID programmeId,
+            @Nullable Coordinate near,
+            @Nullable Cursor after,
+            int limit,
+            Instant now) {
+        String ofStore = storeId == null ? "state = 'open' and closes_at > :now" : "store_id = :storeId";
+        String scope = programmeId == null
+                ? ofStore
+                : "programme_id = :programmeId and store_id = coalesce(:storeId::uuid, store_id)";
         return jdbc.sql("with chosen as (select * from round where " + scope + """
 
                     and (:latitude::float8 is null or (latitude - :latitude) ^ 2
@@ -141,6 +154,7 @@ public class Rounds {
                 order by opened_at desc, id desc limit :limit)
                 """ + COUNTED)
                 .param("storeId", storeId)
+                .param("programmeId", programmeId)
                 .param("now", Row.utc(now))
                 .param("latitude", near == null ? null : near.latitude())
                 .param("longitude", near == null ? null : near.longitude())
@@ -166,7 +180,9 @@ public class Rounds {
                         row.integer("fewest_orders"),
                         row.integer("most_orders"),
                         row.findText("place").orElse(null),
-                        new Coordinate(row.real("latitude"), row.real("longitude"))),
+                        new Coordinate(row.real("latitude"), row.real("longitude")),
+                        row.findUuid("programme_id").orElse(null),
+                        row.findInstant("opens_to_all_at").orElse(null)),
                 row.instant("opened_at"),
                 state,
                 row.integer(state.hasFailed() ? "orders_at_close" : "authorised"),

@@ -99,8 +99,9 @@ public class CashRefunds {
                 select r.* from cash_refund r join orders o on o.id = r.order_id
                 where r.settled_at is null
                     and (:all or (o.pay_by <> 'paid_already' and o.store_id::text = any(:stores))
-                        or (o.buyer_role = 'store' and o.buyer_id::text = any(:stores))
-                        or (o.buyer_role = 'platform' and o.buyer_id::text = any(:platforms)))
+                        or o.taken_at::text = any(:stores)
+                        or (o.buyer_role = 'platform' and o.buyer_id::text = any(:platforms)
+                            and o.agreement ->> 'programme' is null))
                     and (:afterId::uuid is null or (r.due_at, r.id) < (:afterAt::timestamptz, :afterId::uuid))
                 order by r.due_at desc, r.id desc
                 limit :limit

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param inFull the whole order is charged; otherwise `paid` is a cancellation fee
 /// @param storeTotal the store's price of the goods
 /// @param deliveryFee what the buyer pays for the delivery
-/// @param coupon the seller's discount on the goods in the bag
+/// @param coupon the discount on the goods in the bag
+/// @param couponPayer the seller, or the office of a programme
 /// @param commissionBasisPoints the city's share of the store's price, in hundredths of a percent
 /// @param trip the trip that completed the order; the trips of other orders are posted separately
 /// @param seller keeps what remains, or bears what is missing
@@ -26,6 +27,7 @@ public record EndedOrder(
         Money storeTotal,
         Money deliveryFee,
         Money coupon,
+        String couponPayer,
         int commissionBasisPoints,
         @Nullable Trip trip,
         String seller,

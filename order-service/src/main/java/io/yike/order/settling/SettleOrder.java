@@ -105,6 +105,11 @@ public class SettleOrder {
         post(refund.orderId(), kind("refund_paid", refund.id()), Shares.ofCashRefundPaid(refund.amount(), payer), at);
     }
 
+    /// Returns the order's coupon or subsidy after refunds, in minor units.
+    public long coupon(UUID orderId) {
+        return Shares.couponLeft(all(ledger.entries(orderId.toString())));
+    }
+
     /// Includes the refund's id, because an order can have several refunds.
     private static String kind(String prefix, UUID refundId) {
         return prefix + "_" + refundId.toString().replace("-", "");

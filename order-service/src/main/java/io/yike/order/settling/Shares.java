@@ -46,7 +46,7 @@ public final class Shares {
             shares.pay(trip);
         }
         shares.add(order.seller(), Codes.MARGIN, paid - fee + coupon - toStore);
-        shares.add(order.seller(), Codes.COUPON, -coupon);
+        shares.add(order.couponPayer(), Codes.COUPON, -coupon);
         shares.add(order.seller(), feeLeft < 0 ? Codes.FREE_DELIVERY : Codes.DELIVERY_CHARGE, feeLeft);
         return shares.list();
     }
@@ -110,7 +110,12 @@ public final class Shares {
         long ofStore =
                 storePrice == null ? proRata(storeLeft, goods, goodsLeft) : Math.min(storePrice.amount(), storeLeft);
         long commission = proRata(-sum(posted, store, Codes.COMMISSION, Codes.COMMISSION_REFUND), ofStore, storeLeft);
-        long couponLeft = -sum(posted, seller, Codes.COUPON, Codes.COUPON_REFUND);
+        String couponPayer = posted.stream()
+                .filter(entry -> entry.code().equals(Codes.COUPON))
+                .map(Entry::party)
+                .findFirst()
+                .orElse(seller);
+        long couponLeft = couponLeft(posted);
         long coupon = goodsLeft == 0 ? proRata(couponLeft, ofStore, storeLeft) : proRata(couponLeft, goods, goodsLeft);
         long feeOfSeller = Math.clamp(
                 sum(posted, seller, Codes.DELIVERY_CHARGE, Codes.DELIVERY_COST, Codes.DELIVERY_REFUND), 0, fee);
@@ -120,13 +125,18 @@ public final class Shares {
         shares.add(store, Codes.REFUND, -ofStore);
         shares.move(Parties.CITY, store, Codes.COMMISSION_REFUND, commission);
         shares.add(seller, Codes.REFUND, ofStore - goods - coupon);
-        shares.add(seller, Codes.COUPON_REFUND, coupon);
+        shares.add(couponPayer, Codes.COUPON_REFUND, coupon);
         if (atFault != null && !atFault.equals(store)) {
             shares.move(atFault, store, Codes.COMPENSATION, ofStore - commission);
         }
         shares.add(seller, Codes.DELIVERY_REFUND, -feeOfSeller);
         shares.add(Objects.requireNonNullElse(atFault, Parties.CITY), Codes.DELIVERY_REFUND, feeOfSeller - fee);
         return shares.list();
+    }
+
+    /// What an order's coupon or subsidy costs its payer after refunds.
+    static long couponLeft(List<Entry> posted) {
+        return -sum(posted, null, Codes.COUPON, Codes.COUPON_REFUND);
     }
 
     /// The fraction `part / whole` of an amount, rounded half up, and never more than the amount.

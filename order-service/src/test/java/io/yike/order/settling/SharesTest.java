@@ -136,6 +136,7 @@ class SharesTest {
                 cny(storePrice),
                 cny(fee),
                 cny(coupon),
+                SELLER,
                 commission,
                 inFull ? new Trip(ID, null, cny(tariff), cny(tariff), cny(0)) : null,
                 SELLER,

@@ -1,5 +1,7 @@
 package io.yike.identity.resident.adapter;
 
+import io.yike.contracts.identity.model.ResidentMatchesJson;
+import io.yike.contracts.identity.model.ResidentPhonesJson;
 import io.yike.contracts.identity.api.ResidentContactsApi;
 import io.yike.contracts.identity.model.ContactJson;
 import io.yike.contracts.identity.model.FoundResidentJson;
@@ -105,6 +107,12 @@ class ResidentContactsController implements ResidentContactsApi {
             found.setDisplayName(user.displayName());
         });
         return ResponseEntity.ok(found);
+    }
+
+    @Override
+    public ResponseEntity<ResidentMatchesJson> matchResidentsByPhone(ResidentPhonesJson wanted) {
+        callers.get().require(Role.SERVICE);
+        return ResponseEntity.ok(new ResidentMatchesJson(contacts.residentsOf(wanted.getPhones())));
     }
 
     private void requireKnown(UUID residentId) {

@@ -41,6 +41,7 @@ import io.yike.order.ordering.domain.OrderRefusal;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.OrderState.Cancelled;
 import io.yike.order.ordering.domain.OrderStatus;
+import io.yike.order.programmes.domain.ProgrammeWish;
 import io.yike.order.quoting.JudgeBasket;
 import io.yike.order.quoting.PriceOrder;
 import io.yike.order.quoting.domain.BasketRefusal;
@@ -51,6 +52,7 @@ import io.yike.order.tracking.OrderSight.Sight;
 import io.yike.order.wire.Baskets;
 import io.yike.order.wire.Buyers;
 import io.yike.order.wire.ChainStores;
+import io.yike.order.wire.ProgrammeWishes;
 import io.yike.order.wire.RoundWishes;
 import io.yike.order.wire.Wire;
 import io.yike.payments.Money;
@@ -85,6 +87,7 @@ class OrderController implements OrdersApi {
     private final OrderViews views;
     private final JudgeBasket judgeBasket;
     private final RoundWishes roundWishes;
+    private final ProgrammeWishes programmeWishes;
     private final PriceOrder priceOrder;
     private final RecordLocker recordLocker;
     private final Buyers buyers;
@@ -103,6 +106,7 @@ class OrderController implements OrdersApi {
             OrderViews views,
             JudgeBasket judgeBasket,
             RoundWishes roundWishes,
+            ProgrammeWishes programmeWishes,
             PriceOrder priceOrder,
             RecordLocker recordLocker,
             Buyers buyers,
@@ -119,6 +123,7 @@ class OrderController implements OrdersApi {
         this.views = views;
         this.judgeBasket = judgeBasket;
         this.roundWishes = roundWishes;
+        this.programmeWishes = programmeWishes;
         this.priceOrder = priceOrder;
         this.recordLocker = recordLocker;
         this.buyers = buyers;
@@ -141,27 +146,35 @@ class OrderController implements OrdersApi {
     }
 
     private ResponseEntity<OrderJson> place(Caller caller, String idempotencyKey, PlaceOrderRequestJson request) {
-        Supplier<OrderDraft> draft = draft(caller, request, OrderForms.wish(caller, request));
-        return idempotency.once("placeOrder", idempotencyKey, request, OrderJson.class, () -> switch (placeOrder.place(
-                draft.get())) {
+        Supplier<Placing> placing = prepare(caller, request, OrderForms.wish(caller, request));
+        return idempotency.once("placeOrder", idempotencyKey, request, OrderJson.class, () -> switch (placing.get()) {
             case Placing.Placed placed ->
                 ResponseEntity.created(URI.create("/v1/orders/" + placed.order().id()))
                         .body(views.view(placed));
             case Placing.CostsMore(Money total) -> throw OrderForms.tooMuch(total);
             case Placing.NotJoined notJoined -> throw RoundWishes.refused(notJoined.refusal());
+            case Placing.NotAllowed notAllowed -> throw ProgrammeWishes.refused(notAllowed.refusal());
             case PlacingRefusal refusal -> throw OrderForms.refused(refusal);
         });
     }
 
-    /// Makes the remote calls now, but defers any refusal until the returned supplier is called.
-    private Supplier<OrderDraft> draft(Caller caller, PlaceOrderRequestJson request, BasketRules.Wish wish) {
+    /// Makes the remote calls now, but defers the placing and any refusal to the returned supplier.
+    private Supplier<Placing> prepare(Caller caller, PlaceOrderRequestJson request, BasketRules.Wish wish) {
         try {
             Wanted wanted = Baskets.accepted(judgeBasket.judge(roundWishes.of(wish, request.getRoundId())));
             Buyer buyer = buyers.of(caller, wanted, request.getPlatformId(), request.getResidentId());
-            return switch (priceOrder.price(wanted, buyer, request.getQuoteId(), request.getSandbox() != null)) {
+            ProgrammeWish programme = programmeWishes.of(
+                    caller,
+                    buyer,
+                    wanted,
+                    request.getProgrammeId(),
+                    request.getCard(),
+                    Boolean.TRUE.equals(request.getHandedOver()));
+            Wanted asked = programme == null ? wanted : wanted.forProgramme();
+            return switch (priceOrder.price(asked, buyer, request.getQuoteId(), request.getSandbox() != null)) {
                 case PriceOrder.Price.Known price -> {
                     OrderDraft draft = OrderForms.draft(request, buyer, price, wanted.stores());
-                    yield () -> draft;
+                    yield () -> placeOrder.place(draft, programme);
                 }
                 case PriceOrder.Price.Forbidden(BasketRefusal refusal) -> throw Baskets.refused(refusal);
                 case PriceOrder.Price.Silent _ -> throw new ProblemException(Problem.unavailable(TRY_AGAIN));

@@ -91,7 +91,8 @@ final class OrderForms {
                         onlyStoreId == null
                                 ? null
                                 : new NamedStore(onlyStoreId, null, false, List.of(), stores.roundId()),
-                        request.getAgeConfirmed()),
+                        request.getAgeConfirmed(),
+                        null),
                 price.deliveryFee(),
                 price.metres(),
                 price.ageRestricted(),

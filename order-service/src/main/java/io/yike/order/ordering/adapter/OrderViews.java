@@ -140,6 +140,8 @@ class OrderViews {
                         }
                         case AS_STORE -> {
                             // No recipient, no address, and only a payment that the store collects itself.
+                            view.discount(
+                                    order.agreement().programme() == null ? null : Wire.moneyOrNull(order.discount()));
                             Payment payment = paid.get(order.id());
                             if (payment != null) {
                                 view.payment(PaymentViews.view(payment, RefundTotals.NONE));
@@ -169,7 +171,7 @@ class OrderViews {
                         UnreachableJson.fromValue(WireValues.word(order.ifUnreachable())),
                         WireValues.time(order.placedAt()),
                         WireValues.time(order.updatedAt()))
-                .platformId(order.buyer().platformId())
+                .platformId(order.platformId())
                 .onlyStoreId(order.agreement().onlyStoreId())
                 .roundId(order.agreement().roundId())
                 .ageConfirmed(order.agreement().isAgeConfirmed() ? Boolean.TRUE : null)
@@ -216,7 +218,11 @@ class OrderViews {
         Coordinate destination = order.destination();
         view.residentId(order.buyer().residentId())
                 .quoteId(order.quoteId())
-                .discount(Wire.moneyOrNull(order.agreement().discount()))
+                .discount(Wire.moneyOrNull(order.discount()))
+                .programmeId(
+                        currentCaller.get().has(Role.STORE)
+                                ? null
+                                : order.agreement().programmeId())
                 .sandbox(SandboxController.view(order.agreement().testRun()));
         NamedStore named = order.agreement().namedStore();
         if (named != null) {

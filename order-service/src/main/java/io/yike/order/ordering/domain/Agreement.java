@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param quoted the price and time that it was placed on; null for orders of earlier releases
 /// @param namedStore null if the order names no store
 /// @param ageConfirmed whether the buyer confirmed being of legal age; null if the client did not ask
+/// @param programme null if the order is under none
 public record Agreement(
         @Nullable Money discount,
         @Nullable Money totalAtMost,
@@ -24,24 +25,37 @@ public record Agreement(
         @Nullable SettlementTerms settlement,
         @Nullable QuotedTerms quoted,
         @Nullable NamedStore namedStore,
-        @Nullable Boolean ageConfirmed) {
+        @Nullable Boolean ageConfirmed,
+        @Nullable ProgrammeTerms programme) {
 
-    public static final Agreement NOTHING_MORE = new Agreement(null, null, null, null, null, null, null, null);
+    public static final Agreement NOTHING_MORE = new Agreement(null, null, null, null, null, null, null, null, null);
 
     public Agreement with(TestRun run) {
-        return new Agreement(discount, totalAtMost, run, cancellation, settlement, quoted, namedStore, ageConfirmed);
+        return new Agreement(
+                discount, totalAtMost, run, cancellation, settlement, quoted, namedStore, ageConfirmed, programme);
     }
 
     public Agreement with(CancellationRates rates, SettlementTerms terms) {
-        return new Agreement(discount, totalAtMost, testRun, rates, terms, quoted, namedStore, ageConfirmed);
+        return new Agreement(discount, totalAtMost, testRun, rates, terms, quoted, namedStore, ageConfirmed, programme);
     }
 
     public Agreement with(QuotedTerms terms) {
-        return new Agreement(discount, totalAtMost, testRun, cancellation, settlement, terms, namedStore, ageConfirmed);
+        return new Agreement(
+                discount, totalAtMost, testRun, cancellation, settlement, terms, namedStore, ageConfirmed, programme);
     }
 
     public Agreement with(@Nullable NamedStore store) {
-        return new Agreement(discount, totalAtMost, testRun, cancellation, settlement, quoted, store, ageConfirmed);
+        return new Agreement(
+                discount, totalAtMost, testRun, cancellation, settlement, quoted, store, ageConfirmed, programme);
+    }
+
+    public Agreement with(ProgrammeTerms terms, Money subsidy) {
+        return new Agreement(
+                subsidy, totalAtMost, testRun, cancellation, settlement, quoted, namedStore, ageConfirmed, terms);
+    }
+
+    public @Nullable UUID programmeId() {
+        return programme == null ? null : programme.programmeId();
     }
 
     public boolean isAgeConfirmed() {

@@ -98,12 +98,38 @@ public record Order(
     }
 
     /// Returns the amount owed to the store for its goods. If the buyer pays store prices, the store gets
-    /// what the buyer pays, so that no other party has to bear a difference.
+    /// what the buyer and any programme pay, so that no other party has to bear a difference.
     public Money owedToStore(Acceptance acceptance) {
         return switch (buyer.pricedBy()) {
             case PLATFORM -> acceptance.storeTotal();
-            case STORE -> acceptance.goodsTotal();
+            case STORE -> acceptance.goodsTotal().plus(paidSubsidy());
         };
+    }
+
+    /// Returns the platform whose order this is: the buyer, or the office of its programme.
+    public @Nullable UUID platformId() {
+        ProgrammeTerms programme = agreement.programme();
+        return programme == null ? buyer.platformId() : programme.officeId();
+    }
+
+    /// Returns the discount. A subsidy covers only the goods that the store supplies.
+    public @Nullable Money discount() {
+        Money agreed = agreement.discount();
+        Acceptance acceptance = state.findAcceptance().orElse(null);
+        if (agreed == null || agreement.programme() == null || acceptance == null) {
+            return agreed;
+        }
+        return acceptance.lines().stream()
+                .map(line -> line.unitPrice().times(line.quantity()).minus(line.total()))
+                .reduce(nothing(), Money::plus)
+                .max(nothing())
+                .min(agreed);
+    }
+
+    /// Returns what the office of a programme pays. It pays only for goods that were handed over.
+    public Money paidSubsidy() {
+        Money subsidy = agreement.programme() != null && state instanceof OrderState.Completed ? discount() : null;
+        return subsidy == null ? nothing() : subsidy;
     }
 
     /// Returns the routing deadline: the end of the window if there is one, otherwise `patience` after
@@ -314,6 +340,14 @@ public record Order(
             case OrderState.Waiting _ -> new Decision.Forbidden(OrderRefusal.NOT_ACCEPTED_YET);
             case OrderState.Ended _ -> new Decision.Forbidden(OrderRefusal.ORDER_FINAL);
         };
+    }
+
+    /// Completes an accepted counter order whose goods the member has taken already.
+    public Decision confirmHandOver() {
+        ProgrammeTerms programme = agreement.programme();
+        return programme != null && programme.handedOver() && state instanceof OrderState.Accepted(Acceptance bag)
+                ? completed(bag, Actor.store(bag.storeId()), payBy.isAtTheDoor() ? total() : null, updatedAt)
+                : late();
     }
 
     /// Returns the pickup deadline: `pickup` after packing, but not before the end of the window.

@@ -20,6 +20,10 @@ import io.yike.kit.wire.WireValues;
 import io.yike.mandates.Mandates;
 import io.yike.order.SandboxSettings;
 import io.yike.order.payees.DirectPayments;
+import io.yike.order.programmes.Allowances;
+import io.yike.order.programmes.domain.Granting;
+import io.yike.order.programmes.domain.ProgrammeRefusal;
+import io.yike.order.programmes.domain.ProgrammeWish;
 import io.yike.order.quoting.JudgeBasket;
 import io.yike.order.quoting.QuoteBasket;
 import io.yike.order.quoting.Quotes;
@@ -31,6 +35,7 @@ import io.yike.order.quoting.domain.StoreChoice;
 import io.yike.order.quoting.domain.Wanted;
 import io.yike.order.wire.Baskets;
 import io.yike.order.wire.Buyers;
+import io.yike.order.wire.ProgrammeWishes;
 import io.yike.order.wire.RoundWishes;
 import io.yike.order.wire.Wire;
 import java.net.URI;
@@ -49,6 +54,8 @@ class QuoteController implements QuotesApi {
 
     private final JudgeBasket judgeBasket;
     private final RoundWishes roundWishes;
+    private final ProgrammeWishes programmeWishes;
+    private final Allowances allowances;
     private final QuoteBasket quoteBasket;
     private final Quotes quotes;
     private final Buyers buyers;
@@ -61,6 +68,8 @@ class QuoteController implements QuotesApi {
     QuoteController(
             JudgeBasket judgeBasket,
             RoundWishes roundWishes,
+            ProgrammeWishes programmeWishes,
+            Allowances allowances,
             QuoteBasket quoteBasket,
             Quotes quotes,
             Buyers buyers,
@@ -73,6 +82,8 @@ class QuoteController implements QuotesApi {
         this.sandbox = sandbox;
         this.judgeBasket = judgeBasket;
         this.roundWishes = roundWishes;
+        this.programmeWishes = programmeWishes;
+        this.allowances = allowances;
         this.quoteBasket = quoteBasket;
         this.quotes = quotes;
         this.buyers = buyers;
@@ -129,13 +140,24 @@ class QuoteController implements QuotesApi {
             if (test && !sandbox.mayTest(buyer.platformId())) {
                 throw Wire.refused("sandbox_not_possible", "This cannot be a test order", "test");
             }
-            var quote = quoteBasket.quote(wanted, buyer, test);
+            ProgrammeWish programme =
+                    programmeWishes.of(caller, buyer, wanted, request.getProgrammeId(), request.getCard(), false);
+            var quote = programme == null
+                    ? quoteBasket.quote(wanted, buyer, test)
+                    : quoteBasket.quote(wanted.forProgramme(), buyer, test).map(made -> subsidised(made, programme));
             return () -> quote.orElseThrow(() -> new ProblemException(Problem.unavailable(TRY_AGAIN)));
         } catch (ProblemException | ServiceUnavailable refused) {
             return () -> {
                 throw refused;
             };
         }
+    }
+
+    private Quote subsidised(Quote quote, ProgrammeWish wish) {
+        return switch (allowances.check(wish, quote.basket(), quote.createdAt())) {
+            case ProgrammeRefusal refusal -> throw ProgrammeWishes.refused(refusal);
+            case Granting.Granted granted -> quote.withSubsidy(granted.subsidy());
+        };
     }
 
     @Override
@@ -165,7 +187,7 @@ class QuoteController implements QuotesApi {
                 quote.answer() instanceof Answer.Serviceable,
                 KindJson.fromValue(WireValues.word(basket.kind())),
                 FulfilmentJson.fromValue(WireValues.word(basket.fulfilment())),
-                Wire.money(basket.goodsTotal()),
+                Wire.money(quote.goodsTotal()),
                 WireValues.time(quote.createdAt()),
                 WireValues.time(quote.expiresAt()));
         quote.findStore()
@@ -191,7 +213,8 @@ class QuoteController implements QuotesApi {
                                 .map(line -> new MissingLineJson(line.sku(), line.quantity()))
                                 .toList())
                         .deliveryFee(Wire.money(serviceable.deliveryFee()))
-                        .total(Wire.money(basket.goodsTotal().plus(serviceable.deliveryFee())));
+                        .subsidy(Wire.moneyOrNull(quote.subsidy()))
+                        .total(Wire.money(quote.goodsTotal().plus(serviceable.deliveryFee())));
         };
     }
 }

@@ -169,7 +169,7 @@ class StoreServiceability implements Serviceability {
         List<UUID> except = wanted.stores().except();
         return question.onlyStoreId(wanted.stores().only())
                 .exceptStoreIds(except.isEmpty() ? null : except)
-                .includeKept(wanted.stores().roundId() == null ? null : Boolean.TRUE)
+                .includeKept((wanted.underProgramme() || wanted.stores().roundId() != null) ? Boolean.TRUE : null)
                 .test(test ? Boolean.TRUE : null);
     }
 }

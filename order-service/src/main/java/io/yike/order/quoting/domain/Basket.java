@@ -36,6 +36,25 @@ public record Basket(
         return lines.stream().map(BasketLine::total).reduce(Money::plus).orElseThrow();
     }
 
+    /// The same basket with a discount spread over its lines.
+    public Basket less(Money discount) {
+        List<WantedLine> priced = lines.stream()
+                .map(line -> new WantedLine(
+                        line.sku(),
+                        line.name(),
+                        line.quantity(),
+                        line.unitPrice(),
+                        line.substitution(),
+                        line.forAll(),
+                        line.storePriceAtMost(),
+                        line.weightGrams()))
+                .toList();
+        List<BasketLine> cheaper = BasketRules.less(priced, discount).stream()
+                .map(line -> line.at(Objects.requireNonNull(line.named())))
+                .toList();
+        return new Basket(kind, fulfilment, storeId, cheaper, destination, window);
+    }
+
     /// What one of each item costs.
     public Map<Article, Money> prices() {
         return lines.stream().collect(Collectors.toMap(BasketLine::article, BasketLine::unitPrice, (one, _) -> one));

@@ -64,7 +64,8 @@ public record BasketRules(
                 less(wish.lines(), wish.discount()),
                 wish.destination(),
                 window,
-                wish.stores()));
+                wish.stores(),
+                false));
     }
 
     private @Nullable BasketRefusal refusal(Wish wish, Instant now) {
@@ -76,7 +77,7 @@ public record BasketRules(
     }
 
     /// Shares what is taken off over the lines by what they cost, to the last unit.
-    private static List<WantedLine> less(List<WantedLine> lines, @Nullable Money discount) {
+    static List<WantedLine> less(List<WantedLine> lines, @Nullable Money discount) {
         if (discount == null || discount.isZero()) {
             return lines;
         }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param askedBy the party whose quote it is, e.g. `platform:ID`; another cannot use it
 /// @param cancellation the rates that its order gets; null for quotes of earlier releases
+/// @param subsidy what a programme would pay; the basket's prices include it
 public record Quote(
         UUID id,
         String askedBy,
@@ -18,7 +19,8 @@ public record Quote(
         Answer answer,
         @Nullable CancellationRates cancellation,
         Instant createdAt,
-        Instant expiresAt) {
+        Instant expiresAt,
+        @Nullable Money subsidy) {
 
     public sealed interface Answer {
 
@@ -55,6 +57,15 @@ public record Quote(
         ///
         /// @param reason the code of what stands in the way, e.g. `item_sold_out`
         record NotServiceable(String reason) implements Answer {}
+    }
+
+    public Quote withSubsidy(Money granted) {
+        return new Quote(id, askedBy, basket, answer, cancellation, createdAt, expiresAt, granted);
+    }
+
+    /// What the buyer pays for the goods.
+    public Money goodsTotal() {
+        return subsidy == null ? basket.goodsTotal() : basket.goodsTotal().minus(subsidy);
     }
 
     public Optional<QuotedStore> findStore() {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param storeId the store of a counter order, else null
 /// @param destination where the goods go, or where the resident who fetches them is; null only for counter pickups
 /// @param window null for as soon as possible
+/// @param underProgramme whether the store's kept items can be bought without a round
 public record Wanted(
         PricedBy pricedBy,
         Kind kind,
@@ -25,7 +26,8 @@ public record Wanted(
         List<WantedLine> lines,
         @Nullable Coordinate destination,
         @Nullable Window window,
-        StoreChoice stores) {
+        StoreChoice stores,
+        boolean underProgramme) {
 
     public Wanted {
         lines = List.copyOf(lines);
@@ -55,7 +57,23 @@ public record Wanted(
                 there.add(line.less(less));
             }
         }
-        return new Wanted(pricedBy, kind, fulfilment, storeId, there, destination, window, stores);
+        return new Wanted(pricedBy, kind, fulfilment, storeId, there, destination, window, stores, underProgramme);
+    }
+
+    /// The same under a programme. Prices that the buyer named do not count, because the office pays a share.
+    public Wanted forProgramme() {
+        List<WantedLine> unpriced = lines.stream()
+                .map(line -> new WantedLine(
+                        line.sku(),
+                        line.name(),
+                        line.quantity(),
+                        null,
+                        line.substitution(),
+                        null,
+                        null,
+                        line.weightGrams()))
+                .toList();
+        return new Wanted(pricedBy, kind, fulfilment, storeId, unpriced, destination, window, stores, true);
     }
 
     /// What of it earns a free delivery: a price that a buyer names for what no store is known to have counts nothing.

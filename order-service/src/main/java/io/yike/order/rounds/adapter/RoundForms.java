@@ -11,6 +11,10 @@ import io.yike.kit.http.ServiceClients;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.order.OrderSettings;
+import io.yike.order.programmes.Programmes;
+import io.yike.order.programmes.domain.Programme;
+import io.yike.order.programmes.domain.ProgrammeRefusal;
 import io.yike.order.quoting.JudgeBasket;
 import io.yike.order.quoting.Serviceability;
 import io.yike.order.quoting.domain.BasketRules;
@@ -24,11 +28,14 @@ import io.yike.order.quoting.domain.Wanted;
 import io.yike.order.quoting.domain.WantedLine;
 import io.yike.order.rounds.domain.RoundTerms;
 import io.yike.order.wire.Baskets;
+import io.yike.order.wire.ProgrammeWishes;
 import io.yike.order.wire.Wire;
 import io.yike.travel.Coordinate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +57,17 @@ class RoundForms {
     private final CatalogueApi catalogue;
     private final JudgeBasket judgeBasket;
     private final Serviceability serviceability;
+    private final Programmes programmes;
+    private final ZoneId zone;
 
-    RoundForms(ServiceClients clients, JudgeBasket judgeBasket, Serviceability serviceability) {
+    RoundForms(
+            ServiceClients clients,
+            JudgeBasket judgeBasket,
+            Serviceability serviceability,
+            Programmes programmes,
+            OrderSettings settings) {
+        this.programmes = programmes;
+        this.zone = settings.zone();
         this.catalogue = clients.create(CatalogueApi.class, "store-service");
         this.judgeBasket = judgeBasket;
         this.serviceability = serviceability;
@@ -73,6 +89,8 @@ class RoundForms {
             throw Wire.refused(
                     "round_closes_too_late", "A round must close at least two hours before its window", "closesAt");
         }
+        requireProgrammeFits(request, start);
+        OffsetDateTime opensToAllAt = request.getOpensToAllAt();
         SellerJson store = seller(request.getStoreId());
         Coordinate atStore =
                 new Coordinate(store.getPoint().getLat(), store.getPoint().getLng());
@@ -102,7 +120,35 @@ class RoundForms {
                 request.getFewestOrders(),
                 request.getMostOrders(),
                 request.getPlace(),
-                point);
+                point,
+                request.getProgrammeId(),
+                opensToAllAt == null ? null : stored(opensToAllAt));
+    }
+
+    private void requireProgrammeFits(NewRoundJson request, Instant start) {
+        UUID programmeId = request.getProgrammeId();
+        OffsetDateTime opensToAllAt = request.getOpensToAllAt();
+        if (opensToAllAt != null
+                && (programmeId == null || opensToAllAt.isAfter(request.getClosesAt()) || opensToAllAt.getYear() < 1)) {
+            throw Wire.refused(
+                    "head_start_not_possible", "A head start needs a programme and ends by the close", "opensToAllAt");
+        }
+        if (programmeId == null) {
+            return;
+        }
+        Programme programme = programmes
+                .find(programmeId)
+                .orElseThrow(() -> Wire.refused("programme_unknown", "No such programme", "programmeId"));
+        ProgrammeRefusal refusal = programme.refusal(request.getStoreId(), LocalDate.ofInstant(start, zone));
+        if (refusal != null) {
+            throw ProgrammeWishes.refused(refusal);
+        }
+        for (int i = 0; i < request.getSkus().size(); i++) {
+            if (programme.findGood(request.getSkus().get(i)).isEmpty()) {
+                throw ProgrammeWishes.refused(
+                        new ProgrammeRefusal(ProgrammeRefusal.Rule.ITEM_NOT_IN_PROGRAMME, "skus[" + i + "]"));
+            }
+        }
     }
 
     static ProblemException storeUnknown() {

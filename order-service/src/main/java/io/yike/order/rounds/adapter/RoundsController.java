@@ -112,6 +112,7 @@ class RoundsController implements RoundsApi {
             @Nullable Double lng,
             @Nullable String datum,
             @Nullable UUID storeId,
+            @Nullable UUID programmeId,
             @Nullable String cursor,
             Integer limit) {
         if ((lat == null) != (lng == null)) {
@@ -123,7 +124,7 @@ class RoundsController implements RoundsApi {
                 : (datum == null ? Datum.WGS84 : WireValues.constant(Datum.class, datum)).toWgs84(lat, lng);
         Page<Round> page = Page.of(
                 limit,
-                most -> rounds.list(storeId, near, Page.after(cursor), most, clock.instant()),
+                most -> rounds.list(storeId, programmeId, near, Page.after(cursor), most, clock.instant()),
                 round -> new Cursor(round.openedAt(), round.id()));
         return ResponseEntity.ok(new RoundPageJson(page.map(this::view)).nextCursor(page.nextCursor()));
     }
@@ -204,6 +205,8 @@ class RoundsController implements RoundsApi {
                         Wire.point(terms.point()),
                         WireValues.time(round.openedAt()))
                 .reason(round.reason())
+                .programmeId(terms.programmeId())
+                .opensToAllAt(WireValues.timeOrNull(terms.opensToAllAt()))
                 .place(terms.place());
     }
 }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param place where pickup orders are handed out; null for the store
 /// @param point the location of that place
+/// @param programmeId the programme whose members alone can join; null if anyone can
+/// @param opensToAllAt until then, only members with `first` can join; null for no head start
 public record RoundTerms(
         UUID storeId,
         String storeName,
@@ -23,7 +25,9 @@ public record RoundTerms(
         int fewestOrders,
         int mostOrders,
         @Nullable String place,
-        Coordinate point) {
+        Coordinate point,
+        @Nullable UUID programmeId,
+        @Nullable Instant opensToAllAt) {
 
     /// The least time that a store has between the close and the window.
     public static final Duration PACKING_TIME = Duration.ofHours(2);
@@ -36,6 +40,10 @@ public record RoundTerms(
     ///
     /// @param name the store's name for it, because the names in order lines are the buyers' own text
     public record Item(String sku, String name) {}
+
+    public boolean isOpenToAll(Instant now) {
+        return opensToAllAt == null || !now.isBefore(opensToAllAt);
+    }
 
     public Optional<Item> findItem(String sku) {
         return items.stream().filter(item -> item.sku().equals(sku)).findFirst();

@@ -1,0 +1,158 @@
+package io.yike.order.programmes;
+
+import io.yike.kit.jdbc.Row;
+import io.yike.kit.page.Cursor;
+import io.yike.order.programmes.domain.Member;
+import io.yike.order.programmes.domain.MemberDetails;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Stores the members of programmes.
+@Repository
+public class Members {
+
+    private final JdbcClient jdbc;
+
+    Members(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Also finds a removed member.
+    public Optional<Member> find(UUID programmeId, UUID residentId) {
+        return jdbc.sql("select * from programme_member where resident_id = :resident and programme_id = :programme")
+                .param("resident", residentId)
+                .param("programme", programmeId)
+                .query(Row.to(Members::member))
+                .optional();
+    }
+
+    public Optional<Member> findByCard(String card) {
+        return jdbc.sql("select * from programme_member where card = :card")
+                .param("card", card)
+                .query(Row.to(Members::member))
+                .optional();
+    }
+
+    /// The current memberships of these residents, oldest first.
+    public List<Member> of(Set<UUID> residentIds) {
+        return jdbc.sql("""
+                select * from programme_member where resident_id = any(:residents) and removed_at is null
+                order by added_at, id
+                """)
+                .param("residents", residentIds.toArray(UUID[]::new))
+                .query(Row.to(Members::member))
+                .list();
+    }
+
+    /// Lists current and removed members, newest first.
+    public List<Member> list(UUID programmeId, @Nullable Cursor after, int limit) {
+        return jdbc.sql("""
+                select * from programme_member
+                where programme_id = :programme
+                  and (:afterId::uuid is null or (added_at, id) < (:afterAt::timestamptz, :afterId::uuid))
+                order by added_at desc, id desc
+                limit :limit
+                """)
+                .param("programme", programmeId)
+                .param("afterId", after == null ? null : after.id())
+                .param("afterAt", after == null ? null : Row.utc(after.at()))
+                .param("limit", limit)
+                .query(Row.to(Members::member))
+                .list();
+    }
+
+    void add(Member member) {
+        write("""
+                insert into programme_member (id, programme_id, resident_id, has_account, name, reference, phone,
+                    household, household_id, subsidy, first, card, added_at)
+                values (:id, :programme, :resident, :hasAccount, :name, :reference, :phone,
+                    :household, :householdId, :subsidy, :first, :card, :addedAt)
+                """, member);
+    }
+
+    /// Does nothing to a member who was erased meanwhile. Earlier orders move along to a new resident id, so
+    /// that the resident's export and erasure include them.
+    void change(Member member) {
+        write("""
+                with moved as (
+                    update orders set resident_id = :resident
+                    where id = any(array(
+                        select o.order_id from programme_member m join programme_order o on o.member_id = m.id
+                        where m.id = :id and m.resident_id <> :resident))
+                )
+                update programme_member
+                set resident_id = :resident, has_account = :hasAccount, name = :name, reference = :reference,
+                    phone = :phone, household = :household, household_id = :householdId, subsidy = :subsidy,
+                    first = :first, card = :card, removed_at = null
+                where id = :id
+                """, member);
+    }
+
+    private void write(String sql, Member member) {
+        MemberDetails details = member.details();
+        jdbc.sql(sql)
+                .param("id", member.id())
+                .param("programme", member.programmeId())
+                .param("resident", member.residentId())
+                .param("hasAccount", member.hasAccount())
+                .param("name", details.name())
+                .param("reference", details.reference())
+                .param("phone", details.phone())
+                .param("household", details.household())
+                .param("householdId", member.householdId())
+                .param("subsidy", details.subsidy())
+                .param("first", details.first())
+                .param("card", member.card())
+                .param("addedAt", Row.utc(member.addedAt()))
+                .update();
+    }
+
+    /// Returns false unless the resident is a current member.
+    boolean replaceCard(UUID programmeId, UUID residentId, String card) {
+        return jdbc.sql("""
+                update programme_member set card = :card
+                where resident_id = :resident and programme_id = :programme and removed_at is null
+                """)
+                        .param("card", card)
+                        .param("resident", residentId)
+                        .param("programme", programmeId)
+                        .update()
+                == 1;
+    }
+
+    void remove(List<Member> members, Instant at) {
+        jdbc.sql("""
+                update programme_member set removed_at = :at, card = null, phone = null
+                where id = any(:ids) and removed_at is null
+                """)
+                .param("ids", members.stream().map(Member::id).toArray(UUID[]::new))
+                .param("at", Row.utc(at))
+                .update();
+    }
+
+    private static Member member(Row row) throws SQLException {
+        return new Member(
+                row.uuid("id"),
+                row.uuid("programme_id"),
+                row.uuid("resident_id"),
+                row.flag("has_account"),
+                new MemberDetails(
+                        row.text("name"),
+                        row.findText("reference").orElse(null),
+                        row.findText("phone").orElse(null),
+                        row.findText("household").orElse(null),
+                        row.number("subsidy"),
+                        row.flag("first")),
+                row.uuid("household_id"),
+                row.findText("card").orElse(null),
+                row.instant("added_at"),
+                row.findInstant("removed_at").orElse(null));
+    }
+}

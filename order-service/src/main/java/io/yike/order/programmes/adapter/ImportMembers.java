@@ -1,0 +1,170 @@
+package io.yike.order.programmes.adapter;
+
+import io.yike.contracts.order.model.MemberImportJson;
+import io.yike.contracts.order.model.MoneyJson;
+import io.yike.contracts.order.model.TableColumnJson;
+import io.yike.contracts.order.model.TableReadingJson;
+import io.yike.contracts.order.model.TableSampleRowJson;
+import io.yike.contracts.order.model.TableSkippedRowJson;
+import io.yike.facts.CityFacts;
+import io.yike.kit.problem.FieldProblem;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
+import io.yike.kit.wire.WireValues;
+import io.yike.order.programmes.EditMembers;
+import io.yike.order.programmes.domain.ListedMember;
+import io.yike.order.wire.Wire;
+import io.yike.tables.ReadOptions;
+import io.yike.tables.Table;
+import io.yike.tables.TableReading;
+import io.yike.tables.TableRow;
+import io.yike.tables.UnreadableTable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.core.io.Resource;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// Imports an uploaded member list in one transaction, or tries it.
+@Component
+class ImportMembers {
+
+    private static final int MOST_ROWS = 20_000;
+
+    private final EditMembers editMembers;
+    private final ResidentAccounts accounts;
+    private final TransactionTemplate transaction;
+    private final CityFacts city;
+
+    ImportMembers(EditMembers editMembers, ResidentAccounts accounts, TransactionTemplate transaction, CityFacts city) {
+        this.editMembers = editMembers;
+        this.accounts = accounts;
+        this.transaction = transaction;
+        this.city = city;
+    }
+
+    /// The readable rows of a file, and the number of the others.
+    private record MemberFile(Table table, List<TableRow> rows, List<ListedMember> members, int unreadable) {}
+
+    MemberImportJson run(UUID programmeId, Resource body, ReadOptions options, boolean trial, boolean removeAbsent) {
+        try {
+            Path path = Files.createTempFile("yike-members", null);
+            try {
+                Files.write(path, body.getContentAsByteArray());
+                try (Table table = Table.open(path, MemberColumns.COLUMNS, options)) {
+                    if (!table.heading().has("name") && !options.assignsColumns()) {
+                        throw malformed("column_missing", "name");
+                    }
+                    MemberFile file = read(table);
+                    Map<String, UUID> known = accounts.byPhone(file.members().stream()
+                            .flatMap(member -> Stream.ofNullable(member.phone()))
+                            .distinct()
+                            .toList());
+                    return Objects.requireNonNull(
+                            transaction.execute(_ -> apply(programmeId, file, known, trial, removeAbsent)));
+                }
+            } finally {
+                Files.deleteIfExists(path);
+            }
+        } catch (UnreadableTable unreadable) {
+            throw malformed(WireValues.word(unreadable.kind()), unreadable.detail());
+        } catch (IOException disk) {
+            throw new UncheckedIOException(disk);
+        }
+    }
+
+    private MemberFile read(Table table) throws IOException {
+        MemberColumns columns = new MemberColumns(city, table);
+        List<TableRow> rows = new ArrayList<>();
+        List<ListedMember> members = new ArrayList<>();
+        int unreadable = 0;
+        for (TableRow row = table.next(); row != null; row = table.next()) {
+            if (rows.size() + unreadable == MOST_ROWS) {
+                throw malformed("too_large", "The file has more than 20,000 rows");
+            }
+            try {
+                members.add(columns.read(row));
+                rows.add(row);
+            } catch (MemberColumns.UnusableRow unusable) {
+                table.log().skipped(row, unusable.reason());
+                unreadable += unusable.reason().equals(MemberColumns.NOTE) ? 0 : 1;
+            }
+        }
+        return new MemberFile(table, rows, members, unreadable);
+    }
+
+    private MemberImportJson apply(
+            UUID programmeId, MemberFile file, Map<String, UUID> known, boolean trial, boolean removeAbsent) {
+        EditMembers.Imported imported = editMembers.importList(programmeId, file.members(), known, trial);
+        List<EditMembers.RowVerdict> verdicts = imported.verdicts();
+        int used = 0;
+        for (int index = 0; index < verdicts.size(); index++) {
+            TableRow row = file.rows().get(index);
+            ListedMember member = file.members().get(index);
+            switch (verdicts.get(index)) {
+                case ADDED, CHANGED, UNCHANGED -> {
+                    used++;
+                    file.table().log().used(row, () -> MemberColumns.shown(member));
+                }
+                case MEMBER_TWICE, MEMBER_UNCLEAR, REFERENCE_TAKEN ->
+                    file.table().log().skipped(row, WireValues.word(verdicts.get(index)));
+            }
+        }
+        int rejected = file.unreadable() + verdicts.size() - used;
+        if (!trial && used == 0) {
+            throw Wire.refused("nothing_imported", "No row of the file was imported", "body");
+        }
+        if (!trial && removeAbsent) {
+            if (rejected > 0) {
+                throw Wire.refused("rows_rejected", "Members are removed only if no row is rejected", "removeAbsent");
+            }
+            editMembers.remove(programmeId, imported.absent());
+        }
+        return new MemberImportJson()
+                .added(Collections.frequency(verdicts, EditMembers.RowVerdict.ADDED))
+                .changed(Collections.frequency(verdicts, EditMembers.RowVerdict.CHANGED))
+                .unchanged(Collections.frequency(verdicts, EditMembers.RowVerdict.UNCHANGED))
+                .absent(imported.absent().size())
+                .rejected(rejected)
+                .subsidy(new MoneyJson(imported.subsidy(), city.currency().getCurrencyCode()))
+                .reading(view(file.table().reading()));
+    }
+
+    private static ProblemException malformed(String code, String detail) {
+        return new ProblemException(new Problem(
+                400,
+                "malformed_request",
+                "The request is malformed",
+                null,
+                List.of(new FieldProblem("body", code, detail)),
+                null));
+    }
+
+    private static TableReadingJson view(TableReading reading) {
+        return new TableReadingJson()
+                .encoding(reading.encoding())
+                .encodings(reading.encodings())
+                .decimalMark(reading.decimalMark())
+                .headingLine(reading.headingLine())
+                .fields(reading.fields())
+                .columns(reading.columns().stream()
+                        .map(column -> new TableColumnJson(column.heading(), column.example()).field(column.field()))
+                        .toList())
+                .sampleRows(reading.sampleRows().stream()
+                        .map(row -> new TableSampleRowJson(row.line(), row.values()))
+                        .toList())
+                .skippedCount(reading.skippedCount())
+                .skippedRows(reading.skippedRows().stream()
+                        .map(row -> new TableSkippedRowJson(row.line(), row.reason(), row.text()))
+                        .toList());
+    }
+}

@@ -1,0 +1,255 @@
+package io.yike.order.programmes.adapter;
+
+import io.yike.facts.CityFacts;
+import io.yike.facts.PhoneNumbers;
+import io.yike.order.programmes.domain.ListedMember;
+import io.yike.tables.Cells;
+import io.yike.tables.Columns;
+import io.yike.tables.CurrencySigns;
+import io.yike.tables.Figure;
+import io.yike.tables.Table;
+import io.yike.tables.TableRow;
+import java.math.BigDecimal;
+import java.text.Normalizer;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the rows of an office's member list.
+final class MemberColumns {
+
+    /// A running number (序号) is not an alias of `reference`, because it changes from list to list. Identity card
+    /// numbers are not imported.
+    static final Columns COLUMNS = new Columns(Map.of(
+                    "name",
+                    List.of(
+                            "姓名",
+                            "老人姓名",
+                            "居民姓名",
+                            "成员姓名",
+                            "full name",
+                            "member name",
+                            "member",
+                            "nome",
+                            "nome completo"),
+                    "reference",
+                    List.of(
+                            "编号",
+                            "成员编号",
+                            "会员编号",
+                            "人员编号",
+                            "档案号",
+                            "member number",
+                            "member no",
+                            "member id",
+                            "ref",
+                            "número",
+                            "n.º de utente",
+                            "número de utente",
+                            "referência"),
+                    "phone",
+                    List.of(
+                            "手机号",
+                            "手机号码",
+                            "手机",
+                            "联系电话",
+                            "电话",
+                            "联系方式",
+                            "mobile",
+                            "phone number",
+                            "telephone",
+                            "tel",
+                            "telemóvel",
+                            "telefone",
+                            "celular"),
+                    "household",
+                    List.of(
+                            "户号",
+                            "家庭编号",
+                            "家庭",
+                            "family",
+                            "agregado",
+                            "agregado familiar",
+                            "房号",
+                            "家庭住址",
+                            "住址",
+                            "地址",
+                            "address",
+                            "morada",
+                            "endereço"),
+                    "subsidy",
+                    List.of(
+                            "补贴",
+                            "补贴金额",
+                            "补贴标准",
+                            "每日补贴",
+                            "每周补贴",
+                            "补助",
+                            "补助金额",
+                            "daily subsidy",
+                            "weekly subsidy",
+                            "allowance",
+                            "subsídio",
+                            "comparticipação",
+                            "apoio"),
+                    "first",
+                    List.of("优先", "是否优先", "优先对象", "priority", "prioridade", "prioritário"),
+                    "residentId",
+                    List.of()))
+            .withNumbers("subsidy");
+
+    /// The reason for a row that is a total and not a person.
+    static final String NOTE = "note";
+
+    private static final int LONGEST_NAME = 100;
+    private static final int LONGEST_REFERENCE = 64;
+    private static final long HIGHEST_SUBSIDY = 100_000_000;
+    private static final Pattern TOTAL = Pattern.compile("(?i)([合总小共] *计|(sub|grand )?total|sum|soma)([:： ].*)?");
+    private static final Pattern ID = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final Pattern ZERO_FRACTION = Pattern.compile("^([0-9]+)[.,]0+$");
+    private static final Pattern EXPONENT = Pattern.compile("[0-9]([.,][0-9]+)?[Ee]\\+[0-9]+");
+    private static final Set<String> NONE = Set.of("-", "--", "—", "–", "/", "无", "暂无", "n/a", "none");
+    private static final Set<String> YES =
+            Set.of("1", "true", "yes", "y", "x", "是", "√", "✓", "优先", "sim", "s", "verdadeiro");
+    private static final Set<String> NO = Set.of("0", "false", "no", "n", "否", "×", "不是", "não", "nao", "falso");
+
+    private final PhoneNumbers phones;
+    private final Currency currency;
+    private final Table table;
+
+    MemberColumns(CityFacts city, Table table) {
+        this.phones = city.phoneNumbers();
+        this.currency = city.currency();
+        this.table = table;
+    }
+
+    /// A row that cannot be imported. The message is the code of the reason.
+    static final class UnusableRow extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        private UnusableRow(String reason) {
+            super(reason, null, false, false);
+        }
+
+        String reason() {
+            return Objects.requireNonNull(getMessage());
+        }
+    }
+
+    ListedMember read(TableRow row) throws UnusableRow {
+        if (row.flaw() != null) {
+            throw new UnusableRow("unreadable");
+        }
+        String leading =
+                row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
+        if (TOTAL.matcher(leading).matches()) {
+            throw new UnusableRow(NOTE);
+        }
+        String name = text(row, "name", LONGEST_NAME);
+        if (name == null) {
+            throw new UnusableRow("name_missing");
+        }
+        return new ListedMember(
+                residentId(cell(row, "residentId")),
+                name,
+                code(text(row, "reference", LONGEST_REFERENCE)),
+                phone(code(cell(row, "phone"))),
+                code(text(row, "household", LONGEST_NAME)),
+                subsidy(row),
+                first(row));
+    }
+
+    /// The row for the preview, with the subsidy in minor units.
+    static Map<String, String> shown(ListedMember member) {
+        Map<String, String> values = new HashMap<>();
+        values.put("name", member.name());
+        values.put("reference", Objects.toString(member.reference(), ""));
+        values.put("phone", Objects.toString(member.phone(), ""));
+        values.put("household", Objects.toString(member.household(), ""));
+        values.put("subsidy", Objects.toString(member.subsidy(), ""));
+        values.put("first", Objects.toString(member.first(), ""));
+        values.values().removeIf(String::isEmpty);
+        return values;
+    }
+
+    private static @Nullable String cell(TableRow row, String field) {
+        String cell = row.fields().get(field);
+        return cell == null || Cells.isPlaceholder(cell) || NONE.contains(folded(cell)) ? null : cell;
+    }
+
+    private static @Nullable String text(TableRow row, String field, int longest) throws UnusableRow {
+        String text = cell(row, field);
+        if (text != null && text.length() > longest) {
+            throw new UnusableRow("text_too_long");
+        }
+        return text;
+    }
+
+    /// Repairs a code that a spreadsheet took for a number, unless digits are lost.
+    private static @Nullable String code(@Nullable String cell) throws UnusableRow {
+        if (cell != null && EXPONENT.matcher(cell).matches()) {
+            throw new UnusableRow("code_mangled");
+        }
+        return cell == null ? null : ZERO_FRACTION.matcher(cell).replaceFirst("$1");
+    }
+
+    private @Nullable String phone(@Nullable String cell) throws UnusableRow {
+        return cell == null ? null : phones.toE164(cell).orElseThrow(() -> new UnusableRow("phone_invalid"));
+    }
+
+    private static @Nullable UUID residentId(@Nullable String cell) throws UnusableRow {
+        if (cell != null && !ID.matcher(cell).matches()) {
+            throw new UnusableRow("resident_invalid");
+        }
+        return cell == null ? null : UUID.fromString(cell);
+    }
+
+    /// A dash or "none" is a subsidy of zero, whereas an empty cell changes nothing.
+    private @Nullable Long subsidy(TableRow row) throws UnusableRow {
+        String cell = row.fields().get("subsidy");
+        if (cell == null) {
+            return null;
+        }
+        if (NONE.contains(folded(cell))) {
+            return 0L;
+        }
+        Figure figure = Figure.read(cell, table.decimalMark()).orElseThrow(() -> new UnusableRow("subsidy_invalid"));
+        String sign = figure.sign().isEmpty()
+                ? CurrencySigns.inHeading(table.heading().text("subsidy")).orElse("")
+                : figure.sign();
+        if (!CurrencySigns.allows(sign, currency.getCurrencyCode())) {
+            throw new UnusableRow("currency_other");
+        }
+        BigDecimal minor = figure.value().movePointRight(Math.max(0, currency.getDefaultFractionDigits()));
+        if (minor.signum() < 0
+                || minor.stripTrailingZeros().scale() > 0
+                || minor.compareTo(BigDecimal.valueOf(HIGHEST_SUBSIDY)) > 0) {
+            throw new UnusableRow("subsidy_invalid");
+        }
+        return minor.longValueExact();
+    }
+
+    /// Lists mark only those who come first, so an empty cell in this column means no.
+    private @Nullable Boolean first(TableRow row) throws UnusableRow {
+        if (!table.heading().has("first")) {
+            return null;
+        }
+        String cell = code(cell(row, "first"));
+        if (cell != null && !YES.contains(folded(cell)) && !NO.contains(folded(cell))) {
+            throw new UnusableRow("first_invalid");
+        }
+        return cell != null && YES.contains(folded(cell));
+    }
+
+    private static String folded(String cell) {
+        return Normalizer.normalize(cell, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    }
+}

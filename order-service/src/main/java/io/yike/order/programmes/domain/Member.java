@@ -1,0 +1,32 @@
+package io.yike.order.programmes.domain;
+
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A resident in a programme.
+///
+/// @param id holds the subsidy, and stays when the membership moves to an account
+/// @param hasAccount false if `residentId` was created for this membership
+/// @param householdId holds the pieces; the same for all members of a household
+/// @param card null for a removed member
+public record Member(
+        UUID id,
+        UUID programmeId,
+        UUID residentId,
+        boolean hasAccount,
+        MemberDetails details,
+        UUID householdId,
+        @Nullable String card,
+        Instant addedAt,
+        @Nullable Instant removedAt) {
+
+    public boolean isCurrent() {
+        return removedAt == null;
+    }
+
+    @Override
+    public String toString() {
+        return "Member[" + id + "]";
+    }
+}

@@ -1,0 +1,57 @@
+package io.yike.order.programmes.domain;
+
+import io.yike.payments.Money;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// What an office subsidises or rations, where and when.
+///
+/// @param platformId the office, which pays the subsidies
+/// @param until the last day; null for no end
+public record Programme(
+        UUID id,
+        UUID platformId,
+        String name,
+        List<UUID> storeIds,
+        LocalDate from,
+        @Nullable LocalDate until,
+        RenewalPeriod period,
+        List<Good> goods,
+        long version,
+        Instant createdAt) {
+
+    public Programme {
+        storeIds = List.copyOf(storeIds);
+        goods = List.copyOf(goods);
+    }
+
+    /// An item of the programme.
+    ///
+    /// @param mostPieces for a household in a period; null for no limit
+    /// @param priceAtMost of one piece; null for no ceiling
+    public record Good(
+            String sku,
+            @Nullable String name,
+            @Nullable Integer mostPieces,
+            @Nullable Money priceAtMost) {}
+
+    public Optional<Good> findGood(String sku) {
+        return goods.stream().filter(good -> good.sku().equals(sku)).findFirst();
+    }
+
+    public boolean runsOn(LocalDate day) {
+        return !day.isBefore(from) && (until == null || !day.isAfter(until));
+    }
+
+    /// Returns why the store cannot hand over goods of this programme on that day, or null if it can.
+    public @Nullable ProgrammeRefusal refusal(UUID storeId, LocalDate day) {
+        if (!storeIds.contains(storeId)) {
+            return new ProgrammeRefusal(ProgrammeRefusal.Rule.STORE_NOT_IN_PROGRAMME, "programmeId");
+        }
+        return runsOn(day) ? null : new ProgrammeRefusal(ProgrammeRefusal.Rule.PROGRAMME_NOT_RUNNING, "programmeId");
+    }
+}

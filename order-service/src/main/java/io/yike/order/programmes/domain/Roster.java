@@ -1,0 +1,156 @@
+package io.yike.order.programmes.domain;
+
+import java.text.Normalizer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// All members of one programme while they are edited. It finds the member that a row of a list means, and
+/// assigns resident ids, households and cards.
+public final class Roster {
+
+    private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\p{Cf}]+");
+
+    private final UUID programmeId;
+    private final Supplier<UUID> ids;
+    private final Supplier<String> cards;
+    private final Instant now;
+    private final Map<UUID, Member> byResident = new LinkedHashMap<>();
+    private final Map<String, Member> byReference = new HashMap<>();
+    private final Map<String, List<Member>> byName = new HashMap<>();
+    private final Map<String, UUID> households = new HashMap<>();
+
+    public Roster(UUID programmeId, List<Member> members, Supplier<UUID> ids, Supplier<String> cards, Instant now) {
+        this.programmeId = programmeId;
+        this.ids = ids;
+        this.cards = cards;
+        this.now = now;
+        members.forEach(this::index);
+    }
+
+    /// Includes removed members.
+    public List<Member> members() {
+        return List.copyOf(byResident.values());
+    }
+
+    public @Nullable Member ofResident(@Nullable UUID residentId) {
+        return residentId == null ? null : byResident.get(residentId);
+    }
+
+    /// Whether a member other than this one has the reference.
+    public boolean isTaken(@Nullable String reference, @Nullable Member member) {
+        Member holder = reference == null ? null : byReference.get(key(reference));
+        return holder != null && (member == null || !holder.id().equals(member.id()));
+    }
+
+    /// Returns the members that the row can mean. A reference counts only together with the name, because
+    /// offices renumber their lists, and a card must never pass to another person.
+    public List<Member> candidates(ListedMember row) {
+        Member named = ofResident(row.residentId());
+        if (named != null) {
+            return List.of(named);
+        }
+        List<Member> namesakes = byName.getOrDefault(key(row.name()), List.of()).stream()
+                .filter(member -> row.residentId() == null || !member.hasAccount())
+                .toList();
+        List<Member> numbered = namesakes.stream()
+                .filter(member -> same(row.reference(), member.details().reference()))
+                .toList();
+        return numbered.isEmpty()
+                ? namesakes.stream()
+                        .filter(member -> fits(row, member.details()))
+                        .toList()
+                : numbered;
+    }
+
+    private static boolean fits(ListedMember row, MemberDetails known) {
+        if (differ(row.reference(), known.reference())) {
+            return false;
+        }
+        return same(row.phone(), known.phone())
+                || same(row.household(), known.household())
+                || !(differ(row.phone(), known.phone()) || differ(row.household(), known.household()));
+    }
+
+    /// Adds a member, or changes one and makes them current.
+    ///
+    /// @param before null for a new member
+    /// @param account the resident whom the office named, or who has verified the member's phone. It is not used
+    ///     if another member has it, as when a couple shares a phone
+    public Member put(@Nullable Member before, MemberDetails details, @Nullable UUID account) {
+        boolean hadAccount = before != null && before.hasAccount();
+        UUID linked = hadAccount || ofResident(account) != null ? null : account;
+        UUID id = before == null ? ids.get() : before.id();
+        UUID unlinked = before == null ? ids.get() : before.residentId();
+        String card = before == null ? null : before.card();
+        Member after = new Member(
+                id,
+                programmeId,
+                linked == null ? unlinked : linked,
+                hadAccount || linked != null,
+                details,
+                householdId(before, details.household()),
+                card == null ? cards.get() : card,
+                before == null ? now : before.addedAt(),
+                null);
+        if (before != null) {
+            unindex(before);
+        }
+        index(after);
+        return after;
+    }
+
+    private UUID householdId(@Nullable Member before, @Nullable String household) {
+        if (household != null) {
+            return households.computeIfAbsent(key(household), _ -> ids.get());
+        }
+        return before != null && before.details().household() == null ? before.householdId() : ids.get();
+    }
+
+    private void index(Member member) {
+        MemberDetails details = member.details();
+        String reference = details.reference();
+        String household = details.household();
+        byResident.put(member.residentId(), member);
+        byName.computeIfAbsent(key(details.name()), _ -> new ArrayList<>()).add(member);
+        if (reference != null) {
+            byReference.put(key(reference), member);
+        }
+        if (household != null) {
+            households.putIfAbsent(key(household), member.householdId());
+        }
+    }
+
+    private void unindex(Member member) {
+        String reference = member.details().reference();
+        byResident.remove(member.residentId());
+        Objects.requireNonNull(byName.get(key(member.details().name()))).remove(member);
+        if (reference != null) {
+            byReference.remove(key(reference));
+        }
+    }
+
+    private static boolean same(@Nullable String one, @Nullable String other) {
+        return one != null && other != null && key(one).equals(key(other));
+    }
+
+    private static boolean differ(@Nullable String one, @Nullable String other) {
+        return one != null && other != null && !same(one, other);
+    }
+
+    /// Ignores case, spaces and the width of characters.
+    private static String key(String text) {
+        return SPACES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .replaceAll("")
+                .toLowerCase(Locale.ROOT);
+    }
+}

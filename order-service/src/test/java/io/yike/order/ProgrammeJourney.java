@@ -1,0 +1,124 @@
+package io.yike.order;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.testing.Answer;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/// Sets up programmes, whose office is the test's platform, at a canteen with lunch for 12.00 and rice for 30.00.
+abstract class ProgrammeJourney extends RoundJourney {
+
+    protected static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
+    protected static final Map<String, Object> CASH = Map.of("method", "cash");
+
+    private static final Map<String, Long> PRICES = Map.of("lunch", 1200L, "rice", 3000L, "tea", 650L);
+
+    protected void theCanteenIsOpen() {
+        String lines = PRICES.entrySet().stream()
+                .map(price -> """
+                        {"sku": "%s", "quantity": 1, "storeUnitPrice": {"amount": %d, "currency": "CNY"}}
+                        """.formatted(price.getKey(), price.getValue()))
+                .collect(Collectors.joining(","));
+        stores.stubFor(post(urlPathEqualTo("/v1/serviceability")).willReturn(okJson("""
+                {"serviceable": true, "storeId": "%s", "distanceMetres": 420, "promiseSeconds": 540,
+                 "candidates": [], "lines": [%s]}
+                """.formatted(STORE, lines))));
+    }
+
+    protected Map<String, Object> terms(String period, List<Map<String, Object>> goods) {
+        return Map.of(
+                "name",
+                "Lunch for older people",
+                "platformId",
+                platformId,
+                "storeIds",
+                List.of(STORE),
+                "from",
+                today().minusDays(1).toString(),
+                "period",
+                period,
+                "goods",
+                goods);
+    }
+
+    protected Map<String, Object> meals() {
+        return terms("day", List.of(Map.of("sku", "lunch"), Map.of("sku", "tea")));
+    }
+
+    protected UUID programme(Map<String, Object> terms) {
+        return UUID.fromString(
+                expect(201, asOperator().post("/v1/programmes", terms)).text("/programmeId"));
+    }
+
+    protected static String members(UUID programmeId) {
+        return "/v1/programmes/" + programmeId + "/members";
+    }
+
+    /// Makes the resident a member, and returns the card.
+    protected String enrol(UUID programmeId, UUID residentId, Map<String, Object> details) {
+        return expect(200, asPlatform().put(members(programmeId) + "/" + residentId, details))
+                .text("/card");
+    }
+
+    protected static Map<String, Object> wang() {
+        return Map.of("name", "王秀兰", "reference", "A-17", "subsidy", yuan(700));
+    }
+
+    protected static Map<String, Object> one(String sku) {
+        return Map.of("sku", sku, "quantity", 1);
+    }
+
+    /// The request for a quote at the counter.
+    protected static Map<String, Object> byCard(String card, String sku) {
+        return Map.of(
+                "kind", "counter", "storeId", STORE, "fulfilment", "pickup", "card", card, "lines", List.of(one(sku)));
+    }
+
+    /// A member's order, to be collected and paid in cash.
+    protected static Map<String, Object> under(UUID programmeId, List<Map<String, Object>> lines) {
+        return Map.of(
+                "programmeId", programmeId,
+                "onlyStoreId", STORE,
+                "fulfilment", "pickup",
+                "destination", Map.of("point", Map.of("lat", 31.2304, "lng", 121.4737)),
+                "lines", lines,
+                "payment", CASH);
+    }
+
+    /// The counter hands over one piece for cash, and the store reserves it.
+    protected UUID served(String card, String sku) {
+        Map<String, Object> order = with(with(byCard(card, sku), "payment", CASH), "handedOver", true);
+        UUID orderId = idOf(api.as(store).post("/v1/orders", order));
+        Map<String, Object> price = yuan(Objects.requireNonNull(PRICES.get(sku)));
+        published.await("order.authorised.v1", orderId);
+        tellStore(
+                "store.counter_reserved.v1",
+                orderId,
+                Map.of(
+                        "orderId", orderId,
+                        "storeId", STORE,
+                        "storePoint", Map.of("lat", 31.2310, "lng", 121.4740),
+                        "lines", List.of(Map.of("line", 1, "sku", sku, "quantity", 1, "storeUnitPrice", price)),
+                        "storeTotal", price,
+                        "readyAt", in(300),
+                        "promiseAt", in(720)));
+        return settled(orderId, "order.completed");
+    }
+
+    protected static UUID idOf(Answer placed) {
+        return UUID.fromString(expect(201, placed).text("/orderId"));
+    }
+
+    protected static Answer expect(int status, Answer answer) {
+        assertThat(answer.status()).as(answer.body()).isEqualTo(status);
+        return answer;
+    }
+}

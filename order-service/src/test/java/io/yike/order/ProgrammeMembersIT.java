@@ -1,0 +1,141 @@
+package io.yike.order;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.security.Role;
+import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.Tokens;
+import java.nio.charset.Charset;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/// An office's list of members, typed in or imported.
+class ProgrammeMembersIT extends ProgrammeJourney {
+
+    private static final String LIST = """
+            十一月助餐名单
+            序号,编号,姓名,联系电话,户号,补贴金额（元）,是否优先
+            1,A-1,王秀兰,138 0000 0001,3-201,7,是
+            2,A-2,陈德福,138 0000 0001,3-201,¥3.50,
+            3,A-3,赵桂芳,无,5-102,,否
+            合计,,,,,10.5,
+            """;
+
+    private final UUID accountId = UUID.randomUUID();
+
+    @BeforeEach
+    void nobodyHasAnAccount() {
+        accounts("");
+    }
+
+    @Test
+    void triesAndImportsAListInGbkAndChangesNothingTheSecondTime() {
+        UUID programmeId = programme(meals());
+        byte[] file = LIST.getBytes(Charset.forName("GBK"));
+        accounts("\"+8613800000001\": \"" + accountId + "\"");
+
+        JsonNode trial = expect(200, asPlatform().post(imports(programmeId, "trial=true"), file, "text/csv"))
+                .json();
+        assertThat(trial.path("added").asInt()).isEqualTo(3);
+        assertThat(fen(trial, "subsidy")).isEqualTo(1050);
+        assertThat(byName(programmeId)).isEmpty();
+
+        expect(200, asPlatform().post(imports(programmeId, ""), file, "text/csv"));
+        Map<String, JsonNode> members = byName(programmeId);
+
+        assertThat(members).containsOnlyKeys("王秀兰", "陈德福", "赵桂芳");
+        assertThat(member(programmeId, "王秀兰").path("residentId").asString()).isEqualTo(accountId.toString());
+        assertThat(member(programmeId, "王秀兰").path("first").asBoolean()).isTrue();
+        assertThat(member(programmeId, "陈德福").path("hasAccount").asBoolean()).isFalse();
+        assertThat(fen(member(programmeId, "陈德福"), "subsidy")).isEqualTo(350);
+        assertThat(upload(programmeId, "", LIST).text("/unchanged")).isEqualTo("3");
+        assertThat(byName(programmeId)).isEqualTo(members);
+    }
+
+    @Test
+    void neverPassesACardToAnotherPersonAndRemovesMembersOnlyForAWholeList() {
+        UUID programmeId = programme(meals());
+        upload(programmeId, "", LIST);
+        String renumbered = "编号,姓名,补贴\nA-1,王秀兰,8\nA-2,李明,5\nA-9,周平,很多\nA-1,王秀兰,9\n";
+
+        JsonNode trial = upload(programmeId, "trial=true", renumbered).json();
+
+        assertThat(trial.at("/reading/skippedRows")
+                        .valueStream()
+                        .map(row -> row.path("reason").asString()))
+                .containsExactlyInAnyOrder("reference_taken", "subsidy_invalid", "member_twice");
+        assertThat(upload(programmeId, "removeAbsent=true", renumbered).code()).isEqualTo("rows_rejected");
+        assertThat(fen(member(programmeId, "王秀兰"), "subsidy")).isEqualTo(700);
+
+        assertThat(upload(programmeId, "removeAbsent=true", "姓名,补贴\n王秀兰,8\n").text("/absent"))
+                .isEqualTo("2");
+        assertThat(fen(member(programmeId, "王秀兰"), "subsidy")).isEqualTo(800);
+        assertThat(member(programmeId, "王秀兰").path("household").asString()).isEqualTo("3-201");
+        assertThat(member(programmeId, "赵桂芳").has("card")).isFalse();
+    }
+
+    @Test
+    void movesAMembersOrdersToTheAccountThatTheyOpenLater() {
+        theCanteenIsOpen();
+        UUID programmeId = programme(meals());
+        var details = with(wang(), "phone", "+8613800000001");
+        Answer added = expect(201, asPlatform().post(members(programmeId), details));
+        UUID orderId = served(added.text("/card"), "lunch");
+        accounts("\"+8613800000001\": \"" + accountId + "\"");
+
+        assertThat(enrol(programmeId, UUID.fromString(added.text("/residentId")), details))
+                .isEqualTo(added.text("/card"));
+
+        expect(
+                200,
+                api.as(Tokens.caller(Role.RESIDENT, "resident:" + accountId)).get("/v1/orders/" + orderId));
+    }
+
+    @Test
+    void refusesWhatIsNoListOrNoNewMember() {
+        UUID programmeId = programme(meals());
+        enrol(programmeId, accountId, wang());
+        String imports = imports(programmeId, "");
+
+        assertThat(asPlatform().post(members(programmeId), wang()).code()).isEqualTo("reference_taken");
+        expect(422, asPlatform().put(members(programmeId) + "/" + UUID.randomUUID(), wang()));
+        expect(400, upload(programmeId, "", "sku,price\ntea,1\n"));
+        assertThat(upload(programmeId, "", "name,subsidy\nLi,-1\n").code()).isEqualTo("nothing_imported");
+        expect(415, asPlatform().post(imports, "x", "application/pdf"));
+        expect(413, asPlatform().post(imports, new byte[8 * 1024 * 1024 + 1], "text/csv"));
+    }
+
+    private void accounts(String byPhone) {
+        neighbours.stubFor(post(urlPathEqualTo("/v1/resident-matches"))
+                .willReturn(okJson("{\"residentIds\": {" + byPhone + "}}")));
+    }
+
+    private static String imports(UUID programmeId, String query) {
+        return "/v1/programmes/" + programmeId + "/member-imports" + (query.isEmpty() ? "" : "?" + query);
+    }
+
+    private Answer upload(UUID programmeId, String query, String file) {
+        return asPlatform().post(imports(programmeId, query), file, "text/csv");
+    }
+
+    private JsonNode member(UUID programmeId, String name) {
+        return Objects.requireNonNull(byName(programmeId).get(name));
+    }
+
+    private Map<String, JsonNode> byName(UUID programmeId) {
+        return asPlatform()
+                .get(members(programmeId))
+                .json()
+                .path("items")
+                .valueStream()
+                .collect(Collectors.toMap(member -> member.path("name").asString(), member -> member));
+    }
+}
