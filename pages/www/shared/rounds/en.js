@@ -9,7 +9,7 @@ export default {
   join: 'Join',
   missing: count => `${count} more ${count === 1 ? 'order' : 'orders'} needed`,
   enough: left => `Minimum reached, ${left} ${left === 1 ? 'place' : 'places'} left`,
-  count: (orders, fewest) => `${orders} of ${fewest}`,
+  count: (orders, fewest) => (orders > fewest ? `${orders} orders` : `${orders} of ${fewest}`),
   refund: 'Full refund if too few join',
   states: { full: 'No places left', closing: 'Closed', going_ahead: 'Going ahead', round_too_small: 'Cancelled: too few orders', round_called_off: 'Cancelled by the store' },
   share: 'Share with neighbours',

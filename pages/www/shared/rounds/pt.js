@@ -11,7 +11,7 @@ export default {
   join: 'Aderir',
   missing: count => (count === 1 ? 'Falta 1 encomenda' : `Faltam ${count} encomendas`),
   enough: left => `Mínimo atingido, ${left} ${left === 1 ? 'lugar livre' : 'lugares livres'}`,
-  count: (orders, fewest) => `${orders} de ${fewest}`,
+  count: (orders, fewest) => (orders > fewest ? `${orders} encomendas` : `${orders} de ${fewest}`),
   refund: 'Reembolso total se não avançar',
   states: { full: 'Sem lugares', closing: 'Fechada', going_ahead: 'Confirmada', round_too_small: 'Cancelada: poucas encomendas', round_called_off: 'Cancelada pela loja' },
   share: 'Partilhar com os vizinhos',

@@ -23,7 +23,6 @@ final class PretendShop {
         answers("/v1/rounds", "{'items': []}");
         answers("/v1/markets", "{'items': []}");
         answers("/v1/outlets", "{'items': [{'name': '老周修鞋', 'categories': ['repair'], 'distanceMetres': 230}]}");
-        answers("/v1/markets", "{'items': []}");
     }
 
     /// @param state the seller's fields that say whether it takes orders

@@ -92,6 +92,9 @@ class RoundForms {
         requireProgrammeFits(request, start);
         OffsetDateTime opensToAllAt = request.getOpensToAllAt();
         SellerJson store = seller(request.getStoreId());
+        if (Boolean.TRUE.equals(store.getUnattended())) {
+            throw Wire.refused("round_not_serviceable", "An unattended store cannot hand out a round", "storeId");
+        }
         Coordinate atStore =
                 new Coordinate(store.getPoint().getLat(), store.getPoint().getLng());
         Coordinate point = request.getPoint() == null ? atStore : Wire.coordinate(request.getPoint());
@@ -177,7 +180,8 @@ class RoundForms {
                         request.getStoreId(),
                         "category",
                         null,
-                        skus.size())
+                        skus.size(),
+                        true)
                 .getBody());
         Map<String, ProductSizeJson> sold = page.getItems().stream()
                 .flatMap(product -> product.getSizes().stream())
