@@ -15,6 +15,7 @@ import { words } from './words.js';
 const NAMES = /** @type {(keyof typeof KINDS)[]} */ (Object.keys(KINDS));
 const outlets = later(() => import('./outlets/outlets.js'));
 const rules = later(() => import('./rules/rules.js'));
+const programmes = later(() => import('./programmes/programmes.js'));
 const categories = later(() => import('./stores/categories.js'));
 const storeCards = later(() => import('./stores/store.js'), aLine);
 const platformCard = later(() => import('./payees/platform.js'), aLine);
@@ -144,7 +145,7 @@ function thingPage(name, id) {
 }
 
 /** Those that have pages of their own. */
-const OTHERS = /** @type {const} */ ({ outlets: 'pin', people: 'people', categories: 'lock', rules: 'shelf' });
+const OTHERS = /** @type {const} */ ({ programmes: 'pot', outlets: 'pin', people: 'people', categories: 'lock', rules: 'shelf' });
 /** @param {string} chosen */
 export const kindPicks = chosen => html`<fieldset class="row wrap"><legend class="sr">${words.kind}</legend>${[...NAMES, ...(/** @type {(keyof typeof OTHERS)[]} */ (Object.keys(OTHERS)))].map(each => html`
   <label class="pick"><input type="radio" name="kind" .checked=${live(chosen === each)} @change=${() => go(link({ view: 'book', kind: each }, {}))}><span>${icon(each in OTHERS ? OTHERS[/** @type {keyof typeof OTHERS} */ (each)] : KINDS[/** @type {keyof typeof KINDS} */ (each)].icon)}${words.book[each]}</span></label>`)}</fieldset>`;
@@ -158,6 +159,7 @@ export function bookPage() {
   if (asked === 'people') return peoplePage(kindPicks('people'), searchPart);
   if (asked === 'outlets') return outlets(({ outletsPage }) => outletsPage(kindPicks('outlets'), searchPart));
   if (asked === 'categories') return categories(({ categoriesPage }) => categoriesPage(kindPicks('categories')));
+  if (asked === 'programmes') return programmes(({ programmesPage }) => programmesPage(kindPicks('programmes')));
   if (asked === 'rules') return rules(({ rulesPage }) => rulesPage(kindPicks('rules')));
   const name = NAMES.find(each => each === asked) ?? 'stores';
   if (id) return thingPage(name, id);

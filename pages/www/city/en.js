@@ -155,7 +155,7 @@ export default {
   allServed: 'No unmet demand',
   allServedMeans: 'Orders that could not be fulfilled appear here.',
 
-  book: { stores: 'Stores', couriers: 'Couriers', points: 'Recycling points', facilities: 'Facilities', outlets: 'All outlets', organisations: 'Organisations', categories: 'Licensed goods', rules: 'Rules', people: 'People' },
+  book: { stores: 'Stores', couriers: 'Couriers', points: 'Recycling points', facilities: 'Facilities', outlets: 'All outlets', organisations: 'Organisations', programmes: 'Programmes', categories: 'Licensed goods', rules: 'Rules', people: 'People' },
   add: { stores: 'New store', couriers: 'New courier', points: 'New recycling point', facilities: 'New facility', organisations: 'New organisation' },
   addIt: 'Add it',
   moreFound: count => `${count} more; type more of the name`,

@@ -157,7 +157,7 @@ export default {
   allServed: 'Toda a procura foi satisfeita',
   allServedMeans: 'As encomendas não satisfeitas aparecem aqui.',
 
-  book: { stores: 'Lojas', couriers: 'Estafetas', points: 'Ecopontos', facilities: 'Espaços comunitários', outlets: 'Estabelecimentos', organisations: 'Organizações', categories: 'Artigos com licença', rules: 'Regras', people: 'Pessoas' },
+  book: { stores: 'Lojas', couriers: 'Estafetas', points: 'Ecopontos', facilities: 'Espaços comunitários', outlets: 'Estabelecimentos', organisations: 'Organizações', programmes: 'Programas', categories: 'Artigos com licença', rules: 'Regras', people: 'Pessoas' },
   add: { stores: 'Nova loja', couriers: 'Novo estafeta', points: 'Novo ecoponto', facilities: 'Novo espaço', organisations: 'Nova organização' },
   addIt: 'Adicionar',
   moreFound: count => `Mais ${count}; refine a pesquisa`,

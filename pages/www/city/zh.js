@@ -152,7 +152,7 @@ export default {
   allServed: '所有需求都已满足',
   allServedMeans: '未能成交的订单会显示在这里。',
 
-  book: { stores: '店铺', couriers: '骑手', points: '回收点', facilities: '共享设施', outlets: '全市网点', organisations: '机构', categories: '许可商品', rules: '规则', people: '人员' },
+  book: { stores: '店铺', couriers: '骑手', points: '回收点', facilities: '共享设施', outlets: '全市网点', organisations: '机构', programmes: '助餐与保供', categories: '许可商品', rules: '规则', people: '人员' },
   add: { stores: '新建店铺', couriers: '新建骑手', points: '新建回收点', facilities: '新建设施', organisations: '新建机构' },
   addIt: '添加',
   moreFound: (/** @type {number} */ count) => `还有 ${count} 个，请输入更多关键词`,

@@ -5,6 +5,7 @@ import { ask, insist, newKey, sleep } from '../shared/api.js';
 import { once } from '../shared/deed.js';
 import { draftOf, keepDraft } from '../shared/draft.js';
 import { draw, html, icon, live, nothing, tell, thumbs } from '../shared/draw.js';
+import { inTurn } from '../shared/later.js';
 import { readPhone } from '../shared/phone.js';
 import { pricePerWeight, priceOfWeight, weight } from '../shared/weights.js';
 import { clock, inThrees, money, reason, say } from '../shared/words.js';
@@ -154,7 +155,8 @@ export function scanned(code) {
   // The customer needs the code that is still to come.
   if (slip && !slip.code) return;
   if (slip) showSlip(null);
-  seekItem(code).then(item => { if (item) take(item); else tell(words.noItems); }, failure => tell(reason(failure)));
+  const asCard = () => inTurn(() => import('./members/members.js')).then(module => module.scanned(code));
+  seekItem(code).then(item => (item ? take(item) : /^\d{16}$/.test(code) ? asCard() : tell(words.noItems))).catch(failure => tell(reason(failure)));
 }
 
 /** @param {Event} event */
@@ -248,7 +250,7 @@ export function counterPage() {
     <label class="find">${icon('search')}<input type="search" aria-label=${words.findItem} placeholder=${words.nameOrScan} autofocus .value=${live(form.search)} @keydown=${entered}
       @input=${(/** @type {Input} */ event) => { form.search = event.target.value; draw(); }}>${icon('scan')}</label>
     ${form.search ? html`<ul class="card list">${found().map(item => html`<li><button type="button" class="plain grow named" @click=${() => take(item)}>${icon('plus')}${thumbs(shop.items ?? [])(item)}<span class="grow"><b>${itemName(item)}</b><small>${item.unit === 'weight' ? `${pricePerWeight(item.price)} · ${words.left(weight(item.available))}` : `${money(item.price)} · ${words.left(item.available)}`}</small></span></button></li>`)}</ul>` : nothing}
-    ${hasLines() ? html`<ul class="card list">${[...form.lines].map(row)}${form.weights.map(weighedRow)}</ul>` : html`<p class="soft">${taken.begin}</p>`}</section><section class="stack">
+    ${hasLines() ? html`<ul class="card list">${[...form.lines].map(row)}${form.weights.map(weighedRow)}</ul>` : html`<p class="soft">${taken.begin}</p><a class="button" href="#/members">${icon('card')}${taken.card}</a>`}</section><section class="stack">
     <fieldset class="row wrap"><legend class="sr">${taken.how}</legend>${[true, false].map(isBrought => html`<label class="pick"><input type="radio" name="how" .checked=${live(form.isBrought === isBrought)} @change=${() => { form.isBrought = isBrought; changed(); }}><span>${isBrought ? taken.bring : taken.fetch}</span></label>`)}</fieldset>
     ${form.isBrought ? bringing() : nothing}
     ${paying()}

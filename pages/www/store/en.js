@@ -125,7 +125,7 @@ export default {
   packThem: 'Start packing',
 
   counter: {
-    title: 'Counter order', begin: 'Scan an item, or type its name and press Enter', how: 'Delivery or collection', bring: 'Delivery', fetch: 'Collection', fields: { name: 'Recipient', phone: 'Phone' },
+    title: 'Counter order', card: 'Member card', begin: 'Scan an item, or type its name and press Enter', how: 'Delivery or collection', bring: 'Delivery', fetch: 'Collection', fields: { name: 'Recipient', phone: 'Phone' },
     pays: 'Payment', methods: { cash: 'Cash on delivery', card_at_door: 'Card or phone on delivery', paid: 'Paid in store' },
     payLater: 'Pay on collection', paidMeans: 'Take the full amount now. The store handles any refund.',
     withDelivery: fee => `includes ${fee} delivery fee`, cannot: 'The order cannot be placed now. Try again later.', reasons: { licence_missing: 'An item needs a licence or cannot be delivered. See Items.', out_of_reach: 'Outside the delivery area.', item_sold_out: 'Not enough in stock.', store_closed: 'The store is closed. Reopen it at the top right.', store_busy: 'The store is set to busy. Reopen it at the top right.', promise_unreachable: 'It cannot be delivered in time.', no_courier: 'No courier is available.' }, order: 'Order', orderFor: total => `Order · ${total}`,

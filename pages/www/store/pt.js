@@ -127,7 +127,7 @@ export default {
   packThem: 'Preparar',
 
   counter: {
-    title: 'Encomenda ao balcão', begin: 'Leia o código do artigo, ou escreva o nome e prima Enter', how: 'Modo de entrega', bring: 'Ao domicílio', fetch: 'Levanta na loja', fields: { name: 'Destinatário', phone: 'Telefone' },
+    title: 'Encomenda ao balcão', card: 'Cartão de membro', begin: 'Leia o código do artigo, ou escreva o nome e prima Enter', how: 'Modo de entrega', bring: 'Ao domicílio', fetch: 'Levanta na loja', fields: { name: 'Destinatário', phone: 'Telefone' },
     pays: 'Pagamento', methods: { cash: 'Dinheiro na entrega', card_at_door: 'Cartão ou telemóvel na entrega', paid: 'Pago na loja' },
     payLater: 'Paga ao levantar', paidMeans: 'Cobre já o total. Os reembolsos são feitos pela loja.',
     withDelivery: fee => `inclui ${fee} de taxa de entrega`, cannot: 'De momento não é possível. Tente mais tarde.', reasons: { licence_missing: 'Um artigo não tem licença ou não pode ser entregue. Veja qual em Artigos.', out_of_reach: 'Fora da zona de entrega.', item_sold_out: 'Não há stock suficiente.', store_closed: 'A loja está fechada. Abra-a no canto superior direito.', store_busy: 'A loja está ocupada. Mude o estado no canto superior direito.', promise_unreachable: 'Não é possível entregar a tempo.', no_courier: 'De momento não há estafetas.' }, order: 'Encomendar', orderFor: total => `Encomendar · ${total}`,

@@ -25,6 +25,7 @@ const sales = later(() => import('./sales/sales.js'));
 const ratings = later(() => import('./ratings/ratings.js'));
 const rounds = later(() => import('./rounds/rounds.js'));
 const counter = later(() => import('./counter.js'));
+const members = later(() => import('./members/members.js'));
 const part = later(() => import('./part.js'));
 const settings = later(() => import('./settings.js'));
 
@@ -41,6 +42,7 @@ const VIEWS = {
   store: () => terms(module => module.termsPage()),
   state: statePage,
   counter: () => (shop.isStaff ? counter(module => module.counterPage()) : orders()),
+  members: () => (shop.isStaff ? members(module => module.membersPage()) : orders()),
 };
 
 const here = () => location.hash || '#/';
@@ -127,7 +129,7 @@ addEventListener('keydown', ({ key, ctrlKey, metaKey, target }) => {
   /** @type {HTMLInputElement | null} */ (document.querySelector('input[type=search]'))?.focus();
 });
 /** Views that know what to do with a code. @type {Record<string, () => Promise<{scanned: (code: string) => unknown}>>} */
-const SCANNING = { '#/': () => import('./orders.js'), '#/stock': () => import('./stock.js'), '#/counter': () => import('./counter.js') };
+const SCANNING = { '#/': () => import('./orders.js'), '#/stock': () => import('./stock.js'), '#/counter': () => import('./counter.js'), '#/members': () => import('./members/members.js') };
 onScan(code => {
   const view = SCANNING[here()];
   // That of a new item is for its field, as is a customer's.

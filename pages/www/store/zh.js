@@ -122,7 +122,7 @@ export default {
   packThem: '去备货',
 
   counter: {
-    title: '柜台下单', begin: '请扫描商品，或输入名称后按回车', how: '配送方式', bring: '配送上门', fetch: '到店自提', fields: { name: '收货人', phone: '电话' },
+    title: '柜台下单', card: '刷卡助餐 / 保供', begin: '请扫描商品，或输入名称后按回车', how: '配送方式', bring: '配送上门', fetch: '到店自提', fields: { name: '收货人', phone: '电话' },
     pays: '支付方式', methods: { cash: '货到付款（现金）', card_at_door: '货到付款（刷卡或扫码）', paid: '已在店里付款' },
     payLater: '自提时付款', paidMeans: '请当场收取全款。如需退款，由门店退还。',
     withDelivery: (/** @type {string} */ fee) => `含配送费 ${fee}`, cannot: '暂时无法下单，请稍后再试。', reasons: { licence_missing: '有商品缺少证照或不能配送，详见“商品”页。', out_of_reach: '超出配送范围。', item_sold_out: '库存不足。', store_closed: '门店未营业，请先在右上角恢复营业。', store_busy: '门店处于忙碌状态，请先在右上角恢复营业。', promise_unreachable: '当前无法按时送达。', no_courier: '暂无可用骑手。' }, order: '下单', orderFor: (/** @type {string} */ total) => `下单 ${total}`,

@@ -11,6 +11,7 @@ import { known } from '../shared/known.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
 import { dayAndSpan, when } from '../shared/when.js';
 import { recentOrders } from '../shop/catalogue.js';
+import { programmeLinks } from '../shop/programmes/allowances.js';
 import { words as orderWords } from '../words.js';
 import { words } from './words.js';
 
@@ -69,5 +70,5 @@ export function underWay() {
     ...orders.map(orderRow),
     ...bookings.filter(({ state }) => ['held', 'requested', 'confirmed', 'in_use', 'overdue'].includes(state)).sort((one, other) => Date.parse(one.start) - Date.parse(other.start)).map(bookingRow),
     ...pickups.filter(({ state }) => ['held', 'booked', 'missed'].includes(state)).map(pickupRow)];
-  return first || rows.length ? html`<section class="mine" aria-label=${words.underWay}>${first ? orderCard(first) : nothing}${rows.length ? html`<ul class="card list">${rows}</ul>` : nothing}</section>` : nothing;
+  return html`${first || rows.length ? html`<section class="mine" aria-label=${words.underWay}>${first ? orderCard(first) : nothing}${rows.length ? html`<ul class="card list">${rows}</ul>` : nothing}</section>` : nothing}${programmeLinks()}`;
 }

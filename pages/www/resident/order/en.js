@@ -22,6 +22,7 @@ export default {
   dropped: 'sold out',
   fewer: wanted => `${wanted} ordered`,
   delivery: 'Delivery fee',
+  subsidised: sum => `After a subsidy of ${sum}`,
   total: 'Total',
   methods: { provider: 'Paid online', cash: 'Cash', card_at_door: 'Card on delivery', credit: 'Recycling credit', nothing: 'Nothing to pay' },
   locker: 'Locker',

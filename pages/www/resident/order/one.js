@@ -120,6 +120,7 @@ const lineRow = line => {
 const bill = order => html`<section class="card"><h2>${words.inside}</h2><dl class="bill items">${shownLines(order).map(lineRow)}
   ${order.deliveryFee.amount ? html`<div><dt>${words.delivery}</dt><dd>${money(order.deliveryFee)}</dd></div>` : nothing}
   <div class="sum"><dt>${words.total}</dt><dd>${money(order.total)}</dd></div></dl>
+  ${order.programmeId && order.discount?.amount ? html`<p class="soft">${words.subsidised(money(order.discount))}</p>` : nothing}
   ${order.payment && !isOver(order) && !isUnpaid(order) ? html`<p class="soft">${words.methods[order.payment.method]}</p>` : nothing}</section>`;
 
 /** @param {Order} order */

@@ -24,6 +24,7 @@ export default {
   dropped: 'esgotado',
   fewer: wanted => `pediu ${wanted}`,
   delivery: 'Taxa de entrega',
+  subsidised: sum => `Após um subsídio de ${sum}`,
   total: 'Total',
   methods: { provider: 'Pago', cash: 'Dinheiro', card_at_door: 'Cartão ou telemóvel na entrega', credit: 'Com o saldo de reciclagem', nothing: 'Nada a pagar' },
   locker: 'Cacifo',

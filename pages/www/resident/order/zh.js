@@ -24,6 +24,7 @@ export default {
   dropped: '缺货',
   fewer: (/** @type {number} */ wanted) => `原订 ${wanted} 件`,
   delivery: '配送费',
+  subsidised: (/** @type {string} */ sum) => `已扣除补贴 ${sum}`,
   total: '合计',
   methods: { provider: '在线支付', cash: '现金支付', card_at_door: '货到刷卡或扫码', credit: '回收余额支付', nothing: '无需支付' },
   locker: '快递柜',

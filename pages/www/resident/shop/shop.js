@@ -17,6 +17,7 @@ import { words } from './words.js';
 const goods = later(() => import('./goods.js'));
 const newDoor = later(() => import('./new-door.js'));
 const till = later(() => import('./till.js'));
+const programmes = later(() => import('./programmes/programmes.js'));
 /** The views that need a login. */
 const TILL = new Set(['basket', 'door', 'payment', 'new-door']);
 
@@ -47,7 +48,8 @@ function refreshLines() {
 function view() {
   const [name = '', what = ''] = here();
   if (name === 'place') return newDoor(module => module.placeView());
-  if (!me.id && TILL.has(name)) return loginView();
+  if (!me.id && (TILL.has(name) || name === 'programmes')) return loginView();
+  if (name === 'programmes') return programmes(module => module.programmesView());
   if (!isReady) return { title: words.shop, back: '/resident/', content: '' };
   if (name === 'new-door' || (TILL.has(name) && !door() && (name === 'door' || basket.fulfilment === 'delivery'))) return addressView(what);
   if (!point() || (TILL.has(name) && !home())) return newDoor(module => module.placeView());

@@ -8,7 +8,7 @@ import { words } from './words.js';
 
 const FIRST = 5;
 /** A sample row shows its fields in this order. */
-const SHOWN_FIELDS = ['sku', 'price', 'onHand', 'unit', 'category', 'kind', 'kinds', 'people', 'community', 'building', 'communityPeople', 'area', 'floorArea', 'address', 'alias', 'district', 'latitude', 'longitude'];
+const SHOWN_FIELDS = ['sku', 'price', 'onHand', 'unit', 'category', 'kind', 'kinds', 'people', 'community', 'building', 'communityPeople', 'area', 'floorArea', 'address', 'alias', 'district', 'latitude', 'longitude', 'reference', 'household', 'subsidy', 'first', 'phone'];
 
 /** @param {Record<string, string>} texts @param {string} key */
 const textOf = (texts, key) => texts[key] ?? key;

@@ -10,6 +10,8 @@ export default {
   missing: count => `${count} more ${count === 1 ? 'order' : 'orders'} needed`,
   enough: left => `Minimum reached, ${left} ${left === 1 ? 'place' : 'places'} left`,
   count: (orders, fewest) => (orders > fewest ? `${orders} orders` : `${orders} of ${fewest}`),
+  members: 'For members of a programme only',
+  headStart: time => `Priority members only until ${time}`,
   refund: 'Full refund if too few join',
   states: { full: 'No places left', closing: 'Closed', going_ahead: 'Going ahead', round_too_small: 'Cancelled: too few orders', round_called_off: 'Cancelled by the store' },
   share: 'Share with neighbours',

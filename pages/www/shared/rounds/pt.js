@@ -12,6 +12,8 @@ export default {
   missing: count => (count === 1 ? 'Falta 1 encomenda' : `Faltam ${count} encomendas`),
   enough: left => `Mínimo atingido, ${left} ${left === 1 ? 'lugar livre' : 'lugares livres'}`,
   count: (orders, fewest) => (orders > fewest ? `${orders} encomendas` : `${orders} de ${fewest}`),
+  members: 'Só para membros de um programa',
+  headStart: time => `Só membros prioritários até ${time}`,
   refund: 'Reembolso total se não avançar',
   states: { full: 'Sem lugares', closing: 'Fechada', going_ahead: 'Confirmada', round_too_small: 'Cancelada: poucas encomendas', round_called_off: 'Cancelada pela loja' },
   share: 'Partilhar com os vizinhos',

@@ -50,9 +50,10 @@ export const closingChip = round => (isOpen(round) ? html`<span class="chip hot"
 
 /** @param {Round} round */
 export function progress(round) {
-  const { orders, fewestOrders } = round;
+  const { orders, fewestOrders, programmeId, opensToAllAt } = round;
   return html`<svg class="gauge" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><path d="M0 4H100"></path><path d="M0 4H${Math.min(100, Math.round(100 * orders / fewestOrders))}"></path></svg>
-    <p class="title progress"><b>${stateText(round)}</b><span class="soft">${words.count(orders, fewestOrders)}${isOpen(round) && orders < fewestOrders ? ` · ${words.refund}` : ''}</span></p>`;
+    <p class="title progress"><b>${stateText(round)}</b><span class="soft">${words.count(orders, fewestOrders)}${isOpen(round) && orders < fewestOrders ? ` · ${words.refund}` : ''}</span></p>
+    ${programmeId ? html`<p class="soft">${opensToAllAt && Date.parse(opensToAllAt) > now() ? words.headStart(moment(opensToAllAt)) : words.members}</p>` : nothing}`;
 }
 
 /** Opens the phone's share sheet where there is one, and else copies the link. @param {Round} round */

@@ -36,14 +36,14 @@ async function bagCodeOf({ orderId, fulfilment }) {
 /** @param {unknown} name @param {unknown} value */
 const row = (name, value) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`;
 
-/** @param {Order['lines'][number]} line */
-function lineRows(line) {
+/** @param {Order['lines'][number]} line @param {boolean} hasDiscount which has its own row, but is already off each line's total */
+function lineRows(line, hasDiscount) {
   const ordered = line.name ?? line.sku;
   const parts = [line.filled ?? line, ...(line.substitute ? [line.substitute] : [])].filter(part => part.quantity > 0);
   const missing = line.quantity - parts.reduce((sum, part) => sum + part.quantity, 0);
   return [...parts.map(({ sku, name, quantity, weightGrams, unitPrice, total }) => row(
     html`${weightGrams ? weight(weightGrams) : quantity} × ${sku === line.sku ? ordered : html`${name ?? sku}<small>${store.insteadOf(ordered)}</small>`}`,
-    money(total ?? { ...unitPrice, amount: unitPrice.amount * quantity }))),
+    money((!hasDiscount && total) || { ...unitPrice, amount: unitPrice.amount * quantity }))),
   missing > 0 ? row(html`<s>${missing} × ${ordered}</s>`, words.missing) : nothing];
 }
 
@@ -64,7 +64,7 @@ export async function printOrder(offer, width) {
   await printOnPaper(html`<h1>${titleOf(offer)}</h1><h2>${offer.window ? scheduled(offer.window) : due(offer)}</h2>
     ${offer.window && offer.fulfilment === 'pickup' ? html`<h2>${store.forCollection}</h2>` : nothing}${heading(order.placedAt)}
     ${order.recipient?.note ? html`<div>${words.note}<h2>${order.recipient.note}</h2></div>` : nothing}
-    <dl class="bill">${order.lines.map(lineRows)}</dl>
+    <dl class="bill">${order.lines.map(line => lineRows(line, Boolean(order.discount?.amount)))}</dl>
     ${offer.kind !== 'counter' && offer.acceptedLines?.some(line => line.weightGrams && !line.weighed) ? html`<p>${words.byWeight}</p>` : nothing}
     <dl class="bill">${order.discount?.amount ? row(words.discount, `−${money(order.discount)}`) : nothing}${order.deliveryFee.amount ? row(words.deliveryFee, money(order.deliveryFee)) : nothing}${row(html`<b>${words.total}</b>`, html`<b>${money(order.total)}</b>`)}</dl>
     <div><h2>${payment(order)}</h2>${offer.ageRestricted ? html`<h2>${store.ageRestricted}</h2>` : nothing}</div>

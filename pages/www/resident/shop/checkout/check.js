@@ -11,6 +11,7 @@ import { basket, changed, costOf, isPaidBefore, pieces } from '../basket.js';
 import { cartLines, emptyCart, fulfilmentSwitch } from '../cart.js';
 import { sellerName } from '../catalogue.js';
 import { door, home } from '../doors.js';
+import { programmeChoice, subsidyRow } from '../programmes/allowances.js';
 import { sellerCard } from '../seller/seller.js';
 import { openSheet, sheetOf, sheetWithClose } from '../sheets.js';
 import { invoiceSheet, note, noteSheet, substitutesName, substitutesSheet } from './extras.js';
@@ -64,7 +65,7 @@ function quoted(line) {
 
 /** @param {Quote} quote @param {import('../../../types.js').Money} total */
 const bill = (quote, total) => html`<dl class="bill">
-  <div><dt>${words.subtotal}</dt><dd>${money(quote.goodsTotal)}</dd></div>
+  ${subsidyRow(quote) ?? html`<div><dt>${words.subtotal}</dt><dd>${money(quote.goodsTotal)}</dd></div>`}
   ${basket.fulfilment === 'delivery' && quote.deliveryFee ? html`<div><dt>${words.deliveryFee}</dt><dd>${quote.deliveryFee.amount ? money(quote.deliveryFee) : words.free}</dd></div>` : nothing}
   <div class="sum"><dt>${words.total}</dt><dd>${money(total)}</dd></div></dl>
   ${basket.lines.some(line => line.grams) ? html`<small>${words.weighed}</small>` : nothing}`;
@@ -75,7 +76,7 @@ function goodsCard(quote) {
   const missing = basket.lines.filter(line => quote?.missing?.some(({ sku }) => sku === line.sku));
   return html`<section class="card">
     <div class="title"><h2>${(store && sellerName(store)) ?? quote?.storeName ?? words.goods}<small>${say.pieces(pieces())}</small></h2>${store ? html`<button class="plain" aria-haspopup="dialog" @click=${() => openSheet('seller', store)}>${words.seller}</button>` : nothing}</div>
-    ${cartLines(quoted)}${missing.length ? warning(words.lacks(missing.map(nameOf))) : nothing}
+    ${cartLines(quoted)}${missing.length ? warning(words.lacks(missing.map(nameOf))) : nothing}${programmeChoice()}
     <div class="stack" aria-live="polite">${quote?.total ? bill(quote, quote.total) : quote || offer.failure ? nothing : html`<p class="ghost"></p><p class="ghost"></p><p class="sr">${words.pricing}</p>`}</div></section>`;
 }
 

@@ -10,6 +10,7 @@ import { me } from '../../shared/frame.js';
 import { basket, emptied, isPaidBefore, openBasket, pieces, scope, underWay } from '../basket.js';
 import { door, home } from '../doors.js';
 import { skippedMachines } from './machines.js';
+import { programmeFields } from '../programmes/allowances.js';
 
 /** @typedef {import('../../../types.js').Quote} Quote */
 
@@ -43,6 +44,7 @@ const wish = () => ({
   ...(basket.window ? { window: basket.window } : {}),
   ...(scope.roundId ? { roundId: scope.roundId } : {}),
   ...(me.isAgent ? { residentId: me.id } : {}),
+  ...programmeFields(),
 });
 
 /** @param {string[]} [exceptStoreIds] @returns {Promise<Quote>} */

@@ -1,0 +1,20 @@
+/// European Portuguese. The keys are those of zh.js.
+export const isComplete = true;
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  title: 'Refeições e apoios',
+  none: 'Não é membro de nenhum programa',
+  noneWhy: 'A lista de membros é gerida pela entidade responsável.',
+  left: (sum, all) => `Restam ${sum} de ${all}`,
+  limited: 'Limitado por agregado',
+  startsOn: day => `Começa a ${day}`,
+  moreOn: day => `Renova a ${day}`,
+  piecesLeft: count => `O seu agregado ainda tem ${count}`,
+  card: 'O seu número de cartão, para o balcão',
+  store: 'Loja',
+  noGoods: 'Esta loja não tem estes artigos de momento.',
+  use: name => `Encomendar com «${name}»`,
+  onlyItsGoods: name => `«${name}» só se aplica a encomendas com os seus artigos. Encomende os outros em separado.`,
+  lessSubsidy: 'Artigos menos subsídio',
+};

@@ -1,0 +1,17 @@
+/// Chinese. en.js has the same keys.
+export default {
+  title: '助餐与保供',
+  none: '您还没有参加任何项目',
+  noneWhy: '名单由主办单位登记，请向社区咨询。',
+  left: (/** @type {string} */ sum, /** @type {string} */ all) => `补贴 ${all}，还剩 ${sum}`,
+  limited: '按户限量供应',
+  startsOn: (/** @type {string} */ day) => `${day} 开始`,
+  moreOn: (/** @type {string} */ day) => `${day} 恢复额度`,
+  piecesLeft: (/** @type {number} */ count) => `本户还可买 ${count} 件`,
+  card: '到店可报卡号',
+  store: '门店',
+  noGoods: '这家门店暂时没有这些商品。',
+  use: (/** @type {string} */ name) => `按“${name}”下单`,
+  onlyItsGoods: (/** @type {string} */ name) => `“${name}”只适用于项目内的商品，其他商品请另外下单。`,
+  lessSubsidy: '商品减补贴',
+};
