@@ -35,7 +35,7 @@ final class Players {
     static final String COURIER = "courier";
     static final String CREW = "crew";
 
-    private static final String RESIDENT = "林夏 Lin Xia";
+    static final String RESIDENT = "林夏 Lin Xia";
     private static final int ROOM = 301;
     private static final double A_FEW_STREETS_METRES = 250;
 
@@ -55,6 +55,10 @@ final class Players {
         this.district = district;
         this.operator = operator;
         this.registry = registry;
+    }
+
+    static UUID residentId(District district) {
+        return UUID.nameUUIDFromBytes(("player " + district.seed()).getBytes(StandardCharsets.UTF_8));
     }
 
     static Shop shop(District district) {
@@ -122,9 +126,7 @@ final class Players {
                                 .formatted(home.point().latitude(), home.point().longitude(), encoded(home.text())),
                         RESIDENT,
                         RoleJson.RESIDENT,
-                        "resident:"
-                                + UUID.nameUUIDFromBytes(
-                                        ("player " + district.seed()).getBytes(StandardCharsets.UTF_8))),
+                        "resident:" + residentId(district)),
                 player(
                         AGENT,
                         "an agent at the help desk, who does the same for other residents",

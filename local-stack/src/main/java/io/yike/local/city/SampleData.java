@@ -23,6 +23,12 @@ final class SampleData {
     private static final List<String> EVENT_TYPES = List.of("order.*");
     private static final List<String> AGENTS_RESIDENTS =
             List.of("王秀兰 Wang Xiulan", "陈德福 Chen Defu", "赵桂芳 Zhao Guifang");
+    private static final String MEMBERS = """
+            编号,姓名,户号,补贴
+            A-01,孙玉梅 Sun Yumei,5-102,7
+            A-02,刘长根 Liu Changgen,5-102,7
+            A-03,何阿婆 He Apo,8-204,12
+            """;
 
     private final StackAddresses stack;
     private final Registry registry;
@@ -61,6 +67,7 @@ final class SampleData {
         market.topUp();
         registry.once("sample projects", () -> SampleProjects.add(town, sharing));
         registry.once("sample mandates", this::addMandates);
+        registry.once("sample programme", this::addProgramme);
         workforce.awaitShifts();
         var originals = new SampleOrders(town, workforce.visitors(), workforce.priority()).deliver();
         int added = new OrderHistory(
@@ -100,6 +107,20 @@ final class SampleData {
                 .get();
         registry.remember(ENDPOINT, created.getEndpoint().getEndpointId());
         registry.save();
+    }
+
+    /// The resident whom a visitor can be is a member, and so are three neighbours who have only a card.
+    private void addProgramme() {
+        var canteen = Canteen.open(town, Players.shop(town.district()), "sample-programme");
+        canteen.enrol(Players.residentId(town.district()), Players.RESIDENT, "3-301");
+        town.operator()
+                .postText(
+                        "/v1/programmes/" + canteen.programmeId() + "/member-imports",
+                        "sample-members",
+                        "text/csv",
+                        MEMBERS,
+                        JsonNode.class)
+                .get();
     }
 
     /// The residents consent at a counter, so the operator confirms and no code is sent.

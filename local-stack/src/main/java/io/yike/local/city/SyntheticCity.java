@@ -317,6 +317,11 @@ public final class SyntheticCity implements DemoCity {
         return known(workloads).rounds(time);
     }
 
+    /// Serves subsidised lunches for that long, and returns a summary.
+    public String lunches(Duration time) {
+        return known(workloads).lunches(time);
+    }
+
     /// Like [#rush], for as long as the condition holds.
     public Rushed rushWhile(double ordersPerSecond, BooleanSupplier condition) {
         return known(workloads).rush(ordersPerSecond, Duration.ofMinutes(1), _ -> condition.getAsBoolean());

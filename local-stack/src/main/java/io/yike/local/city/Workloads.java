@@ -56,6 +56,10 @@ record Workloads(
         return new RoundRush(town, customers, people, Names.ofRun("round", town.clock())).run(time);
     }
 
+    String lunches(Duration time) {
+        return new CanteenRush(town, Names.ofRun("lunch", town.clock())).run(time);
+    }
+
     void stockUp() {
         workforce.awaitShifts();
         town.pace().quicken(Pace.DAY);

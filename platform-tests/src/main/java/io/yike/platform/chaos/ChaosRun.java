@@ -158,6 +158,7 @@ public final class ChaosRun {
             var sabotage = threads.submit(() -> saboteur.carryOut(plan));
             if (trial.time().compareTo(ROUNDS_FROM) >= 0) {
                 threads.execute(() -> lines.accept(city.rounds(trial.time())));
+                threads.execute(() -> lines.accept(city.lunches(trial.time())));
             }
             var rushed = city.rush(ordersPerSecond, trial.time());
             saboteur.stop();

@@ -36,6 +36,7 @@ class EveryPageIT {
             "clerk?alone",
             List.of(
                     "/store/#/",
+                    "/store/#/members",
                     "/store/#/stock",
                     "/store/#/sales",
                     "/store/#/rounds",
@@ -72,6 +73,8 @@ class EveryPageIT {
                     "/city/?view=book&id=new",
                     "/city/?view=book&kind=outlets",
                     "/city/?view=book&kind=people",
+                    "/city/?view=book&kind=programmes",
+                    "/city/?view=book&kind=programmes&id=new",
                     "/city/?view=book&kind=rules"),
             "developer",
             List.of(

@@ -1,0 +1,86 @@
+package io.yike.platform.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import com.microsoft.playwright.options.AriaRole;
+import io.yike.pages.Browsers;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+import java.nio.file.Files;
+import java.io.IOException;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import org.junit.jupiter.api.Test;
+import java.net.URI;
+import java.util.UUID;
+import java.nio.charset.Charset;
+import com.microsoft.playwright.options.FilePayload;
+
+/// The operator imports a member, the counter serves her twice by her card, and the office's books show it.
+@EnabledIfSystemProperty(named = "yike.long", matches = "true")
+@ExtendWith(Neighbourhood.Visits.class)
+class MealJourneyIT {
+
+    @Test
+    void aSubsidisedLunchAtTheCounterReachesTheAuditor(Neighbourhood neighbourhood) throws IOException {
+        Page office = neighbourhood.visit("operator", 1280, "en-GB");
+        Page till = neighbourhood.visit("clerk?alone", 1024, "en-GB");
+        String name = "Wang " + UUID.randomUUID().toString().substring(0, 6);
+        go(office, "/city/?view=book&kind=programmes");
+        link(office, "Lunch for older people").click();
+        byte[] list = ("姓名,补贴金额\n" + name + ",7.00\n").getBytes(Charset.forName("GBK"));
+        office.locator("input[type=file]").setInputFiles(new FilePayload("list.csv", "text/csv", list));
+        button(office, "Import 1 member").click();
+        link(office, name).click();
+        String card = office.locator(".member-card .number").innerText();
+
+        go(till, "/store/#/counter");
+        link(till, "Member card").click();
+        present(till, card);
+        assertThat(till.locator("main")).containsText("¥12.00 − ¥7.00 = ¥5.00");
+        assertThat(Browsers.obstacles(till)).isEmpty();
+        button(till, "Take ¥5.00 and hand over").click();
+        present(till, card);
+        button(till, "Take ¥12.00 and hand over").click();
+        present(till, card);
+        assertThat(till.locator("main")).containsText("0 left for the household");
+        assertThat(button(till, "Choose the items")).isDisabled();
+        button(till, "Next card").click();
+
+        button(office, "Replace card").click();
+        office.locator("dialog button.big").click();
+        assertThat(office.locator(".member-card .number")).not().hasText(card);
+        present(till, card);
+        assertThat(till.locator("main .wrong")).containsText("card");
+
+        office.getByText("Uses", new Page.GetByTextOptions().setExact(true)).click();
+        Locator uses = office.locator("main li", new Page.LocatorOptions().setHasText(name));
+        assertThat(uses).containsText(new String[] {"Member pays ¥12.00", "Member pays ¥5.00"});
+        assertThat(uses.locator(".chip")).hasCount(0);
+        var file = office.waitForDownload(() -> link(office, "Export for auditors").click());
+        assertThat(Files.readAllLines(file.path()))
+                .filteredOn(row -> row.contains(name) && row.contains(",completed,"))
+                .map(row -> row.replaceFirst(".*,card,", ""))
+                .containsExactly("1 × set-lunch,CNY,12.00,0.00", "1 × set-lunch,CNY,5.00,7.00");
+        link(office, "The office's statement").click();
+        assertThat(office.locator("main")).containsText("Coupons and subsidies");
+        assertThat(neighbourhood.complaints()).isEmpty();
+    }
+
+    private static void present(Page till, String card) {
+        till.getByLabel("Card number").fill(card);
+        button(till, "Find").click();
+    }
+
+    private static void go(Page page, String path) {
+        page.navigate(URI.create(page.url()).resolve(path).toString());
+    }
+
+    private static Locator link(Page page, String name) {
+        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name));
+    }
+
+    private static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
+    }
+}
