@@ -53,7 +53,7 @@ const quoteFor = exceptStoreIds => ask('POST', '/v1/quotes', { key: newKey(), bo
 async function look() {
   const mine = asked;
   try {
-    const skipped = scope.roundId ? [] : skippedMachines(null);
+    const skipped = scope.roundId || programmeFields().onlyStoreId ? [] : skippedMachines(null);
     const elsewhere = skipped.length ? await quoteFor(skipped) : null;
     const quote = elsewhere?.serviceable ? elsewhere : await quoteFor();
     if (mine !== asked) return;

@@ -34,7 +34,7 @@ const closest = () => (scope.roundId ? [] : allowances()).filter(each => covered
 
 let isDeclined = false;
 
-/** The fields of a quote and an order that name the cart's programme. */
+/** The fields of a quote and an order that name the cart's programme. @returns {{programmeId?: string, onlyStoreId?: string}} */
 export function programmeFields() {
   const allowance = closest();
   return allowance && !isDeclined && coveredLines(allowance) === basket.lines.length ? { programmeId: allowance.programmeId, onlyStoreId: storeOf(allowance) } : {};
