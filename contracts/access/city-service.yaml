@@ -2,7 +2,7 @@ city-service:
   listOutlets:
     public: outlets are public information
   addOutlet:
-    any: {operator: maintains the outlet register, resident: reports an unlisted outlet}
+    any: {operator: maintains the outlet register, resident: reports an unlisted outlet, courier: reports an unlisted station}
   getOutlet:
     public: outlets are public information
   editOutlet:
@@ -10,7 +10,7 @@ city-service:
   splitOutlet:
     any: {operator: maintains the outlet register}
   reportSighting:
-    any: {resident: reports a sighting, operator: records an inspection}
+    any: {resident: reports a sighting, courier: reports on a station, operator: records an inspection}
   listOutletImports:
     any: {operator: maintains the outlet register}
   importOutlets:

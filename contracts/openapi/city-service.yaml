@@ -64,7 +64,7 @@ paths:
       operationId: addOutlet
       summary: Add an outlet
       description: |-
-        An outlet added by a resident is `doubtful` until a second resident or an operator confirms it. If the outlet already exists, it is returned in its current state.
+        An outlet added by a resident or a courier is `doubtful` until a second person or an operator confirms it. If the outlet already exists, it is returned in its current state.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -154,7 +154,7 @@ paths:
       operationId: reportSighting
       summary: Report an outlet sighting
       description: |-
-        Only each resident's latest report counts. Reports from two residents or one operator close an outlet. Residents can report a mobile outlet as gone only during its scheduled stops.
+        Only each person's latest report counts, and a courier's report counts like a resident's. Reports from two people or one operator close an outlet. Residents can report a mobile outlet as gone only during its scheduled stops.
       requestBody:
         required: true
         content:
@@ -1302,7 +1302,7 @@ components:
             nothing_imported: {value: {type: 'urn:yike:problem:nothing_imported', title: No line of the file was imported, status: 422, code: nothing_imported}}
   schemas:
     CategoryCode: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9_]{1,39}$', description: 'A category of the rulebook.', example: pharmacy}
-    Skill: {type: string, minLength: 2, maxLength: 60, pattern: '^[a-z][a-z0-9_.]{1,59}$', description: A service that an outlet offers per item., example: repair.shoes}
+    Skill: {type: string, minLength: 2, maxLength: 60, pattern: '^[a-z][a-z0-9_.]{1,59}$', description: 'A service or amenity of an outlet, such as `repair.shoes`, `pay.bills` or `rest.water`.', example: repair.shoes}
     OutletState: {type: string, description: '`to_check`: no recent sign of life. `doubtful`: no sign of life for so long that the outlet does not count towards grades.', enum: [alive, to_check, doubtful, closed]}
     SignKind: {type: string, description: 'Kind of the latest sign of life. `registered`: found in a register. `listed`: reported by the outlet itself.', enum: [order_done, booking_done, drop_off_done, inspected, seen, registered, listed]}
     SourceKind: {type: string, description: The kind of source that reported an outlet., enum: [register, store, facility, recycling_point, operator, resident]}
@@ -1372,7 +1372,7 @@ components:
         address: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$', description: The street address.}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the outlet.}
         categories: {type: array, minItems: 1, maxItems: 12, items: {$ref: '#/components/schemas/CategoryCode'}, description: The rulebook categories that the outlet belongs to.}
-        skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: What the outlet repairs or lends per item.}
+        skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: 'What the outlet repairs, lends or offers at its counter, and its amenities.'}
         phone: {type: string, minLength: 1, maxLength: 40, pattern: '^.*\S.*$', description: The outlet's phone number.}
         squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000, description: Floor area in square metres.}
         hours: {$ref: '#/components/schemas/Hours', description: The opening hours. Absent if unknown.}
@@ -1395,7 +1395,7 @@ components:
         address: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$', description: The street address.}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the outlet.}
         categories: {type: array, minItems: 1, maxItems: 12, items: {$ref: '#/components/schemas/CategoryCode'}, description: The rulebook categories that the outlet belongs to.}
-        skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: What the outlet repairs or lends per item.}
+        skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: 'What the outlet repairs, lends or offers at its counter, and its amenities.'}
         phone: {type: string, minLength: 1, maxLength: 40, pattern: '^.*\S.*$', description: The outlet's phone number.}
         squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000, description: Floor area in square metres.}
         hours: {$ref: '#/components/schemas/Hours', description: The opening hours. Absent if unknown.}
@@ -1554,6 +1554,7 @@ components:
         minutes: {type: integer, format: int32, minimum: 1, maximum: 60, description: 'Maximum walking time, in minutes.'}
         providedBy: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Provider'}, description: What on the platform automatically counts as an outlet of this category.}
         aliases: {type: array, maxItems: 60, items: {type: string, minLength: 1, maxLength: 60, pattern: '^.*\S.*$'}, description: Names that registers use for the category.}
+        graded: {type: boolean, description: '`false`: the category is left out of circles, their grades and `GET /v1/reach`. Absent in a response: it is graded. Absent in a request: an existing category keeps its setting, and a new one is graded.'}
         source: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$', description: The document that the category is based on.}
     Grade:
       type: object
@@ -1758,7 +1759,7 @@ components:
         point: {$ref: '#/components/schemas/GeoPoint', description: The location that the walking times start from.}
         pace: {$ref: '#/components/schemas/Pace'}
         isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
-        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryReach'}, description: The nearest outlet of each category.}
+        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryReach'}, description: The nearest outlet of each graded category.}
     Unmet:
       type: object
       additionalProperties: false

@@ -92,11 +92,13 @@ function goPage(step) {
   </main>${isStore ? problemSheet(step) : nothing}`;
 }
 
+const stations = later(() => import('./stations/stations.js'), () => /** @type {import('../shared/draw.js').Part} */ (nothing));
+
 /** Nothing to do: where it is best to wait, if not here. */
 const restPage = () => html`<main>${lostPlace()}${muted()}<div class="card empty">${icon('scooter')}<p><b>${trip.courier?.onShift ? road.noTask : road.offShift}</b></p><p class="soft">${trip.courier?.onShift ? road.noTaskYet : road.beginWhenever}</p></div>
-  ${trip.courier?.onShift && trip.waitAt ? html`${wayPart([...here(), { at: trip.waitAt.point, icon: 'shop', colour: 'edge' }], 'rest')}
+  ${trip.courier?.onShift && trip.waitAt ? html`${wayPart([...here(), { at: trip.waitAt.point, icon: 'shop', colour: 'edge' }])}
     <section class="card now"><h2>${road.waitNear(storeOf(trip.waitAt.storeId).name)}<small>${road.waitWhy}</small></h2>${wayTo(trip.waitAt.point, storeOf(trip.waitAt.storeId).name)}</section>` : nothing}
-  ${trip.courier?.onShift ? nothing : html`<button class="go big end" ?disabled=${form.isBusy} @click=${() => once(async () => { watchPlace(); await shift('start'); })}>${road.begin}</button>`}</main>`;
+  ${trip.courier?.onShift ? stations(({ stationsPart }) => stationsPart()) : html`<button class="go big end" ?disabled=${form.isBusy} @click=${() => once(async () => { watchPlace(); await shift('start'); })}>${road.begin}</button>`}</main>`;
 
 const waitingPage = () => html`<main>
   <section class="card"><h2>${outbox.deeds.length ? road.kept : road.allSent}<small>${road.keptHow}</small></h2>

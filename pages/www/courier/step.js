@@ -8,7 +8,7 @@ import { words as road } from './words.js';
 
 /** @typedef {import('./trip.js').Step} Step */
 /** @typedef {import('../shared/outbox.js').Deed} Deed */
-/** @typedef {'' | 'decline' | 'withdraw' | 'fail'} Sheet */
+/** @typedef {'' | 'decline' | 'withdraw' | 'fail' | 'station'} Sheet */
 
 export const form = {
   digits: '',

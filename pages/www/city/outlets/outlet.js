@@ -1,6 +1,7 @@
 /// One outlet: who says what of it, and what an operator corrects.
 import { insist, send } from '../../shared/api.js';
 import { go, link } from '../../shared/address.js';
+import { AMENITIES, amenityChips, amenityFields } from '../../shared/amenities/amenities.js';
 import { askFor, once } from '../../shared/deed.js';
 import { html, icon, nothing } from '../../shared/draw.js';
 import { freshBy } from '../../shared/fresh.js';
@@ -51,6 +52,29 @@ const DAYS = /** @type {const} */ (['monday', 'tuesday', 'wednesday', 'thursday'
 /** @param {typeof DAYS[number]} day */
 const dayName = day => new Intl.DateTimeFormat(say.language, { weekday: 'short', timeZone: 'UTC' }).format(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
 
+/** Other skills, such as repairs, stay. @param {Outlet} outlet @param {string} tag */
+const editAmenities = (outlet, tag) => askFor({
+  title: words.amenities, button: say.save, done: say.saved, fields: amenityFields(AMENITIES, outlet.skills),
+  run: answers => save(outlet, tag, { skills: [...outlet.skills.filter(skill => !AMENITIES.includes(skill)), ...AMENITIES.filter(skill => answers[skill])] }),
+});
+
+/** Replaces the weekly hours by one period a day. No day at all: the hours are unknown. @param {Outlet} outlet @param {string} tag */
+function editHours(outlet, tag) {
+  const present = outlet.hours?.weekly ?? [];
+  const [first] = present;
+  askFor({
+    title: words.openingHours, button: say.save, done: say.saved, text: () => html`<p class="soft">${words.openingHoursHow}</p>`,
+    fields: [
+      ...DAYS.map(day => ({ name: day, label: dayName(day), kind: /** @type {const} */ ('tick'), value: !first || present.some(each => each.day === day) })),
+      { name: 'opens', label: words.openFrom, kind: 'time', value: first?.opens ?? '08:00' }, { name: 'closes', label: words.openUntil, kind: 'time', value: first?.closes.replace('24:', '00:') ?? '20:00' },
+    ],
+    run: ({ opens, closes, ...days }) => {
+      const weekly = DAYS.filter(day => days[day]).map(day => ({ day, opens, closes: closes === '00:00' ? '24:00' : closes }));
+      return save(outlet, tag, { hours: weekly.length ? { ...outlet.hours, weekly } : undefined });
+    },
+  });
+}
+
 /** One that moves stands there on some days. @param {Outlet} outlet @param {string} tag */
 function addStop(outlet, tag) {
   const place = placeToAsk(outlet.point);
@@ -98,6 +122,9 @@ export function outletPage(id) {
       ${outlet.phone ? html`<div><dt>${words.phone}</dt><dd>${outlet.phone}</dd></div>` : nothing}${outlet.squareMetres ? html`<div><dt>${words.squareMetres}</dt><dd>${outlet.squareMetres}</dd></div>` : nothing}</dl>
       ${outlet.lastSign ? html`<p class="soft">${words.lastSign(words.signs[outlet.lastSign.kind], longDay(date(outlet.lastSign.at)))}</p>` : nothing}
       <button @click=${() => correct(outlet, tag)}>${words.correct}</button></div>
+    <div class="card">${amenityChips(outlet.skills)}
+      <p class="soft">${outlet.hours?.weekly.map(each => `${dayName(each.day)} ${each.opens}–${each.closes}`).join(words.comma) || words.hoursUnknown}</p>
+      <div class="pair"><button @click=${() => editAmenities(outlet, tag)}>${words.amenities}</button><button @click=${() => editHours(outlet, tag)}>${words.openingHours}</button></div></div>
     ${stopsPart(outlet, tag)}
     <h2 id="said">${words.whoKnows}</h2>
     <ul class="card list plans" aria-labelledby="said">${said.map(each => html`<li><div class="grow"><b>${each.name ?? words.from[each.source]}</b><small>${words.from[each.source]}${each.address ? ` · ${each.address}` : ''} · ${longDay(date(each.saidAt))}</small></div>

@@ -8,7 +8,7 @@ import { words } from './words.js';
 /** @param {import('../../types.js').Circle[]} circles */
 export function toForm(circles) {
   const rules = rulebook().value?.rules;
-  const kinds = rules?.categories ?? [];
+  const kinds = (rules?.categories ?? []).filter(kind => kind.graded !== false);
   const asked = words.formColumns;
   download(`yike-circles-${date(now())}.csv`, csv([
     [asked.name, asked.longitude, asked.latitude, asked.minutes, asked.people, asked.households, asked.grade, asked.basics, asked.quality, asked.chains, asked.space, asked.satisfied, asked.answers, asked.day, asked.rules, ...kinds.map(kind => named(kind.name))],

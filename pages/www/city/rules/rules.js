@@ -44,14 +44,15 @@ const editKind = kind => askFor({
     ...(kind ? [] : [{ name: 'code', label: words.code, hint: words.codeHint, min: 2, max: 40 }]),
     { name: 'zh', label: words.nameChinese, value: kind?.name.zh, max: 120 }, { name: 'en', label: words.nameEnglish, value: kind?.name.en, max: 120 },
     { name: 'tier', label: words.tier, kind: 'choice', value: kind?.tier, options: [['basic', words.tiers.basic], ['quality', words.tiers.quality]] },
+    { name: 'graded', label: words.graded, kind: 'tick', value: kind?.graded !== false },
     { name: 'minutes', label: words.minutes, kind: 'number', value: kind?.minutes ?? 15, min: 1, max: 60 },
     { name: 'aliases', label: words.aliases, hint: words.aliasesHint, kind: 'long', value: (kind?.aliases ?? []).join('\n'), isOptional: true },
     ...PROVIDERS.map(each => /** @type {import('../../shared/deed.js').Field} */ ({ name: each, label: words.isThis(words.providers[each]), kind: 'tick', value: kind?.providedBy.includes(each) })),
   ],
-  run: ({ code = '', zh = '', en = '', tier, minutes, aliases = '', ...answers }) => save(rules => {
+  run: ({ code = '', zh = '', en = '', tier, graded, minutes, aliases = '', ...answers }) => save(rules => {
     /** @type {Category} */
     const next = {
-      ...kind, code: kind?.code ?? code, name: { zh, en }, tier: tier === 'basic' ? 'basic' : 'quality', minutes: Number(minutes),
+      ...kind, code: kind?.code ?? code, name: { zh, en }, tier: tier === 'basic' ? 'basic' : 'quality', graded: graded === 'yes', minutes: Number(minutes),
       aliases: [...new Set(aliases.split('\n').map(each => each.trim()).filter(Boolean))], providedBy: PROVIDERS.filter(each => answers[each] === 'yes'),
     };
     return { ...rules, categories: kind ? rules.categories.map(each => (each.code === kind.code ? next : each)) : [...rules.categories, next] };
@@ -62,7 +63,7 @@ const editKind = kind => askFor({
 const remove = (name, without) => askFor({ title: name, text: () => html`<p>${words.removeMeans}</p>`, button: words.remove, isHot: true, done: say.saved, run: () => save(without) });
 
 /** @param {Category} kind */
-const kindRow = kind => html`<li><div class="grow"><b>${named(kind.name)}</b><small>${words.kind(kind.minutes, kind.aliases.length)}</small></div>
+const kindRow = kind => html`<li><div class="grow"><b>${named(kind.name)}</b><small>${words.kind(kind.minutes, kind.aliases.length)}${kind.graded === false ? ` · ${words.notGraded}` : ''}</small></div>
   <div class="row"><button aria-label=${`${words.edit}: ${named(kind.name)}`} @click=${() => editKind(kind)}>${words.edit}</button>
     <button class="plain square" aria-label=${`${words.remove}: ${named(kind.name)}`} @click=${() => remove(named(kind.name), rules => ({ ...rules, categories: rules.categories.filter(each => each.code !== kind.code) }))}>${icon('close')}</button></div></li>`;
 
@@ -142,7 +143,7 @@ export function rulesPage(picks) {
   return html`<main>${picks}
     <div><h2>${words.title(rules.name, version)}${changedAt ? html`<small>${longDay(date(changedAt))}</small>` : nothing}</h2><p class="soft">${words.means}</p></div>
     <div class="stack parts">
-      ${/** @type {const} */ (['basic', 'quality']).map(tier => html`<section class="stack"><h2 id=${tier}>${words.tiers[tier]} <span class="soft">${rules.categories.filter(kind => kind.tier === tier).length}</span></h2>
+      ${/** @type {const} */ (['basic', 'quality']).map(tier => html`<section class="stack"><h2 id=${tier}>${words.tiers[tier]} <span class="soft">${rules.categories.filter(kind => kind.tier === tier && kind.graded !== false).length}</span></h2>
         <ul class="card list plans" aria-labelledby=${tier}>${rules.categories.filter(kind => kind.tier === tier).map(kindRow)}</ul>${tier === 'quality' ? html`<button @click=${() => editKind()}>${icon('plus')}${words.newKind}</button>` : nothing}</section>`)}
       <section class="stack"><h2 id="grades">${words.grades}</h2><ul class="card list plans" aria-labelledby="grades">${rules.grades.map(gradeRow)}</ul><button @click=${() => editGrade()}>${icon('plus')}${words.newGrade}</button>
         <h2>${words.figures}</h2>${GROUPS.map(group => figuresCard(rules, group))}

@@ -1,4 +1,5 @@
 /// One shop or service: what it is, when it is open, and how to call or reach it.
+import { amenityChips } from '../../shared/amenities/amenities.js';
 import { now } from '../../shared/api.js';
 import { html, icon, nothing } from '../../shared/draw.js';
 import { wayTo } from '../../shared/maps.js';
@@ -47,6 +48,7 @@ export function outletCard(outlet, categories, isFromHome) {
   return html`<article class="card outlet">
     <div class="row wrap"><h2 class="grow">${outlet.name}<small>${[kinds, walk].filter(Boolean).join(' · ')}</small></h2>${status(outlet)}</div>
     ${address ? html`<p>${address}</p>` : nothing}
+    ${amenityChips(outlet.skills)}
     ${hours ? weekPart(hours) : html`<p class="soft">${words.hoursUnknown}</p>`}
     <div class="pair">${outlet.phone ? html`<a class="button" href="tel:${outlet.phone.replace(/[^\d+]/g, '')}">${icon('call')}${outlet.phone}</a>` : nothing}${wayTo(stop?.point ?? outlet.point, outlet.name)}</div>
   </article>`;

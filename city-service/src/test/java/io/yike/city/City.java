@@ -38,6 +38,10 @@ record City(ApiClient api, EventSender sender, MutableClock clock) {
         return Tokens.caller(Role.RESIDENT, "resident:" + residentId);
     }
 
+    static Caller courier() {
+        return Tokens.caller(Role.COURIER, "courier:" + UUID.randomUUID());
+    }
+
     ApiClient as(UUID residentId) {
         return api.as(resident(residentId));
     }

@@ -46,6 +46,7 @@ class CityAccessIT extends InACity {
                 .as(
                         Role.RESIDENT,
                         () -> by(City.resident(UUID.randomUUID())).post("/v1/outlets", City.newOutlet("repair", 10)))
+                .as(Role.COURIER, () -> by(City.courier()).post("/v1/outlets", City.newOutlet("courier_station", 10)))
                 .on("splitOutlet")
                 .free("sourceId", "what is said of outlets is everybody's")
                 .as(Role.OPERATOR, this::split)
@@ -56,6 +57,7 @@ class CityAccessIT extends InACity {
                                 .put("/v1/outlets/" + city.outlet("repair", 10), City.newOutlet("repair", 20))
                                 .withHeader("If-Match", "\"1\""))
                 .on("reportSighting")
+                .as(Role.COURIER, () -> by(City.courier()).post(sightings(), Map.of("seen", "open")))
                 .as(Role.RESIDENT, () -> by(City.resident(UUID.randomUUID())).post(sightings(), Map.of("seen", "open")))
                 .as(Role.OPERATOR, () -> by(OPERATOR).post(sightings(), Map.of("seen", "open")))
                 .on("getRulebook")

@@ -118,20 +118,23 @@ class GradeCircles {
         layers.living()
                 .around(circle.point(), metres)
                 .forEach(near -> all.put(near.spot().outlet().id(), near.spot().outlet()));
+        all.values().removeIf(outlet -> outlet.profile().categories().stream().allMatch(rules::isUngraded));
         Map<String, Integer> outlets = new HashMap<>();
         all.values()
                 .forEach(outlet -> Set.copyOf(outlet.profile().categories())
                         .forEach(category -> outlets.merge(category, 1, Integer::sum)));
-        List<Present> present = rules.categories().stream()
+        List<Present> present = rules.gradedCategories().stream()
                 .map(category ->
                         new Present(category.code(), category.tier(), outlets.getOrDefault(category.code(), 0)))
                 .toList();
+        int[] gradedLayers =
+                rules.gradedCategories().stream().mapToInt(layers::layer).toArray();
         long people = 0;
         long unknown = 0;
         for (int home : homes.around(circle.point(), metres).points()) {
             long some = layers.homes().get(home).people();
             people += some;
-            boolean isUnknown = IntStream.range(0, rules.categories().size())
+            boolean isUnknown = IntStream.of(gradedLayers)
                     .anyMatch(layer -> layers.walk(home, layer).verdict() == Verdict.UNKNOWN);
             unknown += isUnknown ? some : 0;
         }

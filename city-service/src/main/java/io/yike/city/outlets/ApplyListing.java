@@ -31,7 +31,7 @@ public class ApplyListing {
 
     private static final int AT_ONCE = 100;
 
-    private static final String LENDS_TOOLS = "borrow.tools";
+    static final String LENDS_TOOLS = "borrow.tools";
 
     private final Listings listings;
     private final Outlets outlets;

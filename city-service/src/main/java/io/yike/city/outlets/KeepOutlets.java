@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -108,12 +109,26 @@ public class KeepOutlets {
         return outlets.lock(outletId)
                 .filter(outlet -> outlet.version() == version)
                 .map(outlet -> {
-                    Outlet inspected = outlet.editedTo(profile)
+                    boolean isOfSkills = changesOnlySkills(outlet.profile(), profile);
+                    Outlet inspected = (isOfSkills ? outlet.with(profile) : outlet.editedTo(profile))
                             .after(Sign.of(Sign.Kind.INSPECTED, now, liveness()), now, halfLife());
                     outlets.save(outlet, inspected);
-                    know(Source.OPERATOR, inspected, now);
+                    if (!isOfSkills) {
+                        know(Source.OPERATOR, inspected, now);
+                    }
                     return inspected;
                 });
+    }
+
+    /// After such an edit, a store's outlet still follows the store's name and hours. Removing a skill that the
+    /// next listing would add again is a full edit.
+    private boolean changesOnlySkills(Profile before, Profile after) {
+        List<String> derived = Skills.read(Stream.of(before.name()), before.categories(), rulebooks.rules());
+        return !after.equals(before)
+                && after.equals(before.able(after.skills()))
+                && before.skills().stream()
+                        .filter(skill -> derived.contains(skill) || skill.equals(ApplyListing.LENDS_TOOLS))
+                        .allMatch(after.skills()::contains);
     }
 
     /// So that registers and the outlet itself find it under what people call it.

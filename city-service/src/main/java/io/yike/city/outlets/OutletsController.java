@@ -152,11 +152,11 @@ class OutletsController implements OutletsApi {
     @Override
     public ResponseEntity<OutletJson> addOutlet(String idempotencyKey, OutletEditJson edit) {
         Caller caller = currentCaller.get();
-        caller.require(Role.OPERATOR, Role.RESIDENT);
-        UUID residentId = caller.has(Role.OPERATOR) ? null : Refusals.resident(caller);
+        caller.require(Role.OPERATOR, Role.RESIDENT, Role.COURIER);
+        UUID reporterId = caller.has(Role.OPERATOR) ? null : Refusals.reporter(caller);
         return idempotency.once("addOutlet", idempotencyKey, edit, OutletJson.class, () -> {
             Profile profile = profile(edit);
-            Outlet outlet = residentId == null ? keepOutlets.add(profile) : keepOutlets.report(residentId, profile);
+            Outlet outlet = reporterId == null ? keepOutlets.add(profile) : keepOutlets.report(reporterId, profile);
             return answer(ResponseEntity.created(URI.create("/v1/outlets/" + outlet.id())), outlet);
         });
     }
@@ -190,13 +190,13 @@ class OutletsController implements OutletsApi {
     @Override
     public ResponseEntity<OutletJson> reportSighting(UUID outletId, SightingJson sighting) {
         Caller caller = currentCaller.get();
-        caller.require(Role.RESIDENT, Role.OPERATOR);
-        UUID residentId = caller.has(Role.OPERATOR) ? null : Refusals.resident(caller);
+        caller.require(Role.RESIDENT, Role.COURIER, Role.OPERATOR);
+        UUID reporterId = caller.has(Role.OPERATOR) ? null : Refusals.reporter(caller);
         Sightings.Seen seen = constant(Sightings.Seen.class, sighting.getSeen().getValue());
         return answer(
                 ResponseEntity.ok(),
                 keepOutlets
-                        .see(outletId, residentId, seen, sighting.getClosedUntil())
+                        .see(outletId, reporterId, seen, sighting.getClosedUntil())
                         .orElseThrow(Refusals::notFound));
     }
 

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// What residents saw, the last word of each.
+/// The latest report of each resident or courier about an outlet. `resident_id` holds the id of either.
 @Repository
 public class Sightings {
 

@@ -45,7 +45,7 @@ class RulebookController implements RulesApi {
         if (!EntityTag.matches(ifMatch, present.version())) {
             throw Refusals.stale();
         }
-        Rules rules = json.convertValue(edit, Rules.class);
+        Rules rules = json.convertValue(edit, Rules.class).keepingGraded(present.rules());
         rules.findMistake().ifPresent(mistake -> {
             throw new ProblemException(Problem.unprocessable(
                     "rules_invalid",

@@ -5,7 +5,9 @@ import io.yike.kit.json.StoredJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -62,11 +64,21 @@ public class Rulebooks {
     }
 
     private Optional<Rulebook> find(int version) {
-        return jdbc.sql("SELECT rules, changed_at FROM rulebook WHERE version = :version")
+        return jdbc.sql("""
+                        SELECT rules, array_to_string(ungraded, ' ') AS ungraded, changed_at FROM rulebook
+                         WHERE version = :version""")
                 .param("version", version)
-                .query(Row.to(row -> new Rulebook(
-                        version, row.instant("changed_at"), StoredJson.read(json, row.text("rules"), Rules.class))))
+                .query(Row.to(row -> new Rulebook(version, row.instant("changed_at"), stored(row))))
                 .optional();
+    }
+
+    /// Rules that predate ungraded categories get the standard ones, which cannot change a grade.
+    private Rules stored(Row row) throws SQLException {
+        Rules rules = StoredJson.read(json, row.text("rules"), Rules.class);
+        return row.findText("ungraded")
+                .map(codes -> List.of(codes.split(" ", -1)))
+                .map(codes -> rules.withUngraded(category -> codes.contains(category.code())))
+                .orElseGet(() -> rules.withUngradedOf(standard.rules()));
     }
 
     /// Adds the next version.
@@ -74,10 +86,17 @@ public class Rulebooks {
     /// @return empty if somebody else did
     Optional<Rulebook> replace(int version, Rules rules, Instant now) {
         int added = jdbc.sql("""
-                        INSERT INTO rulebook (version, rules, changed_at) VALUES (:version, CAST(:rules AS jsonb), :now)
+                        INSERT INTO rulebook (version, rules, ungraded, changed_at)
+                        VALUES (:version, CAST(:rules AS jsonb), CAST(:ungraded AS text[]), :now)
                         ON CONFLICT DO NOTHING""")
                 .param("version", version + 1)
-                .param("rules", json.writeValueAsString(rules))
+                .param("rules", json.writeValueAsString(rules.withUngraded(_ -> false)))
+                .param(
+                        "ungraded",
+                        rules.categories().stream()
+                                .map(Rules.Category::code)
+                                .filter(rules::isUngraded)
+                                .toArray(String[]::new))
                 .param("now", Row.utc(now))
                 .update();
         return added == 0 ? Optional.empty() : Optional.of(new Rulebook(version + 1, now, rules));

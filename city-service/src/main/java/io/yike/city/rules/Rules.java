@@ -1,5 +1,6 @@
 package io.yike.city.rules;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.Arrays;
@@ -9,7 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a city asks of its neighbourhoods. Written and read as it stands in the contract.
@@ -36,6 +39,9 @@ public record Rules(
 
     private static final int MOST_UNKNOWN = 10;
 
+    /// The contract's limit.
+    private static final int MOST_CATEGORIES = 200;
+
     public Rules {
         categories = List.copyOf(categories);
         grades = List.copyOf(grades);
@@ -57,6 +63,7 @@ public record Rules(
     /// @param minutes how far it may be, on foot
     /// @param providedBy what on the platform is of this category by itself
     /// @param aliases what registers call it
+    /// @param graded false if circles and their grades ignore it; null means true
     public record Category(
             String code,
             Words name,
@@ -64,7 +71,9 @@ public record Rules(
             int minutes,
             List<String> providedBy,
             List<String> aliases,
-            @Nullable String source) {
+            @Nullable String source,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean graded) {
 
         public Category {
             providedBy = List.copyOf(providedBy);
@@ -73,6 +82,14 @@ public record Rules(
 
         public Duration walk() {
             return Duration.ofMinutes(minutes);
+        }
+
+        public boolean countsTowardsGrades() {
+            return !Boolean.FALSE.equals(graded);
+        }
+
+        Category withGraded(boolean counts) {
+            return new Category(code, name, tier, minutes, providedBy, aliases, source, counts ? null : Boolean.FALSE);
         }
     }
 
@@ -172,6 +189,41 @@ public record Rules(
         return categories.stream().filter(one -> one.code().equals(code)).findAny();
     }
 
+    public List<Category> gradedCategories() {
+        return categories.stream().filter(Category::countsTowardsGrades).toList();
+    }
+
+    /// Whether the rulebook has this category and leaves it out of grades.
+    public boolean isUngraded(String code) {
+        return find(code).filter(category -> !category.countsTowardsGrades()).isPresent();
+    }
+
+    /// Returns a copy in which exactly the matching categories are ungraded.
+    Rules withUngraded(Predicate<Category> isUngraded) {
+        return withCategories(categories.stream().map(category -> category.withGraded(!isUngraded.test(category))));
+    }
+
+    /// Returns a copy in which categories that omit `graded` keep their former setting, so that a client that does
+    /// not know the field changes no grade.
+    Rules keepingGraded(Rules former) {
+        return withUngraded(category ->
+                category.graded() == null ? former.isUngraded(category.code()) : !category.countsTowardsGrades());
+    }
+
+    /// Returns a copy that also has the ungraded categories of `standard`. They come last, so the city's own
+    /// aliases win.
+    Rules withUngradedOf(Rules standard) {
+        Stream<Category> missing = standard.categories.stream()
+                .filter(category ->
+                        !category.countsTowardsGrades() && find(category.code()).isEmpty());
+        return withCategories(Stream.concat(categories.stream(), missing).limit(MOST_CATEGORIES));
+    }
+
+    private Rules withCategories(Stream<Category> others) {
+        return new Rules(
+                name, others.toList(), grades, walking, liveness, surveys, ordersShare, area, targets, sources);
+    }
+
     /// The categories that something of the platform is of by itself.
     ///
     /// @param providers what it is, and what it has
@@ -249,12 +301,14 @@ public record Rules(
     }
 
     private long count(Tier tier) {
-        return categories.stream().filter(category -> category.tier() == tier).count();
+        return gradedCategories().stream()
+                .filter(category -> category.tier() == tier)
+                .count();
     }
 
     private boolean areTargetsKnown() {
         List<String> codes = targets == null ? null : targets.categories();
-        return codes == null || codes.stream().allMatch(code -> find(code).isPresent());
+        return codes == null || codes.stream().allMatch(code -> find(code).isPresent() && !isUngraded(code));
     }
 
     private static <T> boolean isEachOnce(List<T> all, Function<T, String> code) {

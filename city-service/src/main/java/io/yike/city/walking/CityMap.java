@@ -235,7 +235,7 @@ public class CityMap {
         }
         int edge = layers.living().toEdge(place);
         int anHour = layers.pace().metresIn(AN_HOUR, rules);
-        return rules.categories().stream()
+        return rules.gradedCategories().stream()
                 .map(category -> {
                     Optional<Near> one = Optional.ofNullable(nearest.get(category.code()));
                     int limit = layers.pace().metresIn(layers.minutes().get(layers.layer(category)), rules);

@@ -46,13 +46,22 @@ public final class Refusals {
 
     /// The one resident that the token is of.
     public static UUID resident(Caller caller) {
-        Set<String> ids = caller.idsOf(Role.RESIDENT);
+        return onlyId(caller, Role.RESIDENT);
+    }
+
+    /// The resident or courier who reports an outlet. A person with both roles counts once, as the resident.
+    public static UUID reporter(Caller caller) {
+        return onlyId(caller, caller.has(Role.RESIDENT) ? Role.RESIDENT : Role.COURIER);
+    }
+
+    private static UUID onlyId(Caller caller, Role role) {
+        Set<String> ids = caller.idsOf(role);
         if (ids.size() == 1) {
             String id = ids.iterator().next();
             if (UUID_TEXT.matcher(id).matches()) {
                 return UUID.fromString(id);
             }
         }
-        throw rule("resident_required", "The token must belong to exactly one resident", "Authorization");
+        throw rule("resident_required", "The token must belong to exactly one " + role.claim(), "Authorization");
     }
 }

@@ -68,6 +68,7 @@ final class SampleData {
         registry.once("sample projects", () -> SampleProjects.add(town, sharing));
         registry.once("sample mandates", this::addMandates);
         registry.once("sample programme", this::addProgramme);
+        registry.once("sample stations", new SampleStations(town.district(), town.operator())::add);
         workforce.awaitShifts();
         var originals = new SampleOrders(town, workforce.visitors(), workforce.priority()).deliver();
         int added = new OrderHistory(

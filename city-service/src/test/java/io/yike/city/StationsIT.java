@@ -1,0 +1,228 @@
+package io.yike.city;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.ApiClient;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Courier stations and counter services. Each test has its own part of town, south of the other tests' outlets.
+class StationsIT extends InACity {
+
+    private static final String STATION = "courier_station";
+
+    @Autowired
+    private JdbcClient jdbc;
+
+    @Test
+    void importsAStationAsNoParcelPoint() {
+        StringBuilder register = new StringBuilder("网点名称,业态,纬度,经度\n");
+        List<String> lines = List.of("东门小哥驿站,", "西门休息点,骑手驿站", "南门工会驿站,工会驿站", "北门菜鸟驿站,");
+        for (int at = 0; at < lines.size(); at++) {
+            register.append("%s,%s,%s\n".formatted(lines.get(at), latitude(-12_000 - 200 * at), City.LNG));
+        }
+
+        Answer imported = city.operator().post("/v1/outlet-imports?datum=wgs84", register.toString(), "text/csv");
+
+        assertThat(imported.text("/added")).as(imported.body()).isEqualTo("4");
+        assertThat(names(-12_000, "category=" + STATION)).containsExactly("东门小哥驿站", "西门休息点", "南门工会驿站");
+        assertThat(names(-12_000, "category=parcel_point")).containsExactly("北门菜鸟驿站");
+    }
+
+    @Test
+    void hidesAStationThatTwoCouriersFoundGoneAndMarksOneThatIsClosed() {
+        String gone = "/v1/outlets/" + add("Gone", STATION, -24_000) + "/sightings";
+        UUID resting = add("Closed this week", STATION, -24_200);
+        String until =
+                LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(7).toString();
+        city.operator()
+                .post("/v1/outlets/" + resting + "/sightings", Map.of("seen", "closed_for_now", "closedUntil", until));
+        ApiClient first = api.as(City.courier());
+
+        first.post(gone, Map.of("seen", "closed_for_good"));
+        first.post(gone, Map.of("seen", "closed_for_good"));
+        assertThat(names(-24_000, "category=" + STATION)).containsExactly("Gone", "Closed this week");
+        api.as(City.courier()).post(gone, Map.of("seen", "closed_for_good"));
+
+        assertThat(names(-24_000, "category=" + STATION)).containsExactly("Closed this week");
+        assertThat(near(-24_000, "category=" + STATION).at("/0/isOpen").toString())
+                .isEqualTo("false");
+    }
+
+    @Test
+    void listsANewStationOnceASecondCourierReportsIt() {
+        Map<String, Object> station = City.newOutlet(STATION, -36_000);
+        station.put("name", "骑手驿站");
+
+        UUID reported = City.id(api.as(City.courier()).post("/v1/outlets", station), "/outletId");
+        assertThat(names(-36_000, "category=" + STATION)).isEmpty();
+        station.put("point", City.point(-36_030));
+
+        assertThat(City.id(api.as(City.courier()).post("/v1/outlets", station), "/outletId"))
+                .isEqualTo(reported);
+        assertThat(names(-36_000, "category=" + STATION)).containsExactly("骑手驿站");
+    }
+
+    @Test
+    void leavesACircleAsItWas() {
+        city.outlet("bakery", -48_000);
+        JsonNode before = drawCircle();
+
+        Map<String, Object> station = City.newOutlet(STATION, -48_050);
+        station.put("squareMetres", 80);
+        City.id(city.operator().post("/v1/outlets", station), "/outletId");
+
+        JsonNode after = drawCircle();
+        assertThat(after.path("qualityPresent").asInt()).isEqualTo(1);
+        assertThat(after.path("qualityOf").asInt()).isEqualTo(13);
+        assertThat(after).isEqualTo(before);
+        assertThat(api.get("/v1/reach?lat=%s&lng=%s".formatted(latitude(-48_000), City.LNG))
+                        .body())
+                .contains("bakery")
+                .doesNotContain(STATION);
+    }
+
+    private JsonNode drawCircle() {
+        Map<String, Object> circle =
+                Map.of("name", Map.of("zh", "南站", "en", "South"), "point", City.point(-48_000), "minutes", 15);
+        return city.operator().put("/v1/circles/south-station", circle).json();
+    }
+
+    @Test
+    void addsStationsToAnEarlierRulebookUntilTheCityRemovesThem() {
+        JsonNode original = rules();
+        ObjectNode earlier = (ObjectNode) original.deepCopy();
+        earlier.put("name", "The city's own rules");
+        removeStations(earlier);
+        ((ObjectNode) earlier.at("/categories/0")).put("minutes", 7);
+        jdbc.sql("""
+                        INSERT INTO rulebook (version, rules, changed_at)
+                        SELECT coalesce(max(version), 1) + 1, CAST(:rules AS jsonb), now() FROM rulebook""").param("rules", earlier.toString()).update();
+        try {
+            ObjectNode upgraded = rules();
+            assertThat(station(upgraded).path("graded").toString()).isEqualTo("false");
+            removeStations(upgraded);
+            assertThat(upgraded).isEqualTo(earlier);
+
+            edit(StationsIT::removeStations);
+            assertThat(rules()).isEqualTo(earlier);
+        } finally {
+            edit(rules -> rules.setAll((ObjectNode) original));
+        }
+    }
+
+    @Test
+    void keepsStationsUngradedForAClientThatDropsTheFieldAndStoresWhatThePreviousReleaseReads() {
+        edit(rules -> station(rules).remove("graded"));
+
+        assertThat(station(rules()).path("graded").toString()).isEqualTo("false");
+        assertThat(jdbc.sql("SELECT rules::text FROM rulebook ORDER BY version DESC LIMIT 1")
+                        .query(String.class)
+                        .single())
+                .doesNotContain("\"graded\"");
+    }
+
+    @Test
+    void findsCounterServicesByEverydayWords() {
+        add("顺达家电维修", "repair", -60_000);
+        add("Bill's Car Wash", "car_wash", -60_050);
+        add("青禾便利店", "convenience_store", -60_100, "pay.bills", "pay.cash");
+        add("南站超市", "supermarket", -60_200, "pay.foreign_card", "desk.staffed");
+
+        for (String typed : List.of("交电费", "水电费", "pay a bill", "pay my phone bill", "pagar contas", "现金", "cash")) {
+            assertThat(search(typed)).as(typed).containsExactly("青禾便利店");
+        }
+        for (String typed : List.of("境外银行卡", "foreign card", "人工服务", "service desk")) {
+            assertThat(search(typed)).as(typed).containsExactly("南站超市");
+        }
+    }
+
+    @Test
+    void followsAStoreAfterAnOperatorSetsItsSkills() {
+        UUID store = UUID.randomUUID();
+        city.lists(store, 1, "Corner Shop", -72_000);
+        City.eventually(() -> assertThat(city.outletOf(store)).isNotNull());
+        String path = "/v1/outlets/"
+                + Objects.requireNonNull(city.outletOf(store)).path("outletId").asString();
+        Answer read = api.get(path);
+        ObjectNode edit = ((ObjectNode) read.json().deepCopy())
+                .retain("name", "address", "point", "categories", "hours", "stops");
+        edit.putArray("skills").add("pay.bills");
+
+        Answer saved =
+                city.operator().withHeader("If-Match", read.header("ETag")).put(path, edit);
+        assertThat(saved.status()).as(saved.body()).isEqualTo(200);
+        city.lists(store, 2, "Corner Market", -72_000);
+
+        City.eventually(() -> assertThat(api.get(path).text("/name")).isEqualTo("Corner Market"));
+        assertThat(api.get(path).text("/skills/0")).isEqualTo("pay.bills");
+    }
+
+    private ObjectNode rules() {
+        return (ObjectNode) api.get("/v1/rulebook").json().path("rules");
+    }
+
+    private void edit(Consumer<ObjectNode> change) {
+        ObjectNode rules = rules();
+        change.accept(rules);
+        Answer saved = city.operator()
+                .withHeader("If-Match", api.get("/v1/rulebook").header("ETag"))
+                .put("/v1/rulebook", rules);
+        assertThat(saved.status()).as(saved.body()).isEqualTo(200);
+    }
+
+    private static ObjectNode station(JsonNode rules) {
+        return (ObjectNode) rules.path("categories")
+                .valueStream()
+                .filter(StationsIT::isStation)
+                .findAny()
+                .orElseThrow();
+    }
+
+    private static void removeStations(JsonNode rules) {
+        ((ArrayNode) rules.path("categories")).removeIf(StationsIT::isStation);
+    }
+
+    private static boolean isStation(JsonNode category) {
+        return category.path("code").asString().equals(STATION);
+    }
+
+    private UUID add(String name, String category, int metresNorth, String... skills) {
+        Map<String, Object> outlet = City.newOutlet(category, metresNorth);
+        outlet.putAll(Map.of("name", name, "skills", List.of(skills)));
+        return City.id(city.operator().post("/v1/outlets", outlet), "/outletId");
+    }
+
+    private List<String> search(String typed) {
+        return names(-60_000, "q=" + URLEncoder.encode(typed, StandardCharsets.UTF_8));
+    }
+
+    private List<String> names(int metresNorth, String filter) {
+        return near(metresNorth, filter).findValuesAsString("name");
+    }
+
+    private JsonNode near(int metresNorth, String filter) {
+        return api.get("/v1/outlets?lat=%s&lng=%s&%s".formatted(latitude(metresNorth), City.LNG, filter))
+                .json()
+                .path("items");
+    }
+
+    private static String latitude(int metresNorth) {
+        return String.format(Locale.ROOT, "%.6f", City.LAT + metresNorth / 111_195.0);
+    }
+}

@@ -1,0 +1,11 @@
+/// English. The keys are those of zh.js.
+/** @type {typeof import('./zh.js').default} */
+export default {
+  'pay.bills': 'Bill payment',
+  'pay.cash': 'Cash accepted',
+  'pay.foreign_card': 'Foreign cards',
+  'desk.staffed': 'Staffed desk',
+  'rest.water': 'Drinking water',
+  'rest.charging': 'Charging',
+  'rest.toilet': 'Toilet',
+};

@@ -1,0 +1,14 @@
+/// European Portuguese. The keys are those of zh.js.
+
+export const isComplete = true;
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  'pay.bills': 'Pagamento de contas',
+  'pay.cash': 'Aceita dinheiro',
+  'pay.foreign_card': 'Cartões estrangeiros',
+  'desk.staffed': 'Atendimento presencial',
+  'rest.water': 'Água potável',
+  'rest.charging': 'Carregamento',
+  'rest.toilet': 'Casa de banho',
+};

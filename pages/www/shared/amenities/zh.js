@@ -1,0 +1,10 @@
+/// 中文。en.js 里的键和这里一样。
+export default {
+  'pay.bills': '代缴水电费',
+  'pay.cash': '可付现金',
+  'pay.foreign_card': '可刷外卡',
+  'desk.staffed': '人工服务',
+  'rest.water': '饮用水',
+  'rest.charging': '充电',
+  'rest.toilet': '卫生间',
+};
