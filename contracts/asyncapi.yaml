@@ -424,6 +424,11 @@ channels:
     messages:
       BookingDelayed: {$ref: '#/components/messages/BookingDelayed'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  BookingCodeNotSent:
+    address: booking.code_not_sent.v1
+    messages:
+      BookingCodeNotSent: {$ref: '#/components/messages/BookingCodeNotSent'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   BookingRefused:
     address: booking.refused.v1
     messages:
@@ -1664,6 +1669,17 @@ operations:
     action: receive
     description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/BookingDelayed'}
+    tags: [{name: webhook-service}]
+    bindings: {$ref: '#/components/operationBindings/webhook'}
+  bookingSendsBookingCodeNotSent:
+    action: send
+    description: booking-service publishes `booking.code_not_sent.v1`.
+    channel: {$ref: '#/channels/BookingCodeNotSent'}
+    tags: [{name: booking-service}]
+  webhookReceivesBookingCodeNotSent:
+    action: receive
+    description: webhook-service delivers the event to the parties it concerns.
+    channel: {$ref: '#/channels/BookingCodeNotSent'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   bookingSendsBookingChanged:
@@ -2966,6 +2982,19 @@ components:
               properties:
                 type: {const: booking.delayed.v1}
                 data: {$ref: './events/booking.delayed.v1.schema.json'}
+    BookingCodeNotSent:
+      name: booking.code_not_sent.v1
+      title: An access code did not reach a lock
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: booking.code_not_sent.v1}
+                data: {$ref: './events/booking.code_not_sent.v1.schema.json'}
     BookingRefused:
       name: booking.refused.v1
       title: A booking was refused

@@ -167,6 +167,9 @@ booking-service:
     own: {resident: is the owner, keeper: manages the facility, agent: has a mandate from the resident}
   openResource:
     own: {device: is the lock of the facility}
+  listUnsentCodes:
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   setOfflineCode:
     own: {keeper: manages the facility}
     any: {operator: covers for an absent keeper}

@@ -1992,6 +1992,28 @@ paths:
         '422': {$ref: '#/components/responses/CodeWrong'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/facilities/{facilityId}/unsent-codes:
+    parameters:
+      - {$ref: '#/components/parameters/FacilityId'}
+    get:
+      tags: [Access]
+      operationId: listUnsentCodes
+      summary: List access codes that did not reach a lock
+      description: |-
+        Returns at most 100 entries, the earliest first. An entry disappears when the lock has the code, or when the booking ends.
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UnsentCodes'}
+              example: {items: [{bookingId: 01937f40-0000-7000-8000-0000000000c1, resourceId: 01937f40-0000-7000-8000-0000000000a1, validFrom: '2026-11-26T09:45:00Z', reason: lock_full}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/resources/{resourceId}/offline-code:
     parameters:
       - {$ref: '#/components/parameters/ResourceId'}
@@ -3883,7 +3905,20 @@ components:
       required: [resourceId, state]
       properties:
         resourceId: {type: string, format: uuid, description: The ID of the resource.}
-        state: {type: string, enum: [setting, set, refused], description: '`set`: the code is stored in the lock.'}
+        state: {type: string, enum: [setting, set, refused], description: '`set`: the code is stored in the lock. A code is sent a day before it is valid, and is `setting` until then.'}
+    UnsentCode:
+      type: object
+      required: [bookingId, resourceId, validFrom, reason]
+      properties:
+        bookingId: {type: string, format: uuid, description: The ID of the booking.}
+        resourceId: {type: string, format: uuid, description: The resource whose lock lacks the code.}
+        validFrom: {type: string, format: date-time, description: When the code should start to work.}
+        reason: {type: string, enum: [lock_full, unreachable, refused], description: '`lock_full`: the lock has no space for another code. `unreachable`: several attempts failed. Both are retried. `refused`: the provider rejected the lock or the code for good.'}
+    UnsentCodes:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, maxItems: 100, description: 'The codes, the earliest first.', items: {$ref: '#/components/schemas/UnsentCode'}}
     OfflineCode:
       type: object
       additionalProperties: false

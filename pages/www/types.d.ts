@@ -61,6 +61,7 @@ export type Lot = Bookings['Lot'];
 export type Dispensing = Bookings['Dispensing'];
 export type Cell = Bookings['Cell'];
 export type CellHold = Bookings['CellHold'];
+export type UnsentCode = Bookings['UnsentCode'];
 export type Crew = Recycling['Crew'];
 export type CrewRoute = Recycling['CrewRoute'];
 export type Stop = Recycling['Stop'];

@@ -1,8 +1,9 @@
 /// A day on one list: what waits for the keeper, then what is due by the clock.
 import { now } from '../shared/api.js';
 import { draw, html, icon, live, nothing, repeat } from '../shared/draw.js';
+import { aLine, later } from '../shared/later.js';
 import { scan } from '../shared/scan.js';
-import { clock, date, dayName, later, midnight, money, say } from '../shared/words.js';
+import { clock, date, dayName, later as addDays, midnight, money, say } from '../shared/words.js';
 import { depositOf, isUnderWay } from './deeds.js';
 import { holders, house, isAttended, isOfTools, today, turnTo, whatOf } from './house.js';
 import { near, time } from './times.js';
@@ -13,6 +14,8 @@ import { words } from './words.js';
 const SHOWN = 60;
 const HOUR = 3_600_000;
 const OVER = ['completed', 'expired', 'refused', 'cancelled', 'no_show'];
+
+const lock = later(() => import('./lock/lock.js'), aLine);
 
 let search = '';
 let isAllShown = false;
@@ -75,9 +78,9 @@ const finder = () => html`<form class="find" role="search" @submit=${(/** @type 
   <input type="search" aria-label=${words.find} placeholder=${words.find} autocomplete="off" autocapitalize="characters" enterkeyhint="go" .value=${live(search)} @input=${(/** @type {Event & {target: HTMLInputElement}} */ event) => { search = event.target.value; draw(); }}>${scan(code => { search = code; open(); draw(); })}</form>`;
 
 const days = () => html`<nav class="row days-row" aria-label=${words.otherDays}>
-  <a class="button square" href="#/day/${later(house.day, -1)}" aria-label=${words.dayBefore}>${icon('back')}</a>
+  <a class="button square" href="#/day/${addDays(house.day, -1)}" aria-label=${words.dayBefore}>${icon('back')}</a>
   <input class="grow" type="date" aria-label=${words.day} .value=${live(house.day)} @change=${(/** @type {Event & {target: HTMLInputElement}} */ event) => { if (event.target.value) location.hash = `#/day/${event.target.value}`; }}>
-  <a class="button square" href="#/day/${later(house.day, 1)}" aria-label=${words.dayAfter}>${icon('go')}</a>
+  <a class="button square" href="#/day/${addDays(house.day, 1)}" aria-label=${words.dayAfter}>${icon('go')}</a>
   ${house.day === today() ? nothing : html`<a class="button" href="#/">${say.today}</a>`}
 </nav>`;
 
@@ -96,7 +99,7 @@ export function dayPage(day = today(), links = nothing) {
   const isToday = day === today();
   const waiting = isToday || wanted ? [...house.overdue.sort((a, b) => a.end.localeCompare(b.end)), ...house.asked.sort((a, b) => (a.decideBy ?? a.start).localeCompare(b.decideBy ?? b.start))].filter(match) : [];
   const bookings = (house.bookings ?? []).filter(match).sort((a, b) => nextAt(a) - nextAt(b));
-  const end = midnight(later(day, 1));
+  const end = midnight(addDays(day, 1));
   const due = bookings.filter(each => ['held', 'confirmed', 'in_use'].includes(each.state) && nextAt(each) < end);
   const out = bookings.filter(each => each.state === 'in_use' && nextAt(each) >= end);
   const settled = bookings.filter(isToSettle);
@@ -104,6 +107,7 @@ export function dayPage(day = today(), links = nothing) {
   const shown = isAllShown ? due : due.slice(0, SHOWN);
   return html`<main class="narrow">
     ${finder()}
+    ${house.unsent.length ? lock(({ unsentPart }) => unsentPart(house.unsent)) : nothing}
     ${section(words.waiting, 'waiting', waiting)}
     ${settled.length ? html`<section class="stack" aria-labelledby="deposits"><h2 id="deposits">${words.deposits}</h2><ul class="card list">${settled.map(each => html`<li><span class="grow"><b>${whatOf(each)}</b><small>${whoOf(each)}</small></span><a class="button" href="#/booking/${each.bookingId}">${words.look}</a></li>`)}</ul></section>` : nothing}
     ${section(isToday ? words.comingUp : dayName(day), 'due', shown, due.length > shown.length ? html`<button @click=${() => { isAllShown = true; draw(); }}>${words.showAll(due.length)}</button>` : nothing)}

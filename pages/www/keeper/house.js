@@ -35,6 +35,8 @@ export const house = {
   overdue: [],
   /** @type {Booking[]} wait for the keeper's approval */
   asked: [],
+  /** @type {import('../types.js').UnsentCode[]} door codes that did not reach their lock */
+  unsent: [],
 };
 
 export const today = () => date(now());
@@ -93,6 +95,8 @@ export async function look() {
   await readDay();
   house.overdue = await all(`/v1/bookings?facilityId=${house.id}&state=overdue`);
   house.asked = await all(`/v1/bookings?facilityId=${house.id}&state=requested`);
+  const hasLocks = [...house.things.values()].some(thing => thing.lockId);
+  house.unsent = hasLocks ? (await ask('GET', `/v1/facilities/${house.id}/unsent-codes`)).items : [];
   draw();
   if (Date.now() - thingsReadAt > THINGS_EVERY) await readThings();
 }

@@ -19,7 +19,7 @@ const here = () => (house.isOperator && TAB_OF[location.hash.split('/')[1] ?? ''
 
 /** @param {string} name */
 function bar(name) {
-  const waiting = house.overdue.length + house.asked.length;
+  const waiting = house.overdue.length + house.asked.length + new Set(house.unsent.map(each => each.resourceId)).size;
   const tab = TAB_OF[name] ?? '#/';
   return html`<header class="bar screen">
     ${icon('mark', 'mark')}<h1>${tab === '#/' ? `${house.day === today() ? `${say.today}${say.comma}${say.days[(new Date(house.day).getUTCDay() + 6) % 7]}` : dayName(house.day)}` : name === 'hours' || name === 'market' || name === 'care' ? words[name] : words.tabs[/** @type {'cells'} */ (tab.slice(2))]}<small>${house.profile?.name}</small></h1>

@@ -12,6 +12,7 @@ import { date, dayName, later, midnight, reason, say } from '../shared/words.js'
 import { isUnderWay, once } from './deeds.js';
 import { descriptionFields, descriptionOf } from './description.js';
 import { holders, house, readThings } from './house.js';
+import { lockCard } from './lock/lock.js';
 import { words } from './words.js';
 
 /** @typedef {import('../types.js').Resource} Resource */
@@ -175,6 +176,7 @@ function thingPage(thing) {
         ${ahead.length ? html`<ul class="list">${ahead.map(each => html`<li><span class="grow">${dayName(date(each.start))} – ${dayName(date(Date.parse(each.end) - 1))}</span><button class="plain" @click=${() => once(thing.resourceId, () => edit(thing, { blackouts: thing.blackouts.filter(other => other !== each) }), fail)}>${words.openAgain}</button></li>`)}</ul>` : nothing}
         <button @click=${() => { adding = 'days'; draw(); }}>${icon('plus')}${words.addDays}</button></section>
       ${photosCard(thing)}
+      ${lockCard(thing, edit)}
       <section class="card"><h2>${thing.retired ? words.isRetired : words.retire}<small>${words.bookingsStay}</small></h2>
         <button @click=${() => once(thing.resourceId, () => edit(thing, { retired: !thing.retired }), fail)}>${thing.retired ? words.lendAgain : words.lendNoMore}</button></section>
     </section></main>

@@ -79,3 +79,11 @@ yike:
     lease: 30s
     doubt: 2m
     at-once: 8
+    send-before: 24h
+    ttlock:
+      url: ${YIKE_TTLOCK_URL:https://api.sciener.com}
+      client-id: ${YIKE_TTLOCK_CLIENT_ID:}
+      client-secret: ${YIKE_TTLOCK_CLIENT_SECRET:}
+      username: ${YIKE_TTLOCK_USERNAME:}
+      password: ${YIKE_TTLOCK_PASSWORD:}
+      time-limit: 12s

@@ -97,6 +97,12 @@ that a migration needs.
 {{- end }}
 {{- if eq $service "booking-service" }}
   {{- $_ := set $env "YIKE_LOCK_PROVIDER" (empty $values.settings.YIKE_LOCK_PROVIDER_URL | ternary "none" "http") }}
+  {{- if $values.settings.YIKE_TTLOCK_CLIENT_ID }}
+    {{- if or $values.settings.YIKE_LOCK_PROVIDER_URL (empty $values.settings.YIKE_TTLOCK_USERNAME) }}
+      {{- fail "settings.YIKE_TTLOCK_CLIENT_ID needs YIKE_TTLOCK_USERNAME, and excludes YIKE_LOCK_PROVIDER_URL" }}
+    {{- end }}
+    {{- $_ := set $env "YIKE_LOCK_PROVIDER" "ttlock" }}
+  {{- end }}
 {{- end }}
 {{- if eq $service "webhook-service" }}
   {{- $_ := set $env "YIKE_PUSH_CONTACT" $values.publicUrl }}

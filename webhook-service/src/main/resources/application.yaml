@@ -78,6 +78,7 @@ yike:
       - booking.requested.v1
       - booking.refused.v1
       - booking.delayed.v1
+      - booking.code_not_sent.v1
       - booking.confirmed.v1
       - booking.changed.v1
       - booking.started.v1

@@ -595,6 +595,7 @@ class BookingAccessIT extends OutsideProviders {
                     Booked locked = locked();
                     return by(locked.house().keeper).post("/v1/bookings/" + locked.bookingId() + "/open");
                 });
+        keepers(walk, "listUnsentCodes", (call, house) -> call.get("/v1/facilities/" + house.id + "/unsent-codes"));
         keepers(walk, "setOfflineCode", (call, house) -> {
             Map<String, Object> room = House.resource("room", "Hall");
             room.put("lockId", "lock-1");

@@ -1,6 +1,8 @@
 package io.yike.booking;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.any;
+import static com.github.tomakehurst.wiremock.client.WireMock.anyRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.containing;
 import static com.github.tomakehurst.wiremock.client.WireMock.delete;
 import static com.github.tomakehurst.wiremock.client.WireMock.deleteRequestedFor;
@@ -14,13 +16,19 @@ import static io.yike.booking.House.resident;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.http.Fault;
+import io.yike.booking.locking.LockProvider;
+import io.yike.booking.locking.SimulatedTtLock;
+import io.yike.kit.jdbc.Row;
 import io.yike.kit.testing.Answer;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.MutableClock;
+import io.yike.kit.testing.PublishedEvents;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +40,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class LockIT extends OutsideProviders {
 
     private static final Duration SOON = Duration.ofSeconds(20);
+    private static final String NOT_SENT = "booking.code_not_sent.v1";
 
     @Autowired
     private ApiClient api;
@@ -41,6 +50,12 @@ class LockIT extends OutsideProviders {
 
     @Autowired
     private JdbcClient jdbc;
+
+    @Autowired
+    private PublishedEvents events;
+
+    @Autowired
+    private LockProvider provider;
 
     private final UUID ann = UUID.randomUUID();
     private final String lock = "lock-" + UUID.randomUUID();
@@ -164,6 +179,128 @@ class LockIT extends OutsideProviders {
         UUID id = house.book(ann, start, start.plus(Duration.ofHours(1)), room(house));
 
         awaitLock(id, "refused");
+        assertThat(unsent(house).text("/items/0/reason")).isEqualTo("refused");
+        assertThat(events.await(NOT_SENT, id).at("/data/reason").asString()).isEqualTo("refused");
+        api.as(resident(ann)).post("/v1/bookings/" + id + "/cancel");
+        assertThat(unsent(house).json().path("items")).isEmpty();
+    }
+
+    private Answer unsent(House house) {
+        return api.as(house.keeper).get("/v1/facilities/" + house.id + "/unsent-codes");
+    }
+
+    /// Lets retries fall due until the condition holds.
+    private void retryUntil(Duration step, Callable<Boolean> condition) {
+        Awaitility.await().until(() -> {
+            clock.advance(step);
+            return condition.call();
+        });
+    }
+
+    @Test
+    void sendsACodeADayBeforeAndNeverOneThatWasCancelledEarlier() {
+        House house = House.open(api);
+        UUID hall = room(house);
+        LOCKS.stubFor(put(urlMatching(codes())).willReturn(aResponse().withStatus(200)));
+        Instant tomorrow = start.plus(Duration.ofHours(25));
+        UUID kept = house.book(ann, tomorrow, tomorrow.plus(Duration.ofHours(1)), hall);
+        UUID cancelled = house.book(ann, tomorrow.plus(Duration.ofHours(1)), tomorrow.plus(Duration.ofHours(2)), hall);
+
+        api.as(resident(ann)).post("/v1/bookings/" + cancelled + "/cancel");
+        assertThat(state(cancelled)).isEqualTo("revoked");
+        Instant due = Instant.parse(code(kept).text("/validFrom")).minus(Duration.ofDays(1));
+        assertThat(jdbc.sql("select step_due_at from lock_code where booking_id = :id")
+                        .param("id", kept)
+                        .query(Row.to(row -> row.instant("step_due_at")))
+                        .single())
+                .isEqualTo(due);
+        clock.advance(Duration.between(clock.instant(), due));
+
+        awaitLock(kept, "set");
+        assertThat(code(kept).text("/code")).matches("(?!12)[1-9]{6}");
+        assertThat(LOCKS.findAll(anyRequestedFor(urlMatching(codes())))).hasSize(1);
+    }
+
+    @Test
+    void reportsALockThatStaysUnreachable() {
+        House house = House.open(api);
+        LOCKS.stubFor(put(urlMatching(codes())).willReturn(aResponse().withStatus(503)));
+        Instant later = start.plus(Duration.ofHours(20));
+        UUID id = house.book(ann, later, later.plus(Duration.ofHours(1)), room(house));
+        assertThat(unsent(house).json().path("items")).isEmpty();
+
+        jdbc.sql("update lock_code set attempts = 8 where booking_id = :id")
+                .param("id", id)
+                .update();
+        retryUntil(Duration.ofMinutes(1), () -> !events.all(NOT_SENT, id).isEmpty());
+        assertThat(unsent(house).text("/items/0/reason")).isEqualTo("unreachable");
+
+        LOCKS.stubFor(put(urlMatching(codes())).willReturn(aResponse().withStatus(507)));
+        retryUntil(
+                Duration.ofMinutes(1),
+                () -> unsent(house).text("/items/0/reason").equals("lock_full"));
+        LOCKS.stubFor(put(urlMatching(codes())).willReturn(aResponse().withStatus(200)));
+        retryUntil(Duration.ofMinutes(1), () -> state(id).equals("set"));
+        assertThat(events.all(NOT_SENT, id)).hasSize(1);
+    }
+
+    @Test
+    void movesExistingCodesWhenTheKeeperSetsOrChangesTheLock() {
+        House house = House.open(api);
+        UUID hall = house.room("Hall");
+        UUID id = house.book(ann, start, start.plus(Duration.ofHours(1)), hall);
+        String digits = code(id).text("/code");
+        LOCKS.stubFor(
+                any(urlMatching("/locks/" + lock + ".*")).willReturn(aResponse().withStatus(200)));
+
+        for (String lockId : List.of(lock, lock + "-new")) {
+            Map<String, Object> edit = House.resource("room", "Hall");
+            edit.remove("kind");
+            edit.put("lockId", lockId);
+            String path = "/v1/resources/" + hall;
+            ApiClient keeper = api.as(house.keeper);
+            keeper.withHeader("If-Match", keeper.get(path).header("ETag")).put(path, edit);
+            retryUntil(
+                    Duration.ofSeconds(2),
+                    () -> !LOCKS.findAll(putRequestedFor(urlMatching("/locks/" + lockId + "/codes/.*"))
+                                    .withRequestBody(containing(digits)))
+                            .isEmpty());
+        }
+
+        Awaitility.await()
+                .until(() ->
+                        !LOCKS.findAll(deleteRequestedFor(urlMatching(codes()))).isEmpty());
+        assertThat(code(id).text("/code")).isEqualTo(digits);
+    }
+
+    @Test
+    void waitsForSpaceInATtLockAndTakesNobodyBehindItForANoShow() {
+        try (SimulatedTtLock ttlock = new SimulatedTtLock()) {
+            ttlock.serve(provider, clock, () -> {
+                ttlock.addOthers(250);
+                House house = House.open(api);
+                Map<String, Object> room = House.resource("room", "Hall");
+                room.put("lockId", SimulatedTtLock.LOCK);
+                Instant end = start.plus(Duration.ofHours(2));
+                UUID id = house.book(ann, start, end, house.create(room));
+
+                retryUntil(
+                        Duration.ofSeconds(1), () -> !events.all(NOT_SENT, id).isEmpty());
+                assertThat(events.await(NOT_SENT, id).at("/data/reason").asString())
+                        .isEqualTo("lock_full");
+                assertThat(unsent(house).text("/items/0/bookingId")).isEqualTo(id.toString());
+                ttlock.passcodes.clear();
+                retryUntil(Duration.ofSeconds(1), () -> state(id).equals("set"));
+                assertThat(ttlock.passcodes.getFirst()).containsEntry("keyboardPwd", code(id).text("/code"));
+                assertThat(unsent(house).json().path("items")).isEmpty();
+
+                clock.advance(Duration.between(clock.instant(), end.minusSeconds(60)));
+                Awaitility.await().until(() -> !house.state(id).equals("confirmed"));
+                assertThat(house.state(id)).isEqualTo("in_use");
+                clock.advance(Duration.ofMinutes(2));
+                Awaitility.await().until(ttlock.passcodes::isEmpty);
+            });
+        }
     }
 
     @Test

@@ -194,6 +194,7 @@ class GatewayTest {
         "/v1/markets, booking-service",
         "/v1/booking-series, booking-service",
         "/v1/calendars/1/revoke, booking-service",
+        "/v1/bookings/1/open, booking-service",
         "/v1/calendar-feeds/a.b, booking-service",
         "/v1/services/city-service/dead-letters, city-service",
         "/v1/outlets?lat=1&lng=2, city-service",

@@ -185,6 +185,39 @@ class RealCityPageTest extends PageTest {
     }
 
     @Test
+    void setsARoomsLockAndShowsThatItIsFull() {
+        platform.party = "facility:f";
+        platform.others.put("PUT /v1/resources/k", body -> {
+            sent.add(Map.of("lockId", String.valueOf(body.get("lockId"))));
+            Map<String, Object> kitchen = new HashMap<>(body);
+            kitchen.putAll(Map.of("resourceId", "k", "kind", "room", "units", List.of()));
+            get("/v1/resources/k", kitchen);
+            get("/v1/facilities/f/resources", Map.of("items", List.of(kitchen)));
+            return kitchen;
+        });
+        platform.others.put("PUT /v1/resources/k/offline-code", body -> {
+            sent.add(body);
+            return body;
+        });
+        var full = Map.of("resourceId", "k", "reason", "lock_full", "validFrom", "2026-11-26T09:45:00Z");
+        get("/v1/facilities/f/unsent-codes", Map.of("items", List.of(full, full)));
+        Page desk = open("/keeper/#/things/k");
+
+        desk.getByLabel("Lock ID").fill("24451");
+        desk.getByLabel("New backup code").fill("90412277");
+        press(desk, "Save lock");
+        assertThat(desk.getByLabel("New backup code")).isEmpty();
+        assertThat(desk.getByLabel("Lock ID")).hasValue("24451");
+        assertThat(sent).containsExactly(Map.of("lockId", "24451"), Map.of("code", "90412277"));
+        look(desk, "lock");
+
+        desk.navigate(platform.uri() + "/keeper/?house=f#/");
+        assertThat(desk.locator(".card.warn")).containsText("The lock is full.");
+        assertThat(desk.locator(".card.warn")).containsText("and for 1 more booking");
+        look(desk, "lock-full");
+    }
+
+    @Test
     void setsTheFirstPriceInTheCitysCurrency() {
         platform.party = "facility:f";
         platform.others.put("PUT /v1/resources/k", body -> {

@@ -119,6 +119,18 @@ class NotificationsIT extends Journey {
     }
 
     @Test
+    void tellsAKeeperThatADoorCodeWasNotSent() {
+        Caller keeper = Tokens.caller(Role.KEEPER, "facility:" + story.facilityId());
+        members("facility:" + story.facilityId(), Map.of("userId", keeper.subject(), "language", "en"));
+        PushBrowser desk = subscribe(keeper, "keeper", "en");
+
+        assertThat(awaitEnd(publish("booking.code_not_sent.v1", data -> data.put("end", in(Duration.ofHours(1))))))
+                .isEqualTo("sent");
+
+        assertThat(paths(desk)).containsExactly("/keeper/?house=" + story.facilityId() + "#/");
+    }
+
+    @Test
     void dropsAnOfferThatAClerkAcceptedButNotOneThatWasAcceptedAutomatically() {
         Caller clerk = Tokens.caller(Role.STORE, "store:" + story.storeId());
         members("store:" + story.storeId(), Map.of("userId", clerk.subject(), "language", "en"));

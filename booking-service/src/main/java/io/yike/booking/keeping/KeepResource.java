@@ -3,10 +3,13 @@ package io.yike.booking.keeping;
 import io.yike.booking.keeping.domain.Facility;
 import io.yike.booking.keeping.domain.Kind;
 import io.yike.booking.keeping.domain.Resource;
+import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.id.Ids;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +20,22 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class KeepResource {
 
+    /// The deadline that sends the codes of existing bookings to a resource's new lock.
+    public static final String LOCK_CHANGED = "resource-lock-changed";
+
+    /// Lets confirmations commit that still read the former lock id.
+    private static final Duration RESEND_AFTER = Duration.ofSeconds(5);
+
     private final Resources resources;
     private final WhoWaits whoWaits;
+    private final Deadlines deadlines;
     private final Ids ids;
     private final Clock clock;
 
-    KeepResource(Resources resources, WhoWaits whoWaits, Ids ids, Clock clock) {
+    KeepResource(Resources resources, WhoWaits whoWaits, Deadlines deadlines, Ids ids, Clock clock) {
         this.resources = resources;
         this.whoWaits = whoWaits;
+        this.deadlines = deadlines;
         this.ids = ids;
         this.clock = clock;
     }
@@ -83,6 +94,9 @@ public class KeepResource {
         whoWaits.prepare(former.facilityId());
         if (!resources.save(edited)) {
             return Optional.empty();
+        }
+        if (!Objects.equals(former.profile().lockId(), profile.lockId())) {
+            deadlines.set(LOCK_CHANGED, former.id().toString(), clock.instant().plus(RESEND_AFTER));
         }
         whoWaits.ask(former.facilityId());
         return Optional.of(edited);

@@ -25,16 +25,21 @@ public class LockCodes {
     private final JdbcClient jdbc;
     private final CodeSeal seal;
     private final ObjectProvider<LeasedSteps<LockCode>> steps;
+    private final Duration sendBefore;
 
     /// @param steps told of each step that falls due here
-    LockCodes(JdbcClient jdbc, CodeSeal seal, ObjectProvider<LeasedSteps<LockCode>> steps) {
+    LockCodes(JdbcClient jdbc, CodeSeal seal, ObjectProvider<LeasedSteps<LockCode>> steps, LockSettings settings) {
         this.jdbc = jdbc;
         this.seal = seal;
         this.steps = steps;
+        this.sendBefore = settings.sendBefore();
     }
 
-    /// Writes that the locks of what is booked are to know the booking's present code.
-    public void setAll(UUID bookingId, Span valid, Instant due) {
+    /// Writes that the locks of what is booked are to know the booking's present code. A lock holds few
+    /// codes, so the code is sent only shortly before it is needed.
+    public void setAll(UUID bookingId, Span valid, Instant now) {
+        Instant needed = valid.start().minus(sendBefore);
+        Instant due = needed.isAfter(now) ? needed : now;
         jdbc.sql("""
                         insert into lock_code (booking_id, number, resource_id, lock_id, valid, state, step_due_at)
                         select code.booking_id, code.number, resource.id, resource.lock_id, tstzrange(:start, :end),
@@ -52,10 +57,12 @@ public class LockCodes {
         steps.ifAvailable(LeasedSteps::wakeAfterCommit);
     }
 
-    /// Writes that no lock is to know a code of the booking.
+    /// Writes that no lock is to know a code of the booking. A code that was never sent needs no call.
     public void revokeAll(UUID bookingId, Instant due) {
         jdbc.sql("""
-                        update lock_code set state = 'revoking', attempts = 0, step_due_at = :due, leased_until = null
+                        update lock_code set attempts = 0, leased_until = null, problem = null,
+                            state = case when state = 'setting' and attempts = 0 then 'revoked' else 'revoking' end,
+                            step_due_at = case when state = 'set' or attempts > 0 then :due::timestamptz end
                         where booking_id = :id and state in ('setting', 'set')
                         """).param("id", bookingId).param("due", Row.utc(due)).update();
         steps.ifAvailable(LeasedSteps::wakeAfterCommit);
@@ -70,6 +77,41 @@ public class LockCodes {
                         """)
                 .param("id", bookingId)
                 .query(Row.to(LockCodes::code))
+                .list();
+    }
+
+    /// Returns the facility's current codes that have a problem, the earliest first.
+    public List<LockCode> unsent(UUID facilityId, Instant now, int limit) {
+        return jdbc.sql("select " + COLUMNS + """
+                         from lock_code
+                        where problem is not null and upper(valid) > :now
+                            and resource_id in (select id from resource where facility_id = :id)
+                            and exists (select from access_code code
+                                where code.booking_id = lock_code.booking_id and code.number = lock_code.number
+                                    and not code.revoked)
+                        order by lower(valid), booking_id, resource_id limit :limit
+                        """)
+                .param("id", facilityId)
+                .param("now", Row.utc(now))
+                .param("limit", limit)
+                .query(Row.to(LockCodes::code))
+                .list();
+    }
+
+    /// Returns the bookings whose current code is not meant for the lock that the resource has now, by id.
+    public List<UUID> bookingsAtAnotherLock(UUID resourceId) {
+        return jdbc.sql("""
+                        select code.booking_id from resource join access_code code using (facility_id)
+                        where resource.id = :id and not code.revoked
+                            and (exists (select from booking_line where booking_id = code.booking_id and resource_id = :id)
+                                or exists (select from claim
+                                    where booking_id = code.booking_id and resource_id = :id and active))
+                            and resource.lock_id is distinct from (select lock_id from lock_code
+                                where booking_id = code.booking_id and number = code.number and resource_id = :id)
+                        order by code.booking_id
+                        """)
+                .param("id", resourceId)
+                .query(Row.to(row -> row.uuid("booking_id")))
                 .list();
     }
 
@@ -113,7 +155,8 @@ public class LockCodes {
     public void save(LockCode code, Instant due) {
         boolean isDue = code.state() == LockCode.State.SETTING || code.state() == LockCode.State.REVOKING;
         jdbc.sql("""
-                        update lock_code set state = :state, attempts = :attempts, step_due_at = :due, leased_until = null
+                        update lock_code set state = :state, attempts = :attempts, step_due_at = :due, leased_until = null,
+                            problem = :problem
                         where booking_id = :bookingId and number = :number and resource_id = :resourceId
                         """)
                 .param("bookingId", code.bookingId())
@@ -121,6 +164,7 @@ public class LockCodes {
                 .param("resourceId", code.resourceId())
                 .param("state", WireValues.word(code.state()))
                 .param("attempts", code.attempts())
+                .param("problem", code.problem() == null ? null : WireValues.word(code.problem()))
                 .param("due", isDue ? Row.utc(due) : null)
                 .update();
     }
@@ -156,6 +200,9 @@ public class LockCodes {
                 Ranges.span(row, "valid"),
                 WireValues.constant(LockCode.State.class, row.text("state")),
                 row.integer("attempts"),
-                row.findInstant("doubtful_until").orElse(null));
+                row.findInstant("doubtful_until").orElse(null),
+                row.findText("problem")
+                        .map(word -> WireValues.constant(LockCode.Problem.class, word))
+                        .orElse(null));
     }
 }

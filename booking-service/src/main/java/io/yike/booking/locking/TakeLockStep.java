@@ -1,6 +1,7 @@
 package io.yike.booking.locking;
 
 import io.yike.booking.locking.LockCode.Answer;
+import io.yike.kit.deadline.Deadlines;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,15 +17,23 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public class TakeLockStep {
 
+    /// The deadline that publishes a booking's problem. That needs the booking's row lock, which must not be
+    /// taken after that of its code.
+    public static final String NOT_SENT = "booking-code-not-sent";
+
     private static final Logger log = LoggerFactory.getLogger(TakeLockStep.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+    /// Providers limit the number of calls, and a lock can be offline for days.
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+
     private static final int DOUBLINGS = 10;
 
     private final LockCodes lockCodes;
     private final LockProvider provider;
     private final Function<UUID, Optional<String>> codes;
     private final TransactionTemplate transaction;
+    private final Deadlines deadlines;
     private final Clock clock;
 
     /// @param codes the present code of a booking; empty if it has none
@@ -33,11 +42,13 @@ public class TakeLockStep {
             LockProvider provider,
             Function<UUID, Optional<String>> codes,
             TransactionTemplate transaction,
+            Deadlines deadlines,
             Clock clock) {
         this.lockCodes = lockCodes;
         this.provider = provider;
         this.codes = codes;
         this.transaction = transaction;
+        this.deadlines = deadlines;
         this.clock = clock;
     }
 
@@ -62,6 +73,10 @@ public class TakeLockStep {
             boolean moved = after.state() != leased.state();
             Optional<Instant> again = isSame ? before.revokedAgainAt(answer, now) : Optional.empty();
             lockCodes.save(after, moved ? now : again.orElseGet(() -> now.plus(pauseAfter(leased.attempts()))));
+            if (before.problem() == null && after.problem() != null) {
+                log.warn("A code has not reached lock {}: {}", leased.lockId(), answer);
+                deadlines.set(NOT_SENT, leased.bookingId().toString(), now);
+            }
             if (!moved && again.isEmpty()) {
                 log.info("Lock {} has not responded, attempt {}: {}", leased.lockId(), leased.attempts(), answer);
             }

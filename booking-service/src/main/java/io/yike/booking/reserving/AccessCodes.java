@@ -2,6 +2,7 @@ package io.yike.booking.reserving;
 
 import io.yike.booking.keeping.Ranges;
 import io.yike.booking.locking.CodeSeal;
+import io.yike.booking.locking.KeypadCodes;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
 import java.security.SecureRandom;
@@ -18,8 +19,6 @@ public class AccessCodes {
 
     /// A code and when it opens.
     public record AccessCode(String code, Span valid) {}
-
-    private static final int CODES = 1_000_000;
 
     /// A house would need hundreds of thousands of bookings at once before so many tries all meet a code that
     /// is in use.
@@ -41,7 +40,7 @@ public class AccessCodes {
     public void issue(UUID bookingId, UUID facilityId, Span valid) {
         revoke(bookingId);
         for (int i = 0; i < TRIES; i++) {
-            String code = "%06d".formatted(random.nextInt(CODES));
+            String code = KeypadCodes.draw(random);
             int rows = jdbc.sql("""
                             insert into access_code (booking_id, number, facility_id, digest, sealed, valid, revoked)
                             values (:bookingId, 1 + (select count(*) from access_code where booking_id = :bookingId),
@@ -60,6 +59,22 @@ public class AccessCodes {
             }
         }
         throw new IllegalStateException("No unused access code is left at " + facilityId);
+    }
+
+    /// Gives the booking's code the next number and keeps its digits, so that it can be sent to other locks.
+    ///
+    /// @return when the code is valid; empty if the booking has none
+    Optional<Span> renumber(UUID bookingId) {
+        return jdbc.sql("""
+                        with former as (
+                            update access_code set revoked = true where booking_id = :id and not revoked returning *)
+                        insert into access_code (booking_id, number, facility_id, digest, sealed, valid, revoked)
+                        select booking_id, number + 1, facility_id, digest, sealed, valid, false from former
+                        returning lower(valid) as valid_start, upper(valid) as valid_end
+                        """)
+                .param("id", bookingId)
+                .query(Row.to(row -> Ranges.span(row, "valid")))
+                .optional();
     }
 
     /// Ends the booking's code, if it has one.

@@ -1,5 +1,7 @@
 package io.yike.booking.reserving;
 
+import io.yike.booking.locking.LockCodes;
+import io.yike.booking.locking.LockProvider;
 import io.yike.booking.reserving.domain.Decision;
 import io.yike.kit.deadline.DeadlineHandler;
 import java.time.Instant;
@@ -38,15 +40,21 @@ class BookingDeadlines {
     }
 
     /// What somebody else has not brought back could not begin: then the house gives it up, and keeps nothing.
+    /// Behind a lock that does not report its openings, the resident may be inside, so the booking begins.
     @Bean
-    DeadlineHandler bookingNoShow(ChangeBooking changeBooking, Bookings bookings) {
+    DeadlineHandler bookingNoShow(
+            ChangeBooking changeBooking, Bookings bookings, LockProvider provider, LockCodes lockCodes) {
         return new Handler(
                 BookingConsequences.NO_SHOW,
                 (id, now) -> changeBooking.change(id, booking -> {
                     Decision missed = booking.miss(now);
-                    return missed instanceof Decision.Changed && bookings.isDelayed(id)
-                            ? booking.cancel(now, true)
-                            : missed;
+                    if (!(missed instanceof Decision.Changed)) {
+                        return missed;
+                    }
+                    if (bookings.isDelayed(id)) {
+                        return booking.cancel(now, true);
+                    }
+                    return provider.reportsOpenings() || lockCodes.present(id).isEmpty() ? missed : booking.begin(now);
                 }));
     }
 

@@ -1,6 +1,7 @@
 package io.yike.booking.reserving;
 
 import io.yike.booking.Texts;
+import io.yike.booking.locking.LockCode;
 import io.yike.booking.paying.Purpose;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Booking.Consent;
@@ -11,6 +12,7 @@ import io.yike.booking.reserving.domain.BookingState.Held;
 import io.yike.booking.reserving.domain.Charges;
 import io.yike.booking.reserving.domain.KeeperRefusal;
 import io.yike.contracts.event.BookingCharged;
+import io.yike.contracts.event.BookingCodeNotSent;
 import io.yike.contracts.event.BookingDamageReported;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
@@ -26,6 +28,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -273,6 +276,25 @@ public class Bookings {
     /// Publishes the reminder of a booking that the caller has locked.
     void publishReminder(UUID bookingId) {
         tell(counted(bookingId), BookingEvent.REMINDED);
+    }
+
+    /// Publishes the problem of a code whose booking the caller has locked.
+    void publishUnsent(LockCode code) {
+        Booking booking = counted(code.bookingId());
+        String problem = WireValues.word(Objects.requireNonNull(code.problem()));
+        outbox.append(new OutgoingEvent(
+                BookingCodeNotSent.TYPE,
+                booking.id().toString(),
+                booking.version(),
+                new BookingCodeNotSent(
+                        booking.id(),
+                        booking.facilityId(),
+                        booking.residentId(),
+                        clock.instant(),
+                        booking.span().start(),
+                        booking.span().end(),
+                        code.resourceId(),
+                        WireValues.constant(BookingCodeNotSent.Reason.class, problem))));
     }
 
     /// Whether it was told that what it is to have is late.

@@ -77,7 +77,7 @@ public class OpenDoor {
                 case LockCode.Answer.Done() -> {
                     // The next.
                 }
-                case LockCode.Answer.Never _ -> {
+                case LockCode.Answer.Never _, LockCode.Answer.Full _ -> {
                     return new Remote.LockRefuses();
                 }
                 case LockCode.Answer.Unknown _ -> {

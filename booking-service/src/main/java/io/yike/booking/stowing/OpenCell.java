@@ -122,7 +122,7 @@ public class OpenCell {
         }
         return switch (provider.open(lockId, seen.id() + "-" + now.toEpochMilli())) {
             case LockCode.Answer.Done() -> opened(seen, use);
-            case LockCode.Answer.Never _ -> new Remote.LockRefuses();
+            case LockCode.Answer.Never _, LockCode.Answer.Full _ -> new Remote.LockRefuses();
             case LockCode.Answer.Unknown _ -> {
                 holds.lockIsSilent(seen.id());
                 yield new Remote.Unreachable();

@@ -282,6 +282,17 @@ class PlatformRoutes {
                                 "/v1/me/push-subscriptions/**",
                                 "/v1/webhook-endpoints/**",
                                 "/v1/webhook-deliveries/**")));
+        // A lock provider can take longer to open a door than an ordinary request may.
+        add(
+                routes,
+                new Plan(
+                        "door-openings",
+                        BOOKINGS,
+                        Access.WITH_TOKEN,
+                        limits.body(),
+                        limits.waitingTime(),
+                        "door-openings",
+                        paths("/v1/bookings/*/open", "/v1/cell-holds/*/open")));
         add(
                 routes,
                 plain(

@@ -266,6 +266,24 @@ public enum Setting {
             Check.HTTP_URL,
             "",
             "A door lock provider; its key is lock-provider in secrets.properties. Without one, keepers open doors."),
+    TTLOCK_CLIENT(
+            "ttlock.client-id",
+            "YIKE_TTLOCK_CLIENT_ID",
+            Check.TEXT,
+            "",
+            "Sends door codes to TTLock. The application's client secret is ttlock in secrets.properties."),
+    TTLOCK_USER(
+            "ttlock.username",
+            "YIKE_TTLOCK_USERNAME",
+            Check.TEXT,
+            "",
+            "The TTLock app account that administers the locks. Its password is ttlock-password in secrets.properties."),
+    TTLOCK_URL(
+            "ttlock.url",
+            "YIKE_TTLOCK_URL",
+            Check.HTTP_URL,
+            "",
+            "Replaces TTLock's default address, for example with that of your application's region."),
     ROUTING_ENGINE(
             "routing.engine",
             "YIKE_ROUTING_ENGINE",

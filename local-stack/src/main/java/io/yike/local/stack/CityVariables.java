@@ -59,8 +59,7 @@ record CityVariables(Settings settings, Secrets secrets, Map<String, String> env
             addSecret(variables, Setting.PAYMENTS, "payment-provider", "YIKE_PAYMENT_PROVIDER_KEY");
         }
         if (service == Service.BOOKING) {
-            variables.put("YIKE_LOCK_PROVIDER", kind(Setting.LOCKS));
-            addSecret(variables, Setting.LOCKS, "lock-provider", "YIKE_LOCK_PROVIDER_KEY");
+            addLockProvider(variables);
         }
         if (service == Service.CITY && settings.get(Setting.PLACES).equals("amap")) {
             requireSecret(variables, "places.provider is amap", "amap", "YIKE_PLACES_KEY");
@@ -114,12 +113,28 @@ record CityVariables(Settings settings, Secrets secrets, Map<String, String> env
         return settings.find(url).isPresent() ? "http" : "none";
     }
 
+    private void addLockProvider(Map<String, String> variables) {
+        boolean isTtLock = settings.find(Setting.TTLOCK_CLIENT).isPresent();
+        if (isTtLock && settings.find(Setting.LOCKS).isPresent()) {
+            throw new InvalidSettings("locks.url and ttlock.client-id are both set; a city has one lock provider");
+        }
+        if (isTtLock != settings.find(Setting.TTLOCK_USER).isPresent()) {
+            throw new InvalidSettings("ttlock.client-id and ttlock.username must be set together");
+        }
+        variables.put("YIKE_LOCK_PROVIDER", isTtLock ? "ttlock" : kind(Setting.LOCKS));
+        addSecret(variables, Setting.LOCKS, "lock-provider", "YIKE_LOCK_PROVIDER_KEY");
+        addSecret(variables, Setting.TTLOCK_CLIENT, "ttlock", "YIKE_TTLOCK_CLIENT_SECRET");
+        addSecret(variables, Setting.TTLOCK_USER, "ttlock-password", "YIKE_TTLOCK_PASSWORD");
+    }
+
     /// The accounts at providers go only to the services that use them.
     private static boolean isReadBy(Service service, String variable) {
         if (variable.matches("YIKE_(WECHATPAY|ALIPAY|STRIPE)_.*")) {
             return service.takesPayments();
         } else if (variable.matches("YIKE_(ALIYUN|SMTP)_.*|YIKE_WECHAT_URL")) {
             return service.sendsMessages();
+        } else if (variable.startsWith("YIKE_TTLOCK_")) {
+            return service == Service.BOOKING;
         }
         return !variable.startsWith("YIKE_PUSH_") || service == Service.WEBHOOK;
     }

@@ -27,6 +27,7 @@ record SimulatorVariables(PaymentProviderPart simulators, Secrets secrets, URI g
             "store-offer-made",
             "round-closed",
             "booking-requested",
+            "booking-code-not-sent",
             "order-locker-choice-wanted",
             "order-refunded",
             "order-cancelled");

@@ -119,8 +119,31 @@ class CityVariablesTest {
                 .hasMessageNotContaining("too-short");
     }
 
+    @Test
+    void givesTheTtLockAccountToBookingServiceOnly() throws IOException {
+        String ttlock = SETTINGS + "ttlock: {client-id: abc, username: +8619900000000}\n";
+        String secrets = SECRETS + "ttlock=client-secret\nttlock-password=app-password\n";
+
+        assertThat(of(city(SECRETS), Service.BOOKING)).containsEntry("YIKE_LOCK_PROVIDER", "none");
+        assertThat(of(city(ttlock, secrets), Service.BOOKING))
+                .containsEntry("YIKE_LOCK_PROVIDER", "ttlock")
+                .containsEntry("YIKE_TTLOCK_CLIENT_ID", "abc")
+                .containsEntry("YIKE_TTLOCK_CLIENT_SECRET", "client-secret")
+                .containsEntry("YIKE_TTLOCK_USERNAME", "+8619900000000")
+                .containsEntry("YIKE_TTLOCK_PASSWORD", "app-password");
+        assertThat(of(city(ttlock, secrets), Service.ORDER).keySet()).noneMatch(name -> name.contains("TTLOCK"));
+        assertThatThrownBy(() -> of(city(ttlock, SECRETS), Service.BOOKING))
+                .hasMessageContaining("needs the key ttlock");
+        assertThatThrownBy(() -> of(city(ttlock + "locks.url: https://locks.example.org\n", secrets), Service.BOOKING))
+                .hasMessageContaining("one lock provider");
+    }
+
     private CityVariables city(String secrets) throws IOException {
-        Files.writeString(folder.resolve(Settings.FILE), SETTINGS);
+        return city(SETTINGS, secrets);
+    }
+
+    private CityVariables city(String settings, String secrets) throws IOException {
+        Files.writeString(folder.resolve(Settings.FILE), settings);
         Path file = Files.writeString(folder.resolve(Secrets.FILE), secrets);
         return new CityVariables(Settings.read(folder, Map.of()), Secrets.in(file), Map.of());
     }

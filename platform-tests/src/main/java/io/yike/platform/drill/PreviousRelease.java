@@ -16,8 +16,10 @@ final class PreviousRelease {
 
     /// The event types that each service consumes only since that release.
     static final Map<String, List<String>> NEW_SUBSCRIPTIONS = Map.of(
-            "store-service", List.of("delivery.picked_up.v1", "round.closed.v1"),
-            "webhook-service", List.of("booking.reminded.v1", "delivery.offered.v1", "round.closed.v1"));
+            "store-service",
+            List.of("delivery.picked_up.v1", "round.closed.v1"),
+            "webhook-service",
+            List.of("booking.code_not_sent.v1", "booking.reminded.v1", "delivery.offered.v1", "round.closed.v1"));
 
     /// The fields in the demo city's requests that it rejects.
     static final Set<String> UNKNOWN_FIELDS =

@@ -1,5 +1,6 @@
 package io.yike.booking.reserving.adapter;
 
+import io.yike.booking.keeping.Facilities;
 import io.yike.booking.keeping.Resources;
 import io.yike.booking.keeping.domain.Condition;
 import io.yike.booking.keeping.domain.Resource;
@@ -23,6 +24,8 @@ import io.yike.contracts.booking.model.OpeningJson;
 import io.yike.contracts.booking.model.OpeningTryJson;
 import io.yike.contracts.booking.model.ReturnedUnitJson;
 import io.yike.contracts.booking.model.TakeBackJson;
+import io.yike.contracts.booking.model.UnsentCodeJson;
+import io.yike.contracts.booking.model.UnsentCodesJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
@@ -44,12 +47,14 @@ import org.springframework.web.bind.annotation.RestController;
 class AccessController implements AccessApi {
 
     private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final int MOST_UNSENT = 100;
 
     private final ReadAccessCode readAccessCode;
     private final LockCodes lockCodes;
     private final OpenDoor openDoor;
     private final HandOver handOver;
     private final Resources resources;
+    private final Facilities facilities;
     private final BookingSight sight;
     private final BookingWire wire;
     private final CurrentCaller currentCaller;
@@ -61,6 +66,7 @@ class AccessController implements AccessApi {
             OpenDoor openDoor,
             HandOver handOver,
             Resources resources,
+            Facilities facilities,
             BookingSight sight,
             BookingWire wire,
             CurrentCaller currentCaller,
@@ -70,6 +76,7 @@ class AccessController implements AccessApi {
         this.openDoor = openDoor;
         this.handOver = handOver;
         this.resources = resources;
+        this.facilities = facilities;
         this.sight = sight;
         this.wire = wire;
         this.currentCaller = currentCaller;
@@ -123,6 +130,22 @@ class AccessController implements AccessApi {
                     case REFUSED -> LockStateJson.StateEnum.REFUSED;
                     case SETTING, REVOKING, REVOKED -> LockStateJson.StateEnum.SETTING;
                 });
+    }
+
+    @Override
+    public ResponseEntity<UnsentCodesJson> listUnsentCodes(UUID facilityId) {
+        Caller caller = currentCaller.get();
+        caller.require(Role.KEEPER, Role.OPERATOR);
+        Refusals.requireKeeper(
+                caller,
+                facilities.find(facilityId).orElseThrow(Refusals::notFound).id());
+        return ResponseEntity.ok(new UnsentCodesJson(lockCodes.unsent(facilityId, clock.instant(), MOST_UNSENT).stream()
+                .map(code -> new UnsentCodeJson(
+                        code.bookingId(),
+                        code.resourceId(),
+                        WireValues.time(code.valid().start()),
+                        UnsentCodeJson.ReasonEnum.fromValue(WireValues.word(Objects.requireNonNull(code.problem())))))
+                .toList()));
     }
 
     @Override

@@ -11,6 +11,7 @@ public enum Moment {
     ROUND_CLOSED(App.STORE),
     DELIVERY_OFFERED(App.COURIER),
     BOOKING_REQUESTED(App.KEEPER),
+    BOOKING_CODE_NOT_SENT(App.KEEPER),
     CELL_OPENED(App.RESIDENT),
     BOOKING_OFFERED(App.RESIDENT),
     BOOKING_REMINDED(App.RESIDENT),
@@ -81,6 +82,7 @@ public enum Moment {
                         EventType.BOOKING_STARTED,
                         EventType.BOOKING_REFUSED,
                         EventType.BOOKING_CANCELLED);
+            case BOOKING_CODE_NOT_SENT -> List.of(EventType.BOOKING_STARTED, EventType.BOOKING_CANCELLED);
             case BOOKING_OVERDUE -> List.of(EventType.BOOKING_COMPLETED);
             case CELL_OPENED -> List.of(EventType.CELL_OPENED);
             case RECYCLING_PICKUP_REMINDED ->

@@ -59,6 +59,7 @@ public record Notification(
             case ORDER_UNFULFILLED, ORDER_READY, BOOKING_OVERDUE -> event.time().plus(NEWS_LASTS);
             case ORDER_REFUNDED, ORDER_CANCELLED, ROUND_CLOSED -> event.time().plus(MONEY_LASTS);
             case MEDICINE_RECALLED -> event.time().plus(RECALL_LASTS);
+            case BOOKING_CODE_NOT_SENT -> Instant.parse(text(data, "end"));
             default -> time;
         };
         String place = switch (moment) {
@@ -91,7 +92,7 @@ public record Notification(
         return switch (moment) {
             case STORE_OFFER_MADE, DELIVERY_OFFERED, BOOKING_REQUESTED, CELL_OPENED, BOOKING_OFFERED ->
                 Instant.parse(text(data, "expiresAt"));
-            case BOOKING_REMINDED -> Instant.parse(text(data, "start"));
+            case BOOKING_REMINDED, BOOKING_CODE_NOT_SENT -> Instant.parse(text(data, "start"));
             case RECYCLING_PICKUP_REMINDED -> Instant.parse(text(object(data, "window"), "start"));
             case BOOKING_OVERDUE -> Instant.parse(text(data, "end"));
             case ORDER_LOCKER_CHOICE_WANTED -> Instant.parse(text(data, "until"));
@@ -106,6 +107,7 @@ public record Notification(
             case ROUND_CLOSED -> "/store/?store=" + text(data, "storeId") + "#/rounds/" + subject;
             case DELIVERY_OFFERED -> "/courier/#/";
             case BOOKING_REQUESTED -> "/keeper/?house=" + text(data, "facilityId") + "#/ask/" + subject;
+            case BOOKING_CODE_NOT_SENT -> "/keeper/?house=" + text(data, "facilityId") + "#/";
             case CELL_OPENED -> "/resident/codes/";
             case BOOKING_OFFERED, BOOKING_REMINDED, BOOKING_OVERDUE -> "/resident/borrow/#/booking/" + subject;
             case RECYCLING_PICKUP_REMINDED -> "/resident/away/#/pickup/" + subject;

@@ -63,6 +63,7 @@ public enum EventType {
     BOOKING_REQUESTED("booking.requested.v1", Concern.BOOKING),
     BOOKING_REFUSED("booking.refused.v1", Concern.BOOKING),
     BOOKING_DELAYED("booking.delayed.v1", Concern.BOOKING),
+    BOOKING_CODE_NOT_SENT("booking.code_not_sent.v1", Concern.BOOKING),
     BOOKING_CONFIRMED("booking.confirmed.v1", Concern.BOOKING),
     BOOKING_CHANGED("booking.changed.v1", Concern.BOOKING),
     BOOKING_STARTED("booking.started.v1", Concern.BOOKING),

@@ -1,0 +1,279 @@
+package io.yike.booking.locking;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.yike.booking.locking.LockCode.Answer;
+import io.yike.kit.time.Span;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.util.DigestUtils;
+import org.springframework.web.client.RestClient;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// TTLock's cloud API, version 3. Every assumption about TTLock is in this class, and none was tried on a lock.
+///
+/// The source is TTLock's documentation (euopen.ttlock.com): access token, error codes, unlock, and adding,
+/// listing and deleting passcodes. `keyboardPwd/change` is not needed, because a changed booking gets a new code.
+final class TtLockApi implements LockApi {
+
+    /// As `addType` and `deleteType`. The default, 1, only changes the cloud's record, and not the lock.
+    private static final String THROUGH_GATEWAY = "2";
+
+    /// The older documentation allows 100, and the newer 200.
+    private static final int PAGE_SIZE = 100;
+
+    private static final int MOST_PAGES = 20;
+    private static final Pattern LOCK_ID = Pattern.compile("[0-9]{1,10}");
+
+    /// What an `errcode` means. TTLock sends errors with HTTP 200, and omits `errcode` from some successes.
+    private enum Meaning {
+        SUCCESS,
+        TOKEN_INVALID,
+        NO_PASSCODES,
+        LOCK_FULL,
+        REFUSED,
+        LOCK_UNAVAILABLE,
+        PROVIDER_FAILED;
+
+        static Meaning of(int errcode) {
+            return switch (errcode) {
+                case 0 -> SUCCESS;
+                case 10003, 10004 -> TOKEN_INVALID;
+                case -1007 -> NO_PASSCODES;
+                case -3009 -> LOCK_FULL;
+                // No such lock; an invalid passcode (twice); the function is unsupported or switched off.
+                case -1003, -2009, -3006, -4043 -> REFUSED;
+                // A wrong client (twice) or account; the call quota; a wrong clock; an internal error.
+                case 10000, 10001, 10007, 30006, 80000, 90000 -> PROVIDER_FAILED;
+                // Such as an offline or busy gateway, missing admin rights, or the same digits in the lock.
+                default -> LOCK_UNAVAILABLE;
+            };
+        }
+    }
+
+    private record Reply(JsonNode body) {
+
+        int errcode() {
+            return body.path("errcode").asInt(0);
+        }
+
+        Meaning meaning() {
+            return Meaning.of(errcode());
+        }
+
+        /// Without `errmsg`, which might repeat a passcode.
+        String describe() {
+            return "TTLock error " + errcode();
+        }
+    }
+
+    /// Ends a step early with this answer.
+    private static final class Rejected extends RuntimeException {
+
+        private final transient Answer answer;
+
+        Rejected(Answer answer) {
+            super(null, null, false, false);
+            this.answer = answer;
+        }
+    }
+
+    private final LockSettings.TtLock account;
+    private final RestClient client;
+    private final Clock clock;
+    private @Nullable String token;
+
+    TtLockApi(LockSettings.TtLock account, Clock clock) {
+        this.account = account;
+        // Not the service's builder: traces would record the URL of a listing, which contains the token.
+        this.client = RestClient.builder()
+                .requestFactory(LockApi.requests(account.timeLimit()))
+                .build();
+        this.clock = clock;
+    }
+
+    /// TTLock has no idempotency key, so the reference is the passcode's name and is looked up first.
+    ///
+    /// Only TTLock's random passcodes need whole hours. Custom ones are assumed to keep whole minutes, so the
+    /// period is rounded outwards.
+    @Override
+    public Answer set(String lockId, String reference, String code, Span valid) {
+        return step(lockId, () -> {
+            if (find(lockId, reference).isEmpty()) {
+                Instant start = valid.start().truncatedTo(ChronoUnit.MINUTES);
+                Instant end = valid.end()
+                        .minusNanos(1)
+                        .truncatedTo(ChronoUnit.MINUTES)
+                        .plusSeconds(60);
+                var form = Map.of(
+                        "keyboardPwd", code,
+                        "keyboardPwdName", reference,
+                        "startDate", Long.toString(start.toEpochMilli()),
+                        "endDate", Long.toString(end.toEpochMilli()),
+                        "addType", THROUGH_GATEWAY);
+                require(call(HttpMethod.POST, "/v3/keyboardPwd/add", lockId, form), "keyboardPwdId");
+            }
+        });
+    }
+
+    @Override
+    public Answer revoke(String lockId, String reference) {
+        return step(lockId, () -> {
+            for (String passcodeId : find(lockId, reference)) {
+                var form = Map.of("keyboardPwdId", passcodeId, "deleteType", THROUGH_GATEWAY);
+                Reply reply = call(HttpMethod.POST, "/v3/keyboardPwd/delete", lockId, form);
+                if (reply.meaning() != Meaning.NO_PASSCODES) {
+                    require(reply, "errcode");
+                }
+            }
+        });
+    }
+
+    @Override
+    public Answer open(String lockId, String reference) {
+        return step(lockId, () -> require(call(HttpMethod.POST, "/v3/lock/unlock", lockId, Map.of()), "errcode"));
+    }
+
+    /// Yike does not read TTLock's unlock records.
+    @Override
+    public boolean reportsOpenings() {
+        return false;
+    }
+
+    private static Answer step(String lockId, Runnable calls) {
+        if (!LOCK_ID.matcher(lockId).matches()) {
+            return new Answer.Never("a TTLock lock id is a number");
+        }
+        try {
+            calls.run();
+            return new Answer.Done();
+        } catch (Rejected rejected) {
+            return rejected.answer;
+        }
+    }
+
+    /// Returns the ids of the passcodes with exactly this name. `searchStr` is fuzzy, and only shortens the list.
+    private List<String> find(String lockId, String name) {
+        List<String> found = new ArrayList<>();
+        for (int page = 1; page <= MOST_PAGES; page++) {
+            var query = Map.of(
+                    "searchStr",
+                    name,
+                    "pageNo",
+                    Integer.toString(page),
+                    "pageSize",
+                    Integer.toString(PAGE_SIZE),
+                    "orderBy",
+                    "1");
+            Reply reply = call(HttpMethod.GET, "/v3/lock/listKeyboardPwd", lockId, query);
+            if (reply.meaning() == Meaning.NO_PASSCODES) {
+                return found;
+            }
+            JsonNode passcodes = require(reply, "list");
+            for (JsonNode passcode : passcodes) {
+                if (passcode.path("keyboardPwdName").asString("").equals(name)) {
+                    found.add(passcode.path("keyboardPwdId").asString(""));
+                }
+            }
+            // The older documentation has no `pages`.
+            if (page >= reply.body().path("pages").asInt(passcodes.size() < PAGE_SIZE ? page : page + 1)) {
+                return found;
+            }
+        }
+        throw new Rejected(new Answer.Unknown("the lock lists too many passcodes"));
+    }
+
+    /// Returns the field that a successful reply has.
+    private static JsonNode require(Reply reply, String field) {
+        return switch (reply.meaning()) {
+            case SUCCESS -> {
+                if (!reply.body().hasNonNull(field)) {
+                    throw new Failure("TTLock's response lacks " + field);
+                }
+                yield reply.body().path(field);
+            }
+            case LOCK_FULL -> throw new Rejected(new Answer.Full());
+            case REFUSED -> throw new Rejected(new Answer.Never(reply.describe()));
+            case LOCK_UNAVAILABLE, NO_PASSCODES -> throw new Rejected(new Answer.Unknown(reply.describe()));
+            case TOKEN_INVALID, PROVIDER_FAILED -> throw new Failure(reply.describe());
+        };
+    }
+
+    /// An expired or revoked token is replaced, and the call is repeated once.
+    private Reply call(HttpMethod method, String path, String lockId, Map<String, String> parameters) {
+        Map<String, String> all = new HashMap<>(parameters);
+        all.put("clientId", account.clientId());
+        all.put("lockId", lockId);
+        String used = tokenOtherThan(null);
+        all.put("accessToken", used);
+        all.put("date", Long.toString(clock.millis()));
+        Reply reply = send(method, path, all);
+        if (reply.meaning() != Meaning.TOKEN_INVALID) {
+            return reply;
+        }
+        all.put("accessToken", tokenOtherThan(used));
+        return send(method, path, all);
+    }
+
+    /// A token lasts 90 days. TTLock allows a new login instead of a refresh, so no refresh token is stored.
+    private synchronized String tokenOtherThan(@Nullable String rejected) {
+        if (token == null || token.equals(rejected)) {
+            // The newer documentation spells the client's fields in camel case, and the older with underscores.
+            var form = Map.of(
+                    "clientId", account.clientId(),
+                    "clientSecret", account.clientSecret(),
+                    "client_id", account.clientId(),
+                    "client_secret", account.clientSecret(),
+                    "username", account.username(),
+                    "password", DigestUtils.md5DigestAsHex(account.password().getBytes(UTF_8)));
+            Reply reply = send(HttpMethod.POST, "/oauth2/token", form);
+            String issued = reply.body().path("access_token").asString("");
+            if (issued.isEmpty()) {
+                throw new Failure("The login failed with " + reply.describe());
+            }
+            token = issued;
+        }
+        return token;
+    }
+
+    private Reply send(HttpMethod method, String path, Map<String, String> parameters) {
+        String encoded = parameters.entrySet().stream()
+                .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
+                .collect(Collectors.joining("&"));
+        String url = account.url().toString().replaceFirst("/+$", "") + path;
+        RestClient.RequestHeadersSpec<?> request = method.equals(HttpMethod.GET)
+                ? client.get().uri(URI.create(url + "?" + encoded))
+                : client.post()
+                        .uri(URI.create(url))
+                        .contentType(MediaType.APPLICATION_FORM_URLENCODED)
+                        .body(encoded.getBytes(UTF_8));
+        return request.exchange((_, response) -> {
+            if (!response.getStatusCode().is2xxSuccessful()) {
+                throw new Failure("HTTP " + response.getStatusCode().value());
+            }
+            return parse(response.getBody().readAllBytes());
+        });
+    }
+
+    private static Reply parse(byte[] body) {
+        try {
+            return new Reply(JsonMapper.shared().readTree(body));
+        } catch (JacksonException _) {
+            throw new Failure("TTLock's response is not JSON");
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.yike.booking.reserving;
+
+import io.yike.booking.locking.LockCodes;
+import io.yike.booking.locking.TakeLockStep;
+import io.yike.kit.deadline.DeadlineHandler;
+import java.time.Instant;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Publishes `booking.code_not_sent.v1`, unless the problem has gone in the meantime.
+@Component
+class ReportUnsentCode implements DeadlineHandler {
+
+    private final Bookings bookings;
+    private final LockCodes lockCodes;
+
+    ReportUnsentCode(Bookings bookings, LockCodes lockCodes) {
+        this.bookings = bookings;
+        this.lockCodes = lockCodes;
+    }
+
+    @Override
+    public String kind() {
+        return TakeLockStep.NOT_SENT;
+    }
+
+    @Override
+    public void on(String id, Instant now) {
+        bookings.findLocked(UUID.fromString(id)).stream()
+                .flatMap(booking -> lockCodes.present(booking.id()).stream())
+                .filter(code -> code.problem() != null)
+                .findFirst()
+                .ifPresent(bookings::publishUnsent);
+    }
+}

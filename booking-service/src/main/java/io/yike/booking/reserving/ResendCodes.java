@@ -1,0 +1,40 @@
+package io.yike.booking.reserving;
+
+import io.yike.booking.keeping.KeepResource;
+import io.yike.booking.locking.LockCodes;
+import io.yike.kit.deadline.DeadlineHandler;
+import java.time.Instant;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Moves the codes of existing bookings to a resource's new lock. Residents keep their digits.
+@Component
+class ResendCodes implements DeadlineHandler {
+
+    private final Bookings bookings;
+    private final AccessCodes codes;
+    private final LockCodes lockCodes;
+
+    ResendCodes(Bookings bookings, AccessCodes codes, LockCodes lockCodes) {
+        this.bookings = bookings;
+        this.codes = codes;
+        this.lockCodes = lockCodes;
+    }
+
+    @Override
+    public String kind() {
+        return KeepResource.LOCK_CHANGED;
+    }
+
+    @Override
+    public void on(String id, Instant now) {
+        for (UUID bookingId : lockCodes.bookingsAtAnotherLock(UUID.fromString(id))) {
+            bookings.findLocked(bookingId)
+                    .flatMap(_ -> codes.renumber(bookingId))
+                    .ifPresent(valid -> {
+                        lockCodes.revokeAll(bookingId, now);
+                        lockCodes.setAll(bookingId, valid, now);
+                    });
+        }
+    }
+}
