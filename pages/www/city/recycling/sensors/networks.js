@@ -41,6 +41,7 @@ function lastMessageCard({ lastMessage }) {
 /** @param {Network} network */
 function unknownDevicesCard({ networkId, unknownDevices = [] }) {
   if (!unknownDevices.length) return nothing;
+  /** @type {import('../../../types.js').RecyclingPoint[] | null} */
   const points = KINDS.points.list().value;
   const freeBins = () => (points ?? []).flatMap(point => point.streams.filter(bin => !bin.hasDevice).map(bin => binChoice(point, bin)));
   return html`<section class="card" aria-label=${words.unknownDevices}><h2>${words.unknownDevices}<small>${words.aboutUnknown}</small></h2>
