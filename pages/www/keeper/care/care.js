@@ -42,7 +42,7 @@ const memberRow = member => html`<li><span class="grow"><b>${memberName(member)}
 export function carePage() {
   const { value, wrong } = members();
   const sorted = [...(value ?? [])].sort((one, other) => Number(Boolean(other.requested)) - Number(Boolean(one.requested)) || memberName(one).localeCompare(memberName(other), say.language));
-  return html`<main class="narrow"><p><a class="button plain" href="#/things">${icon('back')}${say.back}</a></p>
+  return html`<main class="narrow"><p><a class="button plain" href="#/things">${icon('back')}${keeper.tabs.things}</a></p>
     <section class="card" aria-labelledby="slots"><h2 id="slots">${words.slots}<small>${words.slotsWhy}</small></h2>
       <ul class="list">${[...house.things.values()].filter(isCareSlot).map(slotRow)}</ul><button @click=${askForSlot}>${icon('plus')}${words.addSlot}</button></section>
     <section class="card" aria-labelledby="members"><h2 id="members">${words.members}<small>${words.membersWhy}</small></h2>

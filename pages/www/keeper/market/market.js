@@ -111,7 +111,7 @@ function datesCard() {
 
 export function marketPage() {
   const isShared = !stalls().length && [...house.things.values()].some(thing => !thing.retired);
-  return html`<main class="narrow"><p><a class="button plain" href="#/things">${icon('back')}${say.back}</a></p>
+  return html`<main class="narrow"><p><a class="button plain" href="#/things">${icon('back')}${keeper.tabs.things}</a></p>
     ${stalls().length ? datesCard() : nothing}
     ${isShared ? html`<p class="note">${icon('shop')}<span>${words.needsOwn}</span></p>` : html`<section class="card" aria-labelledby="stalls"><h2 id="stalls">${words.stalls}<small>${words.stallsWhy}</small></h2>
       <ul class="list">${stalls().map(thingRow)}</ul><button @click=${askForStalls}>${icon('plus')}${words.addStalls}</button></section>`}

@@ -1,10 +1,10 @@
 /// What is near home: this week's rounds and markets, the nearest outlets, and the way to "Nearby".
 import { html, icon, nothing } from '../../shared/draw.js';
 import { illustration } from '../../shared/goods.js';
+import { thisWeek } from '../../shared/week.js';
 import { known } from '../shared/known.js';
 import { walkMinutes } from '../shared/place.js';
 import { words as common } from '../shared/words.js';
-import { weekPart } from './week.js';
 import { words } from './words.js';
 
 /** @typedef {{name: string, address?: string, categories: string[], distanceMetres?: number}} Outlet */
@@ -30,6 +30,6 @@ export function nearbyCard(point) {
   const outlets = (point && known(`/v1/outlets?lat=${point.lat}&lng=${point.lng}&limit=20`)?.items) ?? [];
   // One of each category: three convenience stores would say little.
   const varied = outlets.filter((outlet, at) => outlets.findIndex(other => other.categories[0] === outlet.categories[0]) === at).slice(0, SHOWN);
-  return html`${point ? weekPart(point) : nothing}<section class="card nearby"><div class="title"><h2>${words.nearby}</h2><a href="/resident/nearby/">${words.seeAll}<span class="sr"> ${words.nearby}</span></a></div>
+  return html`${point ? thisWeek(point, known) : nothing}<section class="card nearby"><div class="title"><h2>${words.nearby}</h2><a href="/resident/nearby/">${words.seeAll}<span class="sr"> ${words.nearby}</span></a></div>
     ${varied.length ? html`<ul class="list outlets">${varied.map(row)}</ul>` : html`<p class="soft">${words.nearbyWhy}</p>`}</section>`;
 }

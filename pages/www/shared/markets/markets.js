@@ -1,7 +1,7 @@
-/// Markets in a list, and the section "This week nearby" of the resident's home and the circle's page.
+/// A market in a list, and its dates as text.
 import { html, icon, nothing } from '../draw.js';
 import { illustration } from '../goods.js';
-import { dayName, say } from '../words.js';
+import { say } from '../words.js';
 import { words } from './words.js';
 
 /** @typedef {import('../../types.js').Market} Market */
@@ -9,11 +9,11 @@ import { words } from './words.js';
 
 const SIGNS = 3;
 
-/** The markets of the next seven days. It needs no login. @param {{lat: number, lng: number}} point */
-export const marketsPath = ({ lat, lng }) => `/v1/markets?lat=${lat}&lng=${lng}&withinDays=7`;
-
 /** By the market's own clock. @param {Market} market @param {MarketDate} date */
-export const dateText = ({ zone }, { date, start, end }) => `${dayName(date)} ${[start, end].map(at => new Date(at).toLocaleTimeString('en-GB', { timeStyle: 'short', timeZone: zone })).join('–')}`;
+export function dateText({ zone: timeZone }, { start, end }) {
+  const day = new Date(start).toLocaleDateString(say.language === 'en' ? 'en-GB' : say.language, { weekday: 'short', day: 'numeric', month: 'short', timeZone });
+  return `${day} ${[start, end].map(at => new Date(at).toLocaleTimeString('en-GB', { timeStyle: 'short', timeZone })).join('–')}`;
+}
 
 /** @param {MarketDate} date */
 export const stallsText = ({ stalls, freeStalls, waiting }) => (freeStalls ? words.free(freeStalls, stalls) : words.full(waiting));
@@ -28,7 +28,3 @@ export function marketCard(market) {
     ${market.address ? html`<small>${market.address}</small>` : nothing}<small>${stallsText(next)}</small>
     ${signs.length ? html`<small>${signs.join(' · ')}</small>` : nothing}</span>${icon('go', 'faint')}</a></li>`;
 }
-
-/** @param {Market[]} markets @param {unknown[]} [rounds] their cards */
-export const thisWeek = (markets, rounds = []) => (markets.length || rounds.length ? html`<section class="stack week-nearby" aria-labelledby="week-nearby"><h2 id="week-nearby">${words.thisWeek}</h2>
-  ${rounds}${markets.length ? html`<ul class="card list">${markets.map(marketCard)}</ul>` : nothing}</section>` : nothing);

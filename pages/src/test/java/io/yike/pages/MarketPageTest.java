@@ -201,7 +201,7 @@ class MarketPageTest extends PageTest {
     }
 
     @Test
-    void aGuestSeesThisWeeksMarketOnTheCirclesPage() {
+    void aGuestSeesThisWeeksMarketAndRoundOnTheCirclesPage() {
         platform.login = PretendPlatform.Login.OUT;
         platform.publicPaths.addAll(List.of(
                 "/v1/circles/bonfim", "/v1/markets", "/v1/rounds", "/v1/wishes", "/v1/projects", "/v1/rulebook"));
@@ -211,11 +211,18 @@ class MarketPageTest extends PageTest {
                  'basicOf': 0, 'qualityPresent': 0, 'qualityOf': 0, 'people': 8100, 'unknownPercent': 2,
                  'categories': [], 'versions': [{'version': 1, 'at': '2026-12-01T08:00:00Z'}]}""");
         market(2);
+        platform.publicPaths.add("/v1/products");
+        get("/v1/products", NONE);
+        get("/v1/rounds", """
+                {'items': [{'roundId': 'r', 'storeId': 's', 'storeName': 'Mercearia', 'title': 'Oranges', 'skus': ['o'],
+                 'state': 'open', 'closesAt': '%s', 'window': {%s}, 'fewestOrders': 20, 'mostOrders': 60, 'orders': 17,
+                 'placesLeft': 43, 'point': {'lat': 41.14, 'lng': -8.61}}]}""".formatted(at(day, 6), time()));
 
         Page page = open("/circle/?id=bonfim");
 
         assertThat(page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("This week nearby")))
                 .containsText("2 of 20 stalls free");
+        assertThat(page.locator(".round")).containsText("Oranges");
         assertThat(page.locator(".market a")).hasAttribute("href", "/resident/borrow/#/market/f");
         assertThat(platform.asked).contains("GET /v1/markets?lat=41.14&lng=-8.61&withinDays=7");
     }
