@@ -80,10 +80,19 @@ class MachinePageTest extends PageTest {
         api.answers("GET /v1/residents/1/credit", "{'balance': %s}".formatted(yuan(5000)));
         api.lists("/v1/orders");
         AtomicBoolean shopHasIt = new AtomicBoolean(true);
-        platform.others.put("POST /v1/quotes", request -> json(!request.containsKey("exceptStoreIds")
-                ? quote("m1")
-                : shopHasIt.get() ? quote("s1") : "{'serviceable': false, 'reason': 'item_not_carried'}"));
-        Page phone = browsers.open(platform.uri() + "/resident/shop/", 390, "zh-CN", "kept home={\"address\":\"桂影里\",\"point\":{\"lat\":31.23,\"lng\":121.47}}");
+        platform.others.put(
+                "POST /v1/quotes",
+                request -> json(
+                        !request.containsKey("exceptStoreIds")
+                                ? quote("m1")
+                                : shopHasIt.get()
+                                        ? quote("s1")
+                                        : "{'serviceable': false, 'reason': 'item_not_carried'}"));
+        Page phone = browsers.open(
+                platform.uri() + "/resident/shop/",
+                390,
+                "zh-CN",
+                "kept home={\"address\":\"桂影里\",\"point\":{\"lat\":31.23,\"lng\":121.47}}");
         phone.getByText("附近自助取货：楼下售货机").click();
         phone.locator(".machine .switch button").last().click();
         phone.locator(".machine .add").click();
@@ -123,7 +132,8 @@ class MachinePageTest extends PageTest {
 
     @Test
     void aStoreKeepsAnItemForRoundsAndProgrammes() {
-        String rice = "{'sku': 'rice', 'name': 'Rice', 'price': %s, 'onHand': 9, 'available': 9, 'shortage': 0}".formatted(yuan(3000));
+        String rice = "{'sku': 'rice', 'name': 'Rice', 'price': %s, 'onHand': 9, 'available': 9, 'shortage': 0}"
+                .formatted(yuan(3000));
         api.lists(STORE + "/items", rice);
         api.answers("GET " + STORE + "/items/rice", rice);
         api.answers("PUT " + STORE + "/items/rice", rice.replace("'sku'", "'kept': true, 'sku'"));
@@ -134,7 +144,8 @@ class MachinePageTest extends PageTest {
         assertThat(Browsers.obstacles(till)).isEmpty();
         press(till, "Save");
 
-        assertThat(api.received("PUT " + STORE + "/items/rice").path("kept").asBoolean()).isTrue();
+        assertThat(api.received("PUT " + STORE + "/items/rice").path("kept").asBoolean())
+                .isTrue();
         assertThat(till.locator("button.named")).containsText("Only for group buys and programmes");
     }
 

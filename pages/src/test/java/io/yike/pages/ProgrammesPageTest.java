@@ -12,19 +12,19 @@ import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.ReaderException;
 import com.google.zxing.common.HybridBinarizer;
 import com.google.zxing.oned.Code128Reader;
-import java.awt.image.BufferedImage;
-import javax.imageio.ImageIO;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import com.microsoft.playwright.options.Media;
 import com.google.zxing.oned.Code128Writer;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.Media;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,8 +102,11 @@ class ProgrammesPageTest extends PageTest {
         assertThat(scanned(page.locator(".member-card").screenshot())).isEqualTo(CARD);
         page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.SCREEN));
         for (int first = 0; first < 100; first += 8) {
-            String card = IntStream.range(first, first + 8).mapToObj(pair -> "%02d".formatted(pair % 100)).collect(Collectors.joining());
-            assertThat(page.evaluate("card => import('/0/city/programmes/barcode.js').then(code => code.modulesOf(card))", card))
+            String card = IntStream.range(first, first + 8)
+                    .mapToObj(pair -> "%02d".formatted(pair % 100))
+                    .collect(Collectors.joining());
+            assertThat(page.evaluate(
+                            "card => import('/0/city/programmes/barcode.js').then(code => code.modulesOf(card))", card))
                     .isEqualTo(code128(card));
         }
 
@@ -198,7 +201,9 @@ class ProgrammesPageTest extends PageTest {
         int width = image.getWidth();
         int height = image.getHeight();
         var pixels = new RGBLuminanceSource(width, height, image.getRGB(0, 0, width, height, null, 0, width));
-        return new Code128Reader().decode(new BinaryBitmap(new HybridBinarizer(pixels))).getText();
+        return new Code128Reader()
+                .decode(new BinaryBitmap(new HybridBinarizer(pixels)))
+                .getText();
     }
 
     /// The bars as ZXing draws them.

@@ -1,14 +1,14 @@
 package io.yike.identity.contact;
 
-import java.util.Map;
-import java.util.stream.Collectors;
 import io.yike.kit.jdbc.Row;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

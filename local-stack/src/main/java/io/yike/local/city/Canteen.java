@@ -1,15 +1,12 @@
 package io.yike.local.city;
 
+import io.yike.contracts.identity.model.NewOrganisationJson;
+import io.yike.contracts.identity.model.OrganisationJson;
+import io.yike.contracts.identity.model.OrganisationKindJson;
 import io.yike.contracts.order.model.BasketLineJson;
 import io.yike.contracts.order.model.FulfilmentJson;
-import tools.jackson.databind.JsonNode;
 import io.yike.contracts.order.model.KindJson;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
 import io.yike.contracts.order.model.MemberDetailsJson;
-import io.yike.local.city.district.Name;
-import java.util.Objects;
 import io.yike.contracts.order.model.OrderJson;
 import io.yike.contracts.order.model.PaymentInstructionJson;
 import io.yike.contracts.order.model.PaymentMethodJson;
@@ -17,12 +14,15 @@ import io.yike.contracts.order.model.PlaceOrderRequestJson;
 import io.yike.contracts.order.model.PriceJson;
 import io.yike.contracts.order.model.ProgrammeJson;
 import io.yike.contracts.order.model.ProgrammeMemberJson;
-import io.yike.local.city.district.Shop;
-import java.util.UUID;
-import io.yike.contracts.identity.model.NewOrganisationJson;
-import io.yike.contracts.identity.model.OrganisationJson;
-import io.yike.contracts.identity.model.OrganisationKindJson;
 import io.yike.local.city.api.Answer;
+import io.yike.local.city.district.Name;
+import io.yike.local.city.district.Shop;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import tools.jackson.databind.JsonNode;
 
 /// A shop's counter that serves a set lunch under a meal programme. The lunch is a kept item of its own, so
 /// the shop's other stock and its catalogue stay as they are.
@@ -46,24 +46,54 @@ record Canteen(Town town, Shop shop, UUID programmeId) {
         town.tillOf(shop)
                 .put(
                         "/v1/stores/" + storeId + "/items/" + SKU,
-                        Map.of("name", LUNCH.zh(), "secondName", LUNCH.en(), "price", price, "onHand", STOCK, "kept", true),
+                        Map.of(
+                                "name",
+                                LUNCH.zh(),
+                                "secondName",
+                                LUNCH.en(),
+                                "price",
+                                price,
+                                "onHand",
+                                STOCK,
+                                "kept",
+                                true),
                         JsonNode.class)
                 .get();
         var office = new NewOrganisationJson(OrganisationKindJson.PLATFORM, OFFICE.both());
         var terms = Map.of(
                 "name", PROGRAMME.both(),
-                "platformId", town.operator().post("/v1/organisations", key + "-office", office, OrganisationJson.class).get().getId(),
+                "platformId",
+                        town.operator()
+                                .post("/v1/organisations", key + "-office", office, OrganisationJson.class)
+                                .get()
+                                .getId(),
                 "storeIds", List.of(storeId),
-                "from", LocalDate.ofInstant(town.clock().instant(), StoreForms.ZONE).withDayOfYear(1).toString(),
+                "from",
+                        LocalDate.ofInstant(town.clock().instant(), StoreForms.ZONE)
+                                .withDayOfYear(1)
+                                .toString(),
                 "period", "day",
-                "goods", List.of(Map.of("sku", SKU, "name", LUNCH.both(), "mostPieces", LUNCHES_PER_HOUSEHOLD, "priceAtMost", price)));
-        var programme = town.operator().post("/v1/programmes", key + "-terms", terms, ProgrammeJson.class).get();
+                "goods",
+                        List.of(Map.of(
+                                "sku",
+                                SKU,
+                                "name",
+                                LUNCH.both(),
+                                "mostPieces",
+                                LUNCHES_PER_HOUSEHOLD,
+                                "priceAtMost",
+                                price)));
+        var programme = town.operator()
+                .post("/v1/programmes", key + "-terms", terms, ProgrammeJson.class)
+                .get();
         return new Canteen(town, shop, programme.getProgrammeId());
     }
 
     /// Makes a resident a member, and returns the card.
     String enrol(UUID residentId, String name, String household) {
-        var details = new MemberDetailsJson(name).household(household).subsidy(new PriceJson(SUBSIDY_FEN, StoreForms.CURRENCY));
+        var details = new MemberDetailsJson(name)
+                .household(household)
+                .subsidy(new PriceJson(SUBSIDY_FEN, StoreForms.CURRENCY));
         var member = town.operator()
                 .put("/v1/programmes/" + programmeId + "/members/" + residentId, details, ProgrammeMemberJson.class)
                 .get();

@@ -23,17 +23,35 @@ final class ProgrammeRules {
 
     static List<Rule> all() {
         return List.of(
-                new Rule(2, Harm.OVERSOLD, "No allowance is exceeded", ORDER, "select count(*) from programme_use", HELD + """
+                new Rule(
+                        2,
+                        Harm.OVERSOLD,
+                        "No allowance is exceeded",
+                        ORDER,
+                        "select count(*) from programme_use",
+                        HELD + """
                         select 'the orders of ' || holder_id || ' hold ' || amount || ' of '
                             || coalesce(nullif(sku, ''), 'subsidy') || ', and ' || most || ' are allowed'
                         from held join programme_use using (holder_id, period_start, sku)
                         where amount > most"""),
-                new Rule(1, Harm.CONTRADICTED, "The use of an allowance equals its orders", ORDER, "select count(*) from programme_use", HELD + """
+                new Rule(
+                        1,
+                        Harm.CONTRADICTED,
+                        "The use of an allowance equals its orders",
+                        ORDER,
+                        "select count(*) from programme_use",
+                        HELD + """
                         select holder_id || ' has used ' || coalesce(used, 0) || ' of '
                             || coalesce(nullif(sku, ''), 'subsidy') || ', and its orders hold ' || coalesce(amount, 0)
                         from held full join programme_use using (holder_id, period_start, sku)
                         where coalesce(used, 0) <> coalesce(amount, 0)"""),
-                new Rule(1, Harm.CONTRADICTED, "An order holds the subsidy that its office pays, and no goods unless it is open or completed", ORDER, "select count(*) from programme_order", """
+                new Rule(
+                        1,
+                        Harm.CONTRADICTED,
+                        "An order holds the subsidy that its office pays, and no goods unless it is open or completed",
+                        ORDER,
+                        "select count(*) from programme_order",
+                        """
                         with paid as (
                             select reference, party, -sum(amount) as amount
                             from ledger_entry join ledger_journal journal on journal.id = journal_id

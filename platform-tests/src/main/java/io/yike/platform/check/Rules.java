@@ -9,7 +9,13 @@ final class Rules {
     private Rules() {}
 
     static List<Rule> all() {
-        return Stream.of(OrderRules.all(), MoneyRules.all(), RoundRules.all(), ProgrammeRules.all(), NeighbourRules.all(), MessageRules.all())
+        return Stream.of(
+                        OrderRules.all(),
+                        MoneyRules.all(),
+                        RoundRules.all(),
+                        ProgrammeRules.all(),
+                        NeighbourRules.all(),
+                        MessageRules.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,17 +1,17 @@
 package io.yike.platform.check;
 
-import org.junit.jupiter.api.AfterAll;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import java.io.IOException;
-import java.util.List;
-import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import java.util.UUID;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /// A member with a subsidy of 7.00 and a limit of one lunch has an open order that uses both.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -3,9 +3,9 @@ package io.yike.platform.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import java.net.URI;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -37,7 +37,8 @@ class MachineJourneyIT {
 
         assertThat(phone.locator("main")).containsText("Cancelled");
         var path = "/v1/orders/" + ShoppingJourneyIT.placedOrder(phone);
-        phone.waitForCondition(() -> Api.get(phone, path).at("/payment/status").asString().equals("released"));
+        phone.waitForCondition(
+                () -> Api.get(phone, path).at("/payment/status").asString().equals("released"));
         assertThat(neighbourhood.complaints()).isEmpty();
     }
 
@@ -47,7 +48,10 @@ class MachineJourneyIT {
         phone.getByText("Self-service nearby").click();
         phone.locator(".machine .switch button").last().click();
         for (int can = 0; can < cans; can++) {
-            phone.locator(".machine .ware", new Page.LocatorOptions().setHasText(item)).getByRole(AriaRole.BUTTON).last().click();
+            phone.locator(".machine .ware", new Page.LocatorOptions().setHasText(item))
+                    .getByRole(AriaRole.BUTTON)
+                    .last()
+                    .click();
         }
         phone.locator(".cart .go").click();
         assertThat(phone.getByRole(AriaRole.ALERT)).containsText("needs payment in advance");

@@ -70,7 +70,10 @@ class MarketJourneyIT {
         assertThat(Browsers.obstacles(guest)).isEmpty();
         cancel(phone);
 
-        at(phone, "/resident/borrow/#/market/" + id).locator(".pick.line").last().click();
+        at(phone, "/resident/borrow/#/market/" + id)
+                .locator(".pick.line")
+                .last()
+                .click();
         phone.getByLabel("Your sign").fill("Lanterns");
         assertThat(Browsers.obstacles(phone)).isEmpty();
         press(phone, "Confirm booking");
@@ -92,7 +95,12 @@ class MarketJourneyIT {
         var facility = Map.<String, Object>of(
                 "name", name,
                 "zone", ZONE.getId(),
-                "location", Map.of("lat", point.get("lat").asDouble(), "lng", point.get("lng").asDouble()),
+                "location",
+                        Map.of(
+                                "lat",
+                                point.get("lat").asDouble(),
+                                "lng",
+                                point.get("lng").asDouble()),
                 "hours", Map.of("weekly", weekly, "exceptions", List.of()));
         return Api.post(operator, "/v1/facilities", facility).get("facilityId").asString();
     }
@@ -126,7 +134,9 @@ class MarketJourneyIT {
                 "start", date.get("start").asString(),
                 "end", date.get("end").asString(),
                 "sign", "Fireworks",
-                "lines", List.of(Map.of("resourceId", date.at("/bookable/0/resourceId").asString())));
+                "lines",
+                        List.of(Map.of(
+                                "resourceId", date.at("/bookable/0/resourceId").asString())));
         var id = Api.post(agent, "/v1/bookings", booking).get("bookingId").asString();
         Api.post(agent, "/v1/bookings/" + id + "/confirm", Map.of());
     }

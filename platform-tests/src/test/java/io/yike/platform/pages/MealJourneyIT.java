@@ -2,19 +2,20 @@ package io.yike.platform.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
-import com.microsoft.playwright.options.AriaRole;
-import io.yike.pages.Browsers;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.nio.file.Files;
-import java.io.IOException;
+
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import org.junit.jupiter.api.Test;
-import java.net.URI;
-import java.util.UUID;
-import java.nio.charset.Charset;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
+import io.yike.pages.Browsers;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The operator imports a member, the counter serves her twice by her card, and the office's books show it.
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
@@ -57,7 +58,8 @@ class MealJourneyIT {
         Locator uses = office.locator("main li", new Page.LocatorOptions().setHasText(name));
         assertThat(uses).containsText(new String[] {"Member pays ¥12.00", "Member pays ¥5.00"});
         assertThat(uses.locator(".chip")).hasCount(0);
-        var file = office.waitForDownload(() -> link(office, "Export for auditors").click());
+        var file =
+                office.waitForDownload(() -> link(office, "Export for auditors").click());
         assertThat(Files.readAllLines(file.path()))
                 .filteredOn(row -> row.contains(name) && row.contains(",completed,"))
                 .map(row -> row.replaceFirst(".*,card,", ""))

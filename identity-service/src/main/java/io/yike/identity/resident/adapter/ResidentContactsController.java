@@ -1,11 +1,11 @@
 package io.yike.identity.resident.adapter;
 
-import io.yike.contracts.identity.model.ResidentMatchesJson;
-import io.yike.contracts.identity.model.ResidentPhonesJson;
 import io.yike.contracts.identity.api.ResidentContactsApi;
 import io.yike.contracts.identity.model.ContactJson;
 import io.yike.contracts.identity.model.FoundResidentJson;
 import io.yike.contracts.identity.model.ResidentContactChangeJson;
+import io.yike.contracts.identity.model.ResidentMatchesJson;
+import io.yike.contracts.identity.model.ResidentPhonesJson;
 import io.yike.identity.contact.Contacts;
 import io.yike.identity.resident.ChangeContact;
 import io.yike.identity.user.SetPassword;
