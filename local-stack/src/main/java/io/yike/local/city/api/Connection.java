@@ -1,6 +1,7 @@
 package io.yike.local.city.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.yike.contracts.booking.model.HoursJson;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Clock;
@@ -27,6 +28,7 @@ public final class Connection implements AutoCloseable {
     private final JsonMapper json = JsonMapper.builder()
             .changeDefaultPropertyInclusion(
                     _ -> JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.NON_EMPTY))
+            .addMixIn(HoursJson.class, WithEmptyLists.class)
             .build();
     private final CancellableWait patience = new CancellableWait();
     private final AtomicInteger turn = new AtomicInteger();
@@ -34,6 +36,10 @@ public final class Connection implements AutoCloseable {
 
     private final Witness witness;
     private final Set<String> omittedFields;
+
+    /// For requests in which a list is required and may be empty.
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private interface WithEmptyLists {}
 
     public Connection(List<URI> gateways, Clock clock) {
         this(gateways, clock, Witness.NOBODY);
