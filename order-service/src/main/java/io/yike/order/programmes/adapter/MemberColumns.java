@@ -114,6 +114,7 @@ final class MemberColumns {
     private static final Pattern TOTAL = Pattern.compile("(?i)([合总小共] *计|(sub|grand )?total|sum|soma)([:： ].*)?");
     private static final Pattern ID = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final Pattern ZERO_FRACTION = Pattern.compile("^([0-9]+)[.,]0+$");
+    private static final Pattern GROUPED = Pattern.compile("[0-9]{1,3}(,[0-9]{3}){2,}");
     private static final Pattern EXPONENT = Pattern.compile("[0-9]([.,][0-9]+)?[Ee]\\+[0-9]+");
     private static final Set<String> NONE = Set.of("-", "--", "—", "–", "/", "无", "暂无", "n/a", "none");
     private static final Set<String> YES =
@@ -197,6 +198,9 @@ final class MemberColumns {
     private static @Nullable String code(@Nullable String cell) throws UnusableRow {
         if (cell != null && EXPONENT.matcher(cell).matches()) {
             throw new UnusableRow("code_mangled");
+        }
+        if (cell != null && GROUPED.matcher(cell).matches()) {
+            return cell.replace(",", "");
         }
         return cell == null ? null : ZERO_FRACTION.matcher(cell).replaceFirst("$1");
     }
