@@ -85,8 +85,11 @@ final class SampleStations {
         for (JsonNode shop : operator.get(search, JsonNode.class).get().path("items")) {
             String path = "/v1/outlets/" + shop.path("outletId").asString();
             ObjectNode edit = ((ObjectNode) shop)
-                    .retain("name", "address", "point", "categories", "phone", "squareMetres", "hours");
-            Arrays.stream(skills).forEach(edit.putArray("skills")::add);
+                    .retain("name", "address", "point", "categories", "phone", "squareMetres", "hours", "skills");
+            var present = edit.path("skills").valueStream().map(skill -> skill.asString("")).toList();
+            Arrays.stream(skills)
+                    .filter(skill -> !present.contains(skill))
+                    .forEach(edit.withArrayProperty("skills")::add);
             operator.replace(path, edit).get();
         }
     }
