@@ -1,3 +1,5 @@
+-- The table is empty, because it is new in the same release.
+-- squawk-ignore-file adding-foreign-key-constraint, constraint-missing-not-valid, require-concurrent-index-creation
 alter table round
     add column programme_id uuid references programme,
     add column opens_to_all_at timestamptz,
