@@ -306,6 +306,8 @@ class PagesTest {
     void asksForALoginByCodeOnlyAtCheckout() {
         assertThat(browser.get("/session/start?to=/resident/shop/").header("Location"))
                 .endsWith("&login_method=code");
+        assertThat(browser.get("/session/start?to=/resident/round/").header("Location"))
+                .endsWith("&login_method=code");
         assertThat(browser.get("/session/start?to=/store/").header("Location")).doesNotContain("login_method");
     }
 

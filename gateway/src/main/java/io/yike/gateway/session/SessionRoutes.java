@@ -36,7 +36,7 @@ import reactor.core.publisher.Mono;
 @Configuration(proxyBeanMethods = false)
 class SessionRoutes {
 
-    private static final String SHOP = "/resident/shop/";
+    private static final Pattern CHECKOUT = Pattern.compile("/resident/(?:shop|round)/.*");
 
     /// A page of ours, and nothing that a browser takes for another host.
     private static final Pattern PAGE = Pattern.compile("/(?!/)(?:[A-Za-z0-9/_.?=&~+:,-]|%[0-9A-Fa-f]{2}){0,500}");
@@ -143,6 +143,7 @@ class SessionRoutes {
         }
         String state = SessionKey.randomText();
         String verifier = SessionKey.randomText();
+        boolean isCheckout = CHECKOUT.matcher(page).matches();
         URI login = UriComponentsBuilder.fromUri(properties.atIssuer("/oauth2/authorize"))
                 .queryParam("response_type", "code")
                 .queryParam("client_id", properties.clientId())
@@ -152,7 +153,7 @@ class SessionRoutes {
                 .queryParam("code_challenge_method", "S256")
                 .queryParam("code_challenge", SessionKey.text(SessionKey.digest(verifier)))
                 // At checkout, a resident logs in by verification code. Other issuers ignore the parameter.
-                .queryParamIfPresent("login_method", Optional.of("code").filter(_ -> page.startsWith(SHOP)))
+                .queryParamIfPresent("login_method", Optional.of("code").filter(_ -> isCheckout))
                 .encode()
                 .build(properties.here("/session/return").toString());
         return ServerResponse.status(HttpStatus.SEE_OTHER)
