@@ -44,6 +44,8 @@ class MachineJourneyIT {
 
     private static Page orderAtTheMachine(Neighbourhood neighbourhood, String item, int cans) {
         var phone = neighbourhood.visit("resident", 390, "en-GB");
+        // Home stores the address of the login link, which the shop needs.
+        assertThat(phone.locator(".hero")).containsText(" min");
         phone.navigate(URI.create(phone.url()).resolve("/resident/shop/").toString());
         phone.getByText("Self-service nearby").click();
         phone.locator(".machine .switch button").last().click();
@@ -54,6 +56,7 @@ class MachineJourneyIT {
                     .click();
         }
         phone.locator(".cart .go").click();
+        phone.getByLabel("Cash at the store").check();
         assertThat(phone.getByRole(AriaRole.ALERT)).containsText("needs payment in advance");
         phone.locator(".payway").last().click();
         assertThat(phone.locator("main")).containsText("Vending machine: enter your code there");
