@@ -22,6 +22,7 @@ final class VendingKeypad implements HttpHandler {
             <title>Vending machine</title>
             <style>
               body { font: 20px system-ui; max-width: 24em; margin: 2em auto; padding: 0 1em }
+              h1 { font-size: 1.2em }
               input, button { font: inherit; padding: .4em }
               [role=status] { padding: 1em; background: #123; color: #fff }
             </style>
