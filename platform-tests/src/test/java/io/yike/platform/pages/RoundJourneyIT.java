@@ -33,7 +33,7 @@ class RoundJourneyIT {
         Page resident = neighbourhood.visit("resident?alone", 390, "en-GB");
         String run = UUID.randomUUID().toString().substring(0, 4);
         ZonedDateTime closes =
-                ZonedDateTime.now(ZoneId.of("Asia/Shanghai")).plusMinutes(3).truncatedTo(ChronoUnit.MINUTES);
+                ZonedDateTime.now(ZoneId.of("Asia/Shanghai")).plusMinutes(4).truncatedTo(ChronoUnit.MINUTES);
         String failing = open(till, "Too few " + run, 3, closes);
         String succeeding = open(till, "Enough " + run, 2, closes);
 
