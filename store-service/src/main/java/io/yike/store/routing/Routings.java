@@ -78,6 +78,13 @@ public class Routings {
                         :readyAt, :promiseAt, :ageRestricted, CAST(:numberDay AS date), :number, :round))
             """;
 
+    /// Replaces the table with the store's active offers. When other stores have many, PostgreSQL would
+    /// otherwise expect to find some soon, and read this store's whole history in order.
+    private static final String ONLY_ACTIVE = """
+            WITH offer AS MATERIALIZED (
+                SELECT * FROM offer WHERE store_id = :store AND state IN ('open', 'accepted', 'ready'))
+            """;
+
     private static final String OFFERED_ORDERS = "SELECT " + OfferRows.COLUMNS + """
                  , routing.kind, routing.fulfilment, routing.window_start, routing.window_end, routing.round_id
               FROM offer JOIN routing USING (order_id)
@@ -314,7 +321,8 @@ public class Routings {
     /// Newest first.
     public List<OfferedOrder> listOffered(
             UUID storeId, Offer.@Nullable State state, @Nullable UUID orderId, @Nullable Cursor after, int limit) {
-        return jdbc.sql(OFFERED_ORDERS + """
+        boolean isActive = state == Offer.State.OPEN || state == Offer.State.ACCEPTED || state == Offer.State.READY;
+        return jdbc.sql((isActive ? ONLY_ACTIVE : "") + OFFERED_ORDERS + """
                          WHERE offer.store_id = :store
                            AND (CAST(:state AS text) IS NULL OR offer.state = :state)
                            AND (CAST(:order AS uuid) IS NULL OR offer.order_id = :order)
