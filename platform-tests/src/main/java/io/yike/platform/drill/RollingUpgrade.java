@@ -28,6 +28,9 @@ final class RollingUpgrade extends Drill {
     private static final String STORE = "store-service";
     private static final String ORDER = "order-service";
 
+    /// The only new type of store-service that the old release publishes.
+    private static final String PICKED_UP = "delivery.picked_up.v1";
+
     /// Their old instances must consume no event beside new ones, and have changes to catch up with afterwards.
     private static final List<String> PAUSED = List.of(STORE, ORDER);
 
@@ -112,7 +115,7 @@ final class RollingUpgrade extends Drill {
         run.requireNoFailedRequest();
         excuseLateCancellations(run, cancelledByOld);
         run.goal("No old instance consumes an event of a new type", dropped == 0, dropped + " consumed");
-        requireApplied(run, STORE, "delivery.picked_up.v1");
+        requireApplied(run, STORE, PICKED_UP);
         requireApplied(run, "webhook-service", "delivery.offered.v1");
     }
 
@@ -181,13 +184,11 @@ final class RollingUpgrade extends Drill {
 
     /// Waits for an event of the new type, so that an old instance that still consumed would get the next ones.
     private static void awaitNewSubscription(DrillRun run, URI instance, InstanceMetrics metrics) throws Exception {
-        for (var type : newTypes(STORE)) {
-            run.await("the new " + STORE + " consumes " + type, WITHIN, () -> {
-                run.sleep(Duration.ofSeconds(1));
-                return metrics.consumed(instance, type) > 0;
-            });
-            run.subscribedNow(STORE, type);
-        }
+        run.await("the new " + STORE + " consumes " + PICKED_UP, WITHIN, () -> {
+            run.sleep(Duration.ofSeconds(1));
+            return metrics.consumed(instance, PICKED_UP) > 0;
+        });
+        run.subscribedNow(STORE, PICKED_UP);
     }
 
     private static void serveWithBoth(DrillRun run, Step step, InstanceMetrics metrics) throws Exception {
