@@ -62,7 +62,7 @@ final class ProgrammeRules {
                                 case when ended_at is null then (agreement #>> '{discount,amount}')::bigint
                                     else coalesce(paid.amount, 0) end as subsidy
                             from orders
-                            left join paid on reference = id::text and party = 'platform:' || buyer_id
+                            left join paid on paid.reference = id::text and party = 'platform:' || buyer_id
                             where agreement ->> 'programme' is not null)
                         select 'order ' || id || ' is ' || state || ' with a subsidy of ' || expected.subsidy
                             || ', and holds ' || coalesce(held.subsidy || ' and ' || pieces::text, 'nothing')
