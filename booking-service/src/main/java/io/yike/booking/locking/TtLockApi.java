@@ -136,6 +136,10 @@ final class TtLockApi implements LockApi {
             for (String passcodeId : find(lockId, reference)) {
                 var form = Map.of("keyboardPwdId", passcodeId, "deleteType", THROUGH_GATEWAY);
                 Reply reply = call(HttpMethod.POST, "/v3/keyboardPwd/delete", lockId, form);
+                if (reply.meaning() == Meaning.REFUSED) {
+                    // The passcode is still listed, so it still opens the door.
+                    throw new Rejected(new Answer.Unknown(reply.describe()));
+                }
                 if (reply.meaning() != Meaning.NO_PASSCODES) {
                     require(reply, "errcode");
                 }

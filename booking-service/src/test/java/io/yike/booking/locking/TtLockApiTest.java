@@ -102,6 +102,14 @@ class TtLockApiTest {
     }
 
     @Test
+    void retriesADeletionThatTheLockRefuses() {
+        assertThat(provider.set(LOCK, "earlier-1", "593817", VALID)).isEqualTo(DONE);
+        TTLOCK.lockError = -4043;
+
+        assertThat(provider.revoke(LOCK, "earlier-1")).isInstanceOf(Answer.Unknown.class);
+    }
+
+    @Test
     void servesOtherCallsWhileOneLockIsOffline() {
         TTLOCK.lockError = -2012;
         for (int i = 0; i < 21; i++) {
