@@ -99,12 +99,15 @@ record Story(
         if (type.equals("delivery.offered.v1")) {
             return UUID.fromString(data(type).path("offerId").asString());
         }
+        if (type.startsWith("round.")) {
+            return UUID.fromString(data(type).path("roundId").asString());
+        }
         return type.startsWith("delivery.") ? deliveryId : type.equals("recycling.route_changed.v1") ? crewId : orderId;
     }
 
     static String source(String type) {
         return switch (type.substring(0, type.indexOf('.'))) {
-            case "order" -> "/order-service";
+            case "order", "round" -> "/order-service";
             case "store" -> "/store-service";
             case "delivery" -> "/dispatch-service";
             case "booking", "medicine", "cell" -> "/booking-service";
