@@ -91,7 +91,9 @@ class Variables(unittest.TestCase):
         groups = yaml.safe_load((CHART / 'variables.yaml').read_text())
         settings = {name: 'x' for group in groups for name in group.get('settings', [])}
         variants = [
-            pod_specs(render('-f', EVERY_PROVIDER, values={'settings': settings})),
+            # The two lock providers exclude each other.
+            pod_specs(render('-f', EVERY_PROVIDER, values={'settings': {**settings, 'YIKE_TTLOCK_CLIENT_ID': ''}})),
+            pod_specs(render('-f', EVERY_PROVIDER, values={'settings': {**settings, 'YIKE_LOCK_PROVIDER_URL': ''}})),
             pod_specs(render(values=CLAIMS)),
         ]
         self.assertEqual(SERVICES, sorted(variants[0]))
