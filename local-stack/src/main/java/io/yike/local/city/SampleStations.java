@@ -86,7 +86,10 @@ final class SampleStations {
             String path = "/v1/outlets/" + shop.path("outletId").asString();
             ObjectNode edit = ((ObjectNode) shop)
                     .retain("name", "address", "point", "categories", "phone", "squareMetres", "hours", "skills");
-            var present = edit.path("skills").valueStream().map(skill -> skill.asString("")).toList();
+            var present = edit.path("skills")
+                    .valueStream()
+                    .map(skill -> skill.asString(""))
+                    .toList();
             Arrays.stream(skills)
                     .filter(skill -> !present.contains(skill))
                     .forEach(edit.withArrayProperty("skills")::add);
