@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Short rounds beside a rush: some have more buyers than places, some too few, and some are called off.
+/// Short rounds beside a rush: some have more buyers than places, some too few, and some are cancelled.
 /// They are at shops that accept by themselves, whose tills pack whatever is accepted.
 final class RoundRush {
 

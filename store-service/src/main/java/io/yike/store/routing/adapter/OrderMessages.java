@@ -96,12 +96,12 @@ class OrderMessages {
                         endRouting.complete(event.data().orderId(), event.data().completedAt())));
     }
 
-    /// The orders of a round that was called off arrive as `order.cancelled.v1`.
+    /// The orders of a cancelled round arrive as `order.cancelled.v1`.
     @Bean
     EventHandler<RoundClosed> roundClosed(ConfirmRound confirmRound) {
         return EventHandler.of(RoundClosed.TYPE, RoundClosed.class, RoundClosed::roundId, event -> {
             if (event.data().state() != RoundClosed.State.GOING_AHEAD) {
-                return EventOutcome.ignored("the round was called off");
+                return EventOutcome.ignored("the round was cancelled");
             }
             confirmRound.confirm(event.data().roundId(), event.data().storeId());
             return EventOutcome.applied();
