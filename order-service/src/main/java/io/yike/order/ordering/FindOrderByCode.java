@@ -2,6 +2,7 @@ package io.yike.order.ordering;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.order.ordering.domain.Decision;
+import io.yike.order.ordering.domain.Dispensing;
 import io.yike.order.ordering.domain.Order;
 import java.time.Clock;
 import java.time.Duration;
@@ -68,7 +69,7 @@ public class FindOrderByCode {
     /// Returns false if the order has just ended.
     private boolean beginsDispensing(Order order, Instant now) {
         return !(changeOrder
-                        .change(order.id(), locked -> locked.beginDispensing(now, now.plus(DISPENSING)))
+                        .change(order.id(), locked -> Dispensing.begin(locked, now, now.plus(DISPENSING)))
                         .orElseThrow()
                 instanceof Decision.Forbidden);
     }

@@ -9,6 +9,7 @@ import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.ordering.domain.ProgrammeOrders;
 import io.yike.order.ordering.domain.Refund;
 import io.yike.order.ordering.domain.RefundReason;
 import io.yike.order.ordering.domain.SettlementTerms;
@@ -272,7 +273,7 @@ public class KeepBooks {
     /// The discount is spread over the lines, so goods that the store left out take their part of it along.
     private static Money coupon(Order order) {
         if (order.agreement().programme() != null) {
-            return order.paidSubsidy();
+            return ProgrammeOrders.paidSubsidy(order);
         }
         Money discount = Objects.requireNonNullElse(order.agreement().discount(), none(order));
         long ordered = order.goodsTotal().amount();

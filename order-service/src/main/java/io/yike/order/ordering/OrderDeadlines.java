@@ -4,6 +4,7 @@ import io.yike.kit.deadline.DeadlineHandler;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.order.OrderSettings;
 import io.yike.order.ordering.domain.Decision;
+import io.yike.order.ordering.domain.Dispensing;
 import io.yike.order.ordering.domain.Order;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +58,7 @@ class OrderDeadlines {
     @Bean
     DeadlineHandler nobodyFetchedIt(ChangeOrder changeOrder, Deadlines deadlines) {
         return changing(changeOrder, OrderDeadline.PICKUP, (order, now) -> {
-            order.findDispensingUntil(now)
+            Dispensing.findEnd(order, now)
                     .ifPresent(until -> deadlines.set(
                             OrderDeadline.PICKUP.kind(), order.id().toString(), until));
             return order.giveUpOnResident(now);

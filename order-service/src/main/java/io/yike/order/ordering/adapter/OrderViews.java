@@ -33,6 +33,7 @@ import io.yike.order.ordering.domain.NamedStore;
 import io.yike.order.ordering.domain.Offer;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState.Offered;
+import io.yike.order.ordering.domain.ProgrammeOrders;
 import io.yike.order.paying.Payments;
 import io.yike.order.paying.domain.Payment;
 import io.yike.order.paying.domain.PaymentMethod;
@@ -141,7 +142,7 @@ class OrderViews {
                         case AS_STORE -> {
                             // No recipient, no address, and only a payment that the store collects itself.
                             view.discount(
-                                    order.agreement().programme() == null ? null : Wire.moneyOrNull(order.discount()));
+                                    Wire.moneyOrNull(ProgrammeOrders.subsidy(order)));
                             Payment payment = paid.get(order.id());
                             if (payment != null) {
                                 view.payment(PaymentViews.view(payment, RefundTotals.NONE));

@@ -29,7 +29,7 @@ public record CancelTerms(int percentOfGoods, long atMost, Duration laterAtMost)
         if (order.isAtUnattendedStore() && named.isTheBuyers()) {
             // Nothing is prepared, so cancelling is free until the goods leave the machine.
             return order.state() instanceof OrderState.Ready
-                            || order.findDispensingUntil(now).isPresent()
+                            || Dispensing.findEnd(order, now).isPresent()
                     ? new CancelQuote.NoLonger()
                     : new CancelQuote.Possible(named, order.nothing(), order.total());
         }

@@ -74,13 +74,6 @@ public record Order(
         return state.findAcceptance().filter(Acceptance::hasNoStaff).isPresent();
     }
 
-    /// Returns the end of the time that an unattended store has for dispensing, if that time is running.
-    public Optional<Instant> findDispensingUntil(Instant now) {
-        return state instanceof OrderState.Accepted(Acceptance acceptance)
-                ? Optional.ofNullable(acceptance.dispensingUntil()).filter(now::isBefore)
-                : Optional.empty();
-    }
-
     /// Returns since when the buyer can collect a pickup order. A machine packs nothing in advance.
     public Optional<Instant> findCollectableAt() {
         return state.findReadyAt()
@@ -102,7 +95,7 @@ public record Order(
     public Money owedToStore(Acceptance acceptance) {
         return switch (buyer.pricedBy()) {
             case PLATFORM -> acceptance.storeTotal();
-            case STORE -> acceptance.goodsTotal().plus(paidSubsidy());
+            case STORE -> acceptance.goodsTotal().plus(ProgrammeOrders.paidSubsidy(this));
         };
     }
 
@@ -112,24 +105,9 @@ public record Order(
         return programme == null ? buyer.platformId() : programme.officeId();
     }
 
-    /// Returns the discount. A subsidy covers only the goods that the store supplies.
+    /// Returns the discount. Under a programme, it is the subsidy.
     public @Nullable Money discount() {
-        Money agreed = agreement.discount();
-        Acceptance acceptance = state.findAcceptance().orElse(null);
-        if (agreed == null || agreement.programme() == null || acceptance == null) {
-            return agreed;
-        }
-        return acceptance.lines().stream()
-                .map(line -> line.unitPrice().times(line.quantity()).minus(line.total()))
-                .reduce(nothing(), Money::plus)
-                .max(nothing())
-                .min(agreed);
-    }
-
-    /// Returns what the office of a programme pays. It pays only for goods that were handed over.
-    public Money paidSubsidy() {
-        Money subsidy = agreement.programme() != null && state instanceof OrderState.Completed ? discount() : null;
-        return subsidy == null ? nothing() : subsidy;
+        return agreement.programme() == null ? agreement.discount() : ProgrammeOrders.subsidy(this);
     }
 
     /// Returns the routing deadline: the end of the window if there is one, otherwise `patience` after
@@ -329,27 +307,6 @@ public record Order(
         };
     }
 
-    /// Handles a code that was entered at an unattended store. Until `until`, the buyer cannot cancel and
-    /// the order does not expire, because the goods would then leave the machine unpaid.
-    public Decision beginDispensing(Instant at, Instant until) {
-        return switch (state) {
-            case OrderState.Accepted(Acceptance acceptance) ->
-                Decision.Changed.to(
-                        with(delivery, new OrderState.Accepted(acceptance.dispensing(until)), sequence, at));
-            case OrderState.Ready _ -> new Decision.Ignored("already dispensed");
-            case OrderState.Waiting _ -> new Decision.Forbidden(OrderRefusal.NOT_ACCEPTED_YET);
-            case OrderState.Ended _ -> new Decision.Forbidden(OrderRefusal.ORDER_FINAL);
-        };
-    }
-
-    /// Completes an accepted counter order whose goods the member has taken already.
-    public Decision confirmHandOver() {
-        ProgrammeTerms programme = agreement.programme();
-        return programme != null && programme.handedOver() && state instanceof OrderState.Accepted(Acceptance bag)
-                ? completed(bag, Actor.store(bag.storeId()), payBy.isAtTheDoor() ? total() : null, updatedAt)
-                : late();
-    }
-
     /// Returns the pickup deadline: `pickup` after packing, but not before the end of the window.
     public Instant collectBy(Instant readyAt, Duration pickup) {
         Instant patience = readyAt.plus(pickup);
@@ -357,12 +314,10 @@ public record Order(
     }
 
     /// Handles a pickup order that was not collected in time. An unattended store is paid only for an order
-    /// that it completed with the code. Until it reports ready, the goods have not moved and are not returned.
+    /// that it completed with the code.
     public Decision giveUpOnResident(Instant at) {
         if (state instanceof OrderState.Accepted && isAtUnattendedStore()) {
-            return findDispensingUntil(at).isPresent()
-                    ? new Decision.Ignored("the store is dispensing")
-                    : cancelled("not_collected", Fault.NOBODY, nothing(), Actor.SYSTEM, at);
+            return Dispensing.expire(this, at);
         }
         return state instanceof OrderState.Ready ready && fulfilment == Fulfilment.PICKUP
                 ? returned(
