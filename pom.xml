@@ -65,11 +65,15 @@
     <!-- For journeys alone: -Dsurefire.skip=true -Dcontract.coverage.skip=true, since unit tests see documented answers too. -->
     <surefire.skip>${maven.test.skip}</surefire.skip>
     <maven.test.skip>false</maven.test.skip>
+    <!-- .ci/run overrides both. Transparent huge pages exist only on Linux, and a JVM warns where they are turned off. -->
+    <jvm.pages>-XX:-UseLargePages</jvm.pages>
+    <test.initial.heap>384m</test.initial.heap>
     <!-- A test JVM is too short-lived for C2 and a concurrent collector to pay off, and it loads only trusted classes.
          Metaspace and code cache are sized so that their growth causes no full collections. Without "nodelay", the
          JDK's HTTP server delays each response by 40 ms. -->
     <test.jvm.options>
-      -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms384m -XX:MetaspaceSize=384m -XX:ReservedCodeCacheSize=192m
+      -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms${test.initial.heap} ${jvm.pages}
+      -XX:MetaspaceSize=384m -XX:ReservedCodeCacheSize=192m
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsun.net.httpserver.nodelay=true
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
     </test.jvm.options>
@@ -342,6 +346,7 @@
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xmn256m</arg>
+              <arg>-J${jvm.pages}</arg>
               <arg>-J-XX:MetaspaceSize=256m</arg>
               <arg>-J-XX:ReservedCodeCacheSize=128m</arg>
               <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>

@@ -482,6 +482,8 @@
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xmn256m</arg>
+                <arg>-J-XX:MetaspaceSize=256m</arg>
+                <arg>-J${jvm.pages}</arg>
               </compilerArgs>
             </configuration>
           </execution>

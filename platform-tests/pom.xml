@@ -114,6 +114,28 @@
 
   <profiles>
     <profile>
+      <!-- .ci/run sets the variable. Every JVM that a test starts inherits these options. -->
+      <id>stack-jvm-options</id>
+      <activation>
+        <property>
+          <name>env.STACK_JVM_OPTIONS</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <JAVA_TOOL_OPTIONS>${env.STACK_JVM_OPTIONS} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</JAVA_TOOL_OPTIONS>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Left out with -Dquick: ./yike names the services that it needs itself. -->
       <id>after-the-services</id>
       <activation>
