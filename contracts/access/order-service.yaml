@@ -55,7 +55,7 @@ order-service:
     public: neighbours see a round before they log in, and it names no buyer
   getRound:
     public: its link is shared with people who have no account, and it names no buyer
-  callRoundOff:
+  cancelRound:
     own: {store: is the round's store, chain: one of its stores may}
     any: {operator: acts for a store that cannot supply}
   getRoundSheet:

@@ -977,24 +977,24 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
-  /v1/rounds/{roundId}/call-off:
+  /v1/rounds/{roundId}/cancel:
     parameters:
       - {$ref: '#/components/parameters/RoundId'}
     post:
       tags: [Rounds]
-      operationId: callRoundOff
+      operationId: cancelRound
       summary: Cancel a round
       description: >-
         Allowed for the store, its chain and operators, also after the round went ahead. Shortly after the response, every order that has not ended is
-        cancelled free of charge, with the reason `round_called_off` and the fault `store`. The request is idempotent.
+        cancelled free of charge, with the reason `round_cancelled` and the fault `store`. The request is idempotent.
       responses:
         '200':
-          description: The round, now `called_off`.
+          description: The round, now `cancelled`.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Round'}
               examples:
-                open: {$ref: '#/components/examples/OpenRound'}
+                cancelled: {$ref: '#/components/examples/CancelledRound'}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -3188,6 +3188,8 @@ components:
         place: East gate of Plane Tree Estate
         point: {lat: 31.2304, lng: 121.4737}
         openedAt: '2026-11-22T02:00:00Z'
+    CancelledRound:
+      value: {roundId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38, storeId: 0199b3a0-0000-7000-8000-00000000000a, storeName: Corner Shop Nanjing Road, title: Navel oranges from the orchard, skus: ['6901234567892'], state: cancelled, reason: round_cancelled, closesAt: '2026-11-23T12:00:00Z', window: {start: '2026-11-24T09:00:00Z', end: '2026-11-24T11:00:00Z'}, fewestOrders: 20, mostOrders: 100, orders: 17, placesLeft: 0, point: {lat: 31.2304, lng: 121.4737}, openedAt: '2026-11-22T02:00:00Z'}
     Programme:
       value: {programmeId: 01937f3c-0000-7000-8000-0000000000b1, name: Lunch for older people, platformId: 01937f3c-0000-7000-8000-0000000000a1, storeIds: [01937f3c-0000-7000-8000-000000000001], from: '2026-11-01', period: day, goods: [{sku: lunch, name: Set lunch, mostPieces: 2, priceAtMost: {amount: 1200, currency: CNY}}], createdAt: '2026-10-28T08:00:00Z'}
     ProgrammeMember:
@@ -3975,8 +3977,8 @@ components:
         opensToAllAt: {type: string, format: date-time, description: 'Until this time, only members with `first` can join. It needs `programmeId`, and is at most `closesAt`. Default: no head start.'}
     RoundState:
       type: string
-      description: '`open`: it takes orders until `closesAt`. `going_ahead`: it closed with enough orders. `called_off`: its orders are cancelled.'
-      enum: [open, going_ahead, called_off]
+      description: '`open`: it takes orders until `closesAt`. `going_ahead`: it closed with enough orders. `cancelled`: it had too few orders, or the store cancelled it.'
+      enum: [open, going_ahead, cancelled]
     Round:
       type: object
       required: [roundId, storeId, storeName, title, skus, state, closesAt, window, fewestOrders, mostOrders, orders, placesLeft, point, openedAt]
@@ -3987,12 +3989,12 @@ components:
         title: {type: string, description: The public title.}
         skus: {type: array, items: {$ref: '#/components/schemas/Sku'}, description: 'The items that buyers can order. `listProducts` returns their names and prices, with `onlyStoreId`, `skus` and `includeKept`.'}
         state: {$ref: '#/components/schemas/RoundState'}
-        reason: {$ref: '#/components/schemas/Reason', description: '`round_too_small` or `round_called_off`. Present only if the round is `called_off`.'}
+        reason: {$ref: '#/components/schemas/Reason', description: '`round_too_small` or `round_cancelled`. Present only if the round is `cancelled`.'}
         closesAt: {type: string, format: date-time, description: When the round stops taking orders.}
         window: {$ref: '#/components/schemas/TimeWindow', description: When the orders are handed out or delivered.}
         fewestOrders: {type: integer, format: int32, description: The number of orders that the round needs.}
         mostOrders: {type: integer, format: int32, description: The maximum number of orders.}
-        orders: {type: integer, format: int32, description: 'The orders that count: authorised, and neither cancelled nor unfulfilled. For a round that is `called_off`, their number at that time.'}
+        orders: {type: integer, format: int32, description: 'The orders that count: authorised, and neither cancelled nor unfulfilled. For a round that is `cancelled`, their number at that time.'}
         placesLeft: {type: integer, format: int32, description: 'How many more orders can join. An order whose payment is pending holds a place. 0 unless the round is `open`.'}
         place: {type: string, description: Where pickup orders are handed out. Absent if that is the store.}
         point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of `place`, or of the store.'}

@@ -59,6 +59,6 @@ export function roundsSection(programme) {
   programme.storeIds.forEach(storeName);
   return html`<div class="row wrap"><p class="soft grow">${words.roundsMean}</p><button @click=${() => roundForm(programme)}>${icon('plus')}${words.openRound}</button></div>
     ${!source.value ? waiting(source) : source.value.length ? html`<ul class="card list">${source.value.map(round => html`
-      <li class=${round.state === 'called_off' ? 'over' : ''}><span class="grow"><a href="/store/?store=${round.storeId}#/rounds">${round.title}</a><small>${[round.place ?? round.storeName, words.roundState(round.orders, dayName(date(round.window.start)))].join(' · ')}</small></span></li>`)}</ul>`
+      <li class=${round.state === 'cancelled' ? 'over' : ''}><span class="grow"><a href="/store/?store=${round.storeId}#/rounds">${round.title}</a><small>${[round.place ?? round.storeName, words.roundState(round.orders, dayName(date(round.window.start)))].join(' · ')}</small></span></li>`)}</ul>`
     : html`<div class="card empty">${icon('people')}<p><b>${words.noRounds}</b></p></div>`}`;
 }

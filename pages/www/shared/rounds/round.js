@@ -39,7 +39,7 @@ export const canJoin = round => isOpen(round) && round.placesLeft > 0;
 /** @param {Round} round */
 export function stateText(round) {
   const { state, reason, orders, fewestOrders, placesLeft } = round;
-  if (state === 'called_off') return reason === 'round_too_small' ? words.states.round_too_small : words.states.round_called_off;
+  if (state === 'cancelled') return reason === 'round_too_small' ? words.states.round_too_small : words.states.round_cancelled;
   if (state === 'going_ahead') return words.states.going_ahead;
   if (!canJoin(round)) return isOpen(round) ? words.states.full : words.states.closing;
   return orders < fewestOrders ? words.missing(fewestOrders - orders) : words.enough(placesLeft);

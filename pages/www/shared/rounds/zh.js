@@ -11,6 +11,6 @@ export default {
   members: '仅限名单内的居民参加',
   headStart: (/** @type {string} */ time) => `${time} 前仅限优先对象`,
   refund: '不成团全额退款',
-  states: { full: '名额已满', closing: '已截单', going_ahead: '已成团', round_too_small: '人数不足，未成团', round_called_off: '门店已取消' },
+  states: { full: '名额已满', closing: '已截单', going_ahead: '已成团', round_too_small: '人数不足，未成团', round_cancelled: '门店已取消' },
   share: '分享给邻居',
 };

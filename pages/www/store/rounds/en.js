@@ -41,6 +41,6 @@ export default {
   allReadyMeans: count => `This marks ${count} ${count === 1 ? 'order' : 'orders'} as ready and notifies the buyers who pick up. Enter missing goods and weights under Orders first; you cannot change them later.`,
   marked: 'All orders are ready',
   again: 'The same again',
-  callOff: 'Cancel group buy',
-  callOffMeans: 'Every order that has not been handed over is cancelled and refunded in full, as the store’s fault. This cannot be undone.',
+  cancelRound: 'Cancel group buy',
+  cancelRoundMeans: 'Every order that has not been handed over is cancelled and refunded in full, as the store’s fault. This cannot be undone.',
 };

@@ -43,6 +43,6 @@ export default {
   allReadyMeans: count => `Marca ${count} ${count === 1 ? 'encomenda como pronta' : 'encomendas como prontas'} e avisa quem vem levantar. Registe antes as faltas e os pesos em Encomendas; depois não pode alterá-los.`,
   marked: 'Todas as encomendas estão prontas',
   again: 'Repetir',
-  callOff: 'Cancelar a compra',
-  callOffMeans: 'Todas as encomendas por entregar são canceladas e reembolsadas na totalidade, por responsabilidade da loja. Não pode ser desfeito.',
+  cancelRound: 'Cancelar a compra',
+  cancelRoundMeans: 'Todas as encomendas por entregar são canceladas e reembolsadas na totalidade, por responsabilidade da loja. Não pode ser desfeito.',
 };

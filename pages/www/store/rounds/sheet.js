@@ -27,9 +27,9 @@ const askAllReady = (round, count) => askFor({
 });
 
 /** @param {Round} round */
-const askToCallOff = round => askFor({
-  title: words.callOff, button: words.callOff, isHot: true, text: () => html`<p>${words.callOffMeans}</p>`,
-  run: () => insist('POST', `/v1/rounds/${round.roundId}/call-off`).then(() => reload(round)),
+const askToCancel = round => askFor({
+  title: words.cancelRound, button: words.cancelRound, isHot: true, text: () => html`<p>${words.cancelRoundMeans}</p>`,
+  run: () => insist('POST', `/v1/rounds/${round.roundId}/cancel`).then(() => reload(round)),
 });
 
 /** Reading the text drops its byte order mark, which spreadsheets need. @param {Round} round */
@@ -41,13 +41,13 @@ const saveCsv = ({ roundId, window }) => once('sheet', async () => {
 /** @param {Round} round @param {Sheet} sheet */
 function actions(round, { bags }) {
   const toPack = bags.filter(bag => bag.state === 'accepted').length;
-  const canCallOff = round.state !== 'called_off' && Date.parse(round.window.end) > now();
+  const canCancel = round.state !== 'cancelled' && Date.parse(round.window.end) > now();
   return html`<div class="row wrap on-screen">
     ${toPack ? html`<button class="go" @click=${() => askAllReady(round, toPack)}>${icon('check')}${words.allReady}</button>` : nothing}
     ${isOpen(round) ? shareButton(round) : nothing}
     ${bags.length ? html`<button @click=${() => globalThis.print()}>${words.print}</button><button @click=${() => saveCsv(round)}>${words.download}</button>` : nothing}
     <button @click=${() => begin(round)}>${icon('again')}${words.again}</button>
-    ${canCallOff ? html`<button class="plain" @click=${() => askToCallOff(round)}>${words.callOff}</button>` : nothing}</div>`;
+    ${canCancel ? html`<button class="plain" @click=${() => askToCancel(round)}>${words.cancelRound}</button>` : nothing}</div>`;
 }
 
 /** @param {Sheet['bags'][number]} bag */
@@ -66,7 +66,7 @@ const tables = ({ totals, bags }) => (bags.length ? html`
 const content = (round, sheet) => html`<section class="card"><div class="title"><h2>${round.title}</h2>${closingChip(round)}</div>
     <p>${windowText(round)} · ${placeText(round)}</p>${progress(round)}
     ${isOpen(round) ? html`<p class="soft link on-screen">${words.link}: <a href=${roundPage(round)}>${location.origin}${roundPage(round)}</a></p>` : nothing}${actions(round, sheet)}</section>
-  ${round.state === 'called_off' && !sheet.bags.length ? nothing : tables(sheet)}`;
+  ${round.state === 'cancelled' && !sheet.bags.length ? nothing : tables(sheet)}`;
 
 /** @param {string} id */
 export function sheetPage(id) {

@@ -39,6 +39,6 @@ export default {
   allReadyMeans: (/** @type {number} */ count) => `将 ${count} 单标记为已备好，并通知自提的顾客。缺货和称重请先在订单页处理，之后不能再改。`,
   marked: '已全部标记为备好',
   again: '再开一团',
-  callOff: '取消团购',
-  callOffMeans: '所有未交付的订单都会取消并全额退款，且记为门店责任。此操作不能撤销。',
+  cancelRound: '取消团购',
+  cancelRoundMeans: '所有未交付的订单都会取消并全额退款，且记为门店责任。此操作不能撤销。',
 };

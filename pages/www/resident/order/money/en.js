@@ -64,7 +64,7 @@ export default {
     store_closed: 'The store was closed.',
     store_too_busy: 'The store was too busy.',
     round_too_small: 'Too few neighbours joined the group buy. You pay nothing, and anything you paid is refunded.',
-    round_called_off: 'The store cancelled the group buy. You pay nothing, and anything you paid is refunded.',
+    round_cancelled: 'The store cancelled the group buy. You pay nothing, and anything you paid is refunded.',
     price_higher: 'Prices had changed.',
     no_courier: 'No courier was available.',
     not_collected: 'The order was not collected in time.',

@@ -66,7 +66,7 @@ export default {
     store_closed: 'A loja estava fechada.',
     store_too_busy: 'A loja estava ocupada.',
     round_too_small: 'A compra em grupo teve poucas adesões. Não paga nada e o que pagou será devolvido.',
-    round_called_off: 'A loja cancelou a compra em grupo. Não paga nada e o que pagou será devolvido.',
+    round_cancelled: 'A loja cancelou a compra em grupo. Não paga nada e o que pagou será devolvido.',
     price_higher: 'Os preços mudaram.',
     no_courier: 'Não havia estafetas disponíveis.',
     not_collected: 'A encomenda não foi levantada a tempo.',

@@ -416,8 +416,8 @@ class OrderAccessIT extends ProgrammeJourney {
                     OwnersCall call = by(caller).post("/v1/rounds", newRound(1, 5));
                     return role == Role.OPERATOR ? call : call.naming("storeId", NEXT_STORE);
                 })
-                .on("callRoundOff")
-                .as(role, () -> by(caller).post(round() + "/call-off"))
+                .on("cancelRound")
+                .as(role, () -> by(caller).post(round() + "/cancel"))
                 .on("getRoundSheet")
                 .as(role, () -> by(caller).get(round() + "/sheet"))
                 .on("exportRoundSheet")

@@ -311,7 +311,7 @@ class ProgrammesIT extends ProgrammeJourney {
         assertThat(api.get("/v1/rounds?programmeId=" + programmeId).json().path("items"))
                 .hasSize(1);
 
-        expect(200, api.as(store).post("/v1/rounds/" + roundId + "/call-off"));
+        expect(200, api.as(store).post("/v1/rounds/" + roundId + "/cancel"));
         awaitState(second, "cancelled");
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))

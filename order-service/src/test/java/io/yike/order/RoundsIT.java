@@ -97,7 +97,7 @@ class RoundsIT extends RoundJourney {
                         .isEqualTo("void"));
         assertThat(wallet.refunds.stream().map(refund -> refund.checkout().reference()))
                 .containsOnlyOnceElementsOf(checkouts);
-        assertThat(round(roundId).path("state").asString()).isEqualTo("called_off");
+        assertThat(round(roundId).path("state").asString()).isEqualTo("cancelled");
         JsonNode closed = published.await("round.closed.v1", roundId).path("data");
         assertThat(closed.path("reason").asString()).isEqualTo("round_too_small");
         assertThat(closed.path("orders").asInt()).isEqualTo(19);
@@ -169,11 +169,11 @@ class RoundsIT extends RoundJourney {
                 .isEqualTo("round_closed");
 
         clock.advance(Duration.ofMinutes(131));
-        assertThat(callOff(roundId).code()).isEqualTo("round_over");
+        assertThat(cancelRound(roundId).code()).isEqualTo("round_over");
     }
 
     @Test
-    void cancelsEveryOrderAtTheStoresFaultWhenItCallsARoundOff() {
+    void cancelsEveryOrderAtTheStoresFaultWhenItCancelsARound() {
         UUID roundId = openRound(newRound(1, 5));
         UUID delivered = placeAuthorised(with(delivery(), "roundId", roundId));
         clock.advance(OPEN_FOR);
@@ -189,11 +189,11 @@ class RoundsIT extends RoundJourney {
                 .as("the wait for a courier starts when the bag is due")
                 .isEqualTo(Instant.parse(due));
 
-        assertThat(callOff(roundId).text("/reason")).isEqualTo("round_called_off");
-        assertThat(callOff(roundId).status()).isEqualTo(200);
+        assertThat(cancelRound(roundId).text("/reason")).isEqualTo("round_cancelled");
+        assertThat(cancelRound(roundId).status()).isEqualTo(200);
 
         JsonNode order = awaitField(delivered, "/payment/status", "released");
-        assertThat(order.path("reason").asString()).isEqualTo("round_called_off");
+        assertThat(order.path("reason").asString()).isEqualTo("round_cancelled");
         assertThat(order.path("fault").asString()).isEqualTo("store");
     }
 
@@ -296,12 +296,12 @@ class RoundsIT extends RoundJourney {
     void showsVisitorsTheOpenRoundsNearbyAndAllRoundsOfAStore() {
         Map<String, Object> atTheGate = with(newRound(1, 10), "point", Map.of("lat", 40.0, "lng", 116.0));
         UUID open = openRound(atTheGate);
-        UUID calledOff = openRound(atTheGate);
-        callOff(calledOff);
+        UUID cancelled = openRound(atTheGate);
+        cancelRound(cancelled);
 
         assertThat(listed("lat=40.01&lng=116.01")).containsExactly(open.toString());
         assertThat(listed("lat=40.02&lng=116.0")).isEmpty();
-        assertThat(listed("limit=2&storeId=" + STORE)).containsExactly(calledOff.toString(), open.toString());
+        assertThat(listed("limit=2&storeId=" + STORE)).containsExactly(cancelled.toString(), open.toString());
         assertThat(api.anonymous().get("/v1/rounds?lat=40").status()).isEqualTo(400);
         assertThat(api.anonymous().get("/v1/rounds/" + UUID.randomUUID()).status())
                 .isEqualTo(404);
@@ -367,8 +367,8 @@ class RoundsIT extends RoundJourney {
         return cancelled.json();
     }
 
-    private Answer callOff(UUID roundId) {
-        return api.as(store).post("/v1/rounds/" + roundId + "/call-off");
+    private Answer cancelRound(UUID roundId) {
+        return api.as(store).post("/v1/rounds/" + roundId + "/cancel");
     }
 
     private String refused(Map<String, Object> round) {

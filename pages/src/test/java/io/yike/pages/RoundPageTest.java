@@ -74,7 +74,7 @@ class RoundPageTest extends PageTest {
         assertThat(String.valueOf(phone.evaluate("localStorage.getItem('guest basket ')")))
                 .contains("toast");
 
-        round("'state': 'called_off', 'reason': 'round_too_small'");
+        round("'state': 'cancelled', 'reason': 'round_too_small'");
         order("'state': 'cancelled', 'reason': 'round_too_small', 'fault': 'nobody'");
         phone.reload();
         assertThat(phone.locator("main")).containsText("参团人数不足，本次团购未成团。您无需付款");

@@ -105,7 +105,7 @@ class RoundsIT {
         city.awaitRouting(join(11), "failed");
         assertThat(city.stockOf(store, "oranges")).isEqualTo("120/110/0");
 
-        close("called_off");
+        close("cancelled");
         city.cancel(orders.getFirst());
         city.cancel(orders.getFirst());
         city.awaitRouting(orders.getFirst(), "released");

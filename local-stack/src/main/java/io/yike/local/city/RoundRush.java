@@ -32,7 +32,7 @@ final class RoundRush {
 
     private static final Duration EVERY = Duration.ofSeconds(20);
     private static final Duration OPEN_FOR = Duration.ofSeconds(30);
-    private static final Duration CALLED_OFF_AFTER = Duration.ofSeconds(25);
+    private static final Duration CANCELLED_AFTER = Duration.ofSeconds(25);
     private static final Duration LEAVES_AFTER = Duration.ofSeconds(5);
     private static final Duration PACKING = Duration.ofHours(2);
     private static final int BUYERS = 6;
@@ -40,7 +40,7 @@ final class RoundRush {
     private enum Plan {
         TOO_SMALL(10, 10),
         OVERSUBSCRIBED(2, 4),
-        CALLED_OFF(2, 5);
+        CANCELLED(2, 5);
 
         private final int fewest;
         private final int most;
@@ -112,8 +112,8 @@ final class RoundRush {
             }
         }
         // Depending on the faults, this comes before or after the close.
-        if (plan == Plan.CALLED_OFF && town.patience().wait(CALLED_OFF_AFTER)) {
-            till.post("/v1/rounds/" + roundId + "/call-off", Map.of(), RoundJson.class)
+        if (plan == Plan.CANCELLED && town.patience().wait(CANCELLED_AFTER)) {
+            till.post("/v1/rounds/" + roundId + "/cancel", Map.of(), RoundJson.class)
                     .get();
         }
     }

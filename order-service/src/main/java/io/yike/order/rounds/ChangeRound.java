@@ -22,7 +22,7 @@ public class ChangeRound {
     public static final String ORDER_TOO_SMALL = "round-order-too-small";
 
     /// The deadline of an order whose round the store cancelled.
-    public static final String ORDER_CALLED_OFF = "round-order-called-off";
+    public static final String ORDER_CANCELLED = "round-order-cancelled";
 
     private final Rounds rounds;
     private final Deadlines deadlines;
@@ -48,19 +48,19 @@ public class ChangeRound {
     }
 
     /// Returns the round unchanged if it has already failed or its window has ended.
-    public Round callOff(UUID id, Instant now) {
+    public Round cancel(UUID id, Instant now) {
         Round round = rounds.lock(id);
         if (round.state().hasFailed() || !now.isBefore(round.terms().window().end())) {
             return round;
         }
         deadlines.clear(CLOSING, id.toString());
-        return save(round.calledOff(), now);
+        return save(round.cancelled(), now);
     }
 
     private Round save(Round round, Instant now) {
         rounds.saveClosed(round, now);
         if (round.state().hasFailed()) {
-            String kind = round.state() == RoundState.TOO_SMALL ? ORDER_TOO_SMALL : ORDER_CALLED_OFF;
+            String kind = round.state() == RoundState.TOO_SMALL ? ORDER_TOO_SMALL : ORDER_CANCELLED;
             rounds.orderIds(round.id()).forEach(orderId -> deadlines.set(kind, orderId.toString(), now));
         }
         return round;

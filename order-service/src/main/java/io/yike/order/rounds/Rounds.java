@@ -89,7 +89,7 @@ public class Rounds {
                         round.id(),
                         round.terms().storeId(),
                         round.terms().title(),
-                        round.state().hasFailed() ? RoundClosed.State.CALLED_OFF : RoundClosed.State.GOING_AHEAD,
+                        round.state().hasFailed() ? RoundClosed.State.CANCELLED : RoundClosed.State.GOING_AHEAD,
                         round.orders(),
                         now)
                 .reason(round.reason());

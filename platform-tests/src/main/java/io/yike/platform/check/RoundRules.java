@@ -34,7 +34,7 @@ final class RoundRules {
                         Harm.DOUBLED,
                         "Every order of a failed round is cancelled and refunded once",
                         ORDER,
-                        "select count(*) " + JOINED + "where round.state in ('too_small', 'called_off')",
+                        "select count(*) " + JOINED + "where round.state in ('too_small', 'cancelled')",
                         """
                         select 'order ' || orders.id || ' of the failed round ' || round.id || ' is ' || orders.state
                                || ', its payment ' || coalesce(payment.state, 'none') || ', released '
@@ -44,10 +44,10 @@ final class RoundRules {
                          cross join lateral (
                              select count(*) as times from timeline_entry
                               where order_id = orders.id and type = 'payment.released') released
-                         where round.state in ('too_small', 'called_off')
+                         where round.state in ('too_small', 'cancelled')
                            and (orders.ended_at is null
                                 or released.times > 1
-                                or ((round.state = 'too_small' or detail #>> '{ending,reason}' = 'round_called_off')
+                                or ((round.state = 'too_small' or detail #>> '{ending,reason}' = 'round_cancelled')
                                     and (orders.state not in ('cancelled', 'unfulfilled')
                                          or detail #>> '{ending,fee,amount}' <> '0'
                                          or payment.state in ('authorised', 'capturing', 'captured'))))"""),

@@ -66,7 +66,7 @@ class RoundRulesTest {
 
     @Test
     void findAnOrderThatWasLeftWaiting() throws SQLException {
-        round("called_off", "1");
+        round("cancelled", "1");
         order("authorised", "authorised");
         assertThat(violations()).singleElement().asString().contains("of the failed round");
 

@@ -94,7 +94,7 @@ class MessageTextsTest {
     @ParameterizedTest
     @CsvSource({
         "ORDER_CANCELLED, reason, round_too_small, Too few neighbours joined",
-        "ORDER_CANCELLED, reason, round_called_off, The store cancelled the group buy",
+        "ORDER_CANCELLED, reason, round_cancelled, The store cancelled the group buy",
         "ROUND_CLOSED, reason, round_too_small, closed with too few orders",
         "ORDER_READY, roundId, 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38, when and where to collect it"
     })
@@ -111,7 +111,7 @@ class MessageTextsTest {
     void notifiesAStoreNeitherOfEachOrderOfARoundNorOfItsOwnCancellation() throws IOException {
         assertThat(read(Moment.STORE_OFFER_MADE, Map.of("roundId", UUID.randomUUID())))
                 .isEmpty();
-        assertThat(read(Moment.ROUND_CLOSED, Map.of("reason", "round_called_off")))
+        assertThat(read(Moment.ROUND_CLOSED, Map.of("reason", "round_cancelled")))
                 .isEmpty();
     }
 

@@ -49,7 +49,7 @@ final class Cancelling {
         }
         boolean buyersReason = switch (reason) {
             case CHANGED_MIND, ORDERED_BY_MISTAKE, WRONG_ADDRESS, TOO_SLOW -> true;
-            case ITEM_SOLD_OUT, STORE_CLOSED, STORE_TOO_BUSY, OTHER, ROUND_TOO_SMALL, ROUND_CALLED_OFF -> false;
+            case ITEM_SOLD_OUT, STORE_CLOSED, STORE_TOO_BUSY, OTHER, ROUND_TOO_SMALL, ROUND_CANCELLED -> false;
         };
         boolean possible = reason != CancelReason.OTHER
                 && (buyersReason ? OrderAccess.isBuyer(order, caller) : hasIt(order, caller));
@@ -62,7 +62,7 @@ final class Cancelling {
     private static Fault faultOf(Order order, CancelReason reason) {
         return switch (reason) {
             case CHANGED_MIND, ORDERED_BY_MISTAKE, WRONG_ADDRESS, TOO_SLOW -> order.buyersFault();
-            case ITEM_SOLD_OUT, STORE_CLOSED, STORE_TOO_BUSY, ROUND_CALLED_OFF -> Fault.STORE;
+            case ITEM_SOLD_OUT, STORE_CLOSED, STORE_TOO_BUSY, ROUND_CANCELLED -> Fault.STORE;
             case OTHER, ROUND_TOO_SMALL -> Fault.NOBODY;
         };
     }

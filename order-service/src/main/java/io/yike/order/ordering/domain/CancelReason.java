@@ -13,5 +13,5 @@ public enum CancelReason {
     /// Set only by a round that closed with too few orders.
     ROUND_TOO_SMALL,
     /// Set only by a round that its store cancelled.
-    ROUND_CALLED_OFF
+    ROUND_CANCELLED
 }

@@ -37,9 +37,9 @@ class RoundDeadlines {
     }
 
     @Bean
-    DeadlineHandler roundIsCalledOff(CancelOrder cancelOrder) {
+    DeadlineHandler roundIsCancelled(CancelOrder cancelOrder) {
         return new Handler(
-                ChangeRound.ORDER_CALLED_OFF,
-                (id, _) -> cancelOrder.cancel(id, CancelReason.ROUND_CALLED_OFF, Fault.STORE, Actor.SYSTEM, null));
+                ChangeRound.ORDER_CANCELLED,
+                (id, _) -> cancelOrder.cancel(id, CancelReason.ROUND_CANCELLED, Fault.STORE, Actor.SYSTEM, null));
     }
 }

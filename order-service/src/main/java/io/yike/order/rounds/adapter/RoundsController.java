@@ -136,9 +136,9 @@ class RoundsController implements RoundsApi {
     }
 
     @Override
-    public ResponseEntity<RoundJson> callRoundOff(UUID roundId) {
+    public ResponseEntity<RoundJson> cancelRound(UUID roundId) {
         UUID id = own(roundId).id();
-        Round round = Objects.requireNonNull(transaction.execute(_ -> changeRound.callOff(id, clock.instant())));
+        Round round = Objects.requireNonNull(transaction.execute(_ -> changeRound.cancel(id, clock.instant())));
         if (!round.state().hasFailed()) {
             throw new ProblemException(Problem.conflict("round_over", "The window of the round has ended"));
         }
@@ -185,7 +185,7 @@ class RoundsController implements RoundsApi {
         RoundStateJson state = switch (round.state()) {
             case OPEN -> RoundStateJson.OPEN;
             case GOING_AHEAD -> RoundStateJson.GOING_AHEAD;
-            case TOO_SMALL, CALLED_OFF -> RoundStateJson.CALLED_OFF;
+            case TOO_SMALL, CANCELLED -> RoundStateJson.CANCELLED;
         };
         return new RoundJson(
                         round.id(),

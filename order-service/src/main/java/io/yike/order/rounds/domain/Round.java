@@ -35,8 +35,8 @@ public record Round(
         return in(orders >= terms.fewestOrders() ? RoundState.GOING_AHEAD : RoundState.TOO_SMALL);
     }
 
-    public Round calledOff() {
-        return in(RoundState.CALLED_OFF);
+    public Round cancelled() {
+        return in(RoundState.CANCELLED);
     }
 
     /// Returns the reason code of the round and of its cancelled orders, or null if it has not failed.

@@ -30,7 +30,7 @@ public record Notification(
     private static final Duration NEWS_LASTS = Duration.ofHours(2);
     private static final Duration MONEY_LASTS = Duration.ofDays(1);
     private static final Duration RECALL_LASTS = Duration.ofDays(3);
-    private static final Set<String> ROUND_FAILURES = Set.of("round_too_small", "round_called_off");
+    private static final Set<String> ROUND_FAILURES = Set.of("round_too_small", "round_cancelled");
 
     /// Money in minor units.
     public record Amount(long minorUnits, String currency) {}
@@ -44,7 +44,7 @@ public record Notification(
             case ORDER_READY -> isPickup;
             // A store gets one message for a round, and none for each of its orders.
             case STORE_OFFER_MADE -> event.data().get("roundId") == null;
-            case ROUND_CLOSED -> !"round_called_off".equals(event.data().get("reason"));
+            case ROUND_CLOSED -> !"round_cancelled".equals(event.data().get("reason"));
             case ORDER_CANCELLED -> !"resident".equals(event.data().get("fault"));
             default -> true;
         };
