@@ -905,7 +905,8 @@ paths:
             `store_unknown`: not the caller's store, or not confirmed. `round_limits_not_possible`: `mostOrders` is below `fewestOrders`.
             `round_closes_in_the_past`. `round_closes_too_late`: it closes less than two hours before its window. `item_not_carried`: the store does not sell
             the item online. `round_not_serviceable`: the store could not take an order for this window and point, for example outside its opening hours;
-            `detail` gives the reason. `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`, `idempotency_key_reused`.
+            `detail` gives the reason. `round_needs_staff`: the store is unattended.
+            `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`, `idempotency_key_reused`.
             Programmes: `programme_unknown`, `programme_not_running`, `store_not_in_programme`, `item_not_in_programme`, `head_start_not_possible`.
           content:
             application/problem+json:

@@ -187,6 +187,7 @@ export default {
   round_full: 'This group buy is full.',
   round_limits_not_possible: 'The maximum cannot be below the minimum.',
   round_mismatch: 'The store or time differs from that of the group buy.',
+  round_needs_staff: 'A vending machine or a micro-market cannot run a group buy.',
   round_not_serviceable: 'The store cannot hand over then. Check its opening hours, and that it is not paused or closed.',
   round_over: 'This group buy has ended.',
   round_unknown: 'Group buy not found.',

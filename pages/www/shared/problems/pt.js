@@ -189,6 +189,7 @@ export default {
   round_full: 'Esta compra em grupo está esgotada.',
   round_limits_not_possible: 'O máximo não pode ser inferior ao mínimo.',
   round_mismatch: 'A loja ou o horário não são os da compra em grupo.',
+  round_needs_staff: 'Uma máquina de venda automática ou uma loja sem pessoal não pode organizar compras em grupo.',
   round_not_serviceable: 'A loja não pode entregar nesse horário. Verifique o horário e se não está em pausa ou fechada.',
   round_over: 'Esta compra em grupo já terminou.',
   round_unknown: 'Esta compra em grupo não existe.',

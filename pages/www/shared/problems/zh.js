@@ -185,6 +185,7 @@ export default {
   round_full: '本次团购名额已满。',
   round_limits_not_possible: '订单上限不能低于成团单数。',
   round_mismatch: '门店或时间与本次团购不符。',
+  round_needs_staff: '自动售货机和无人便利柜不能发起团购。',
   round_not_serviceable: '门店在该时段无法交货，请检查营业时间，并确认门店未暂停或打烊。',
   round_over: '本次团购已结束。',
   round_unknown: '未找到该团购。',

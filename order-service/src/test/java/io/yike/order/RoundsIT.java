@@ -1,5 +1,6 @@
 package io.yike.order;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.matchingJsonPath;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
@@ -290,6 +291,18 @@ class RoundsIT extends RoundJourney {
         stores.stubFor(post(urlPathEqualTo("/v1/serviceability"))
                 .willReturn(okJson("{\"serviceable\": false, \"reason\": \"store_closed\", \"candidates\": []}")));
         assertThat(refused(round)).isEqualTo("round_not_serviceable");
+    }
+
+    @Test
+    void refusesARoundAtAVendingMachine() {
+        stores.stubFor(get(urlPathEqualTo("/v1/sellers/" + STORE)).willReturn(okJson("""
+                {"storeId": "%s", "name": "Lobby", "point": {"lat": 31.2310, "lng": 121.4740}, "unattended": true}
+                """.formatted(STORE))));
+
+        Answer answer = api.as(store).post("/v1/rounds", newRound(1, 10));
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.code()).isEqualTo("round_needs_staff");
     }
 
     @Test

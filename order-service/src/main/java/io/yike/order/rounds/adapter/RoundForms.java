@@ -93,7 +93,7 @@ class RoundForms {
         OffsetDateTime opensToAllAt = request.getOpensToAllAt();
         SellerJson store = seller(request.getStoreId());
         if (Boolean.TRUE.equals(store.getUnattended())) {
-            throw Wire.refused("round_not_serviceable", "An unattended store cannot hand out a round", "storeId");
+            throw Wire.refused("round_needs_staff", "An unattended store cannot hand out a round", "storeId");
         }
         Coordinate atStore =
                 new Coordinate(store.getPoint().getLat(), store.getPoint().getLng());
