@@ -44,10 +44,20 @@ class ChaosIT {
                     .filteredOn(invariant -> invariant.statement().contains("wallet"))
                     .hasSize(2)
                     .allMatch(invariant -> invariant.facts() > 0, "has checkouts to check");
+            assertThat(report.invariants())
+                    .filteredOn(invariant -> invariant.facts() > 0)
+                    .extracting(Invariant::statement)
+                    .as("the invariants that had rows to check")
+                    .contains(
+                            "No round is oversold",
+                            "Every order of a failed round is cancelled and refunded once",
+                            "No allowance is exceeded");
             assertThat(report.stillDown()).isEmpty();
             assertThat(report.kills()).isGreaterThanOrEqualTo(7);
             assertThat(report.survived()).isPositive();
-            assertThat(report.orders()).isGreaterThan(20);
+            assertThat(report.orders())
+                    .as("20 beside the 13 of the rounds and lunches")
+                    .isGreaterThan(33);
             assertThat(report.passed()).as(String.join("\n", report.summary())).isTrue();
         } finally {
             run.stop();

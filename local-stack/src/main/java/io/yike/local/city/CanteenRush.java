@@ -14,53 +14,70 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 
-/// Subsidised lunches beside a rush. Each household tries to get four lunches where two are allowed, and each
-/// card is used twice at the same moment. Before that, every other household cancels a lunch.
-final class CanteenRush {
+/// Subsidised lunches beside a rush. A household orders four lunches at once, and two are allowed. Every
+/// other household cancels a lunch first. The others use one card, so they also race for its subsidy.
+final class CanteenRush implements SideLoad {
 
     private static final System.Logger LOG = System.getLogger(CanteenRush.class.getName());
     private static final Duration EVERY = Duration.ofSeconds(15);
+    private static final int FIRST_HOUSEHOLDS = 2;
 
     private final Town town;
     private final String label;
+    private final Canteen canteen;
     private final AtomicInteger ordered = new AtomicInteger();
     private final AtomicInteger refused = new AtomicInteger();
 
-    CanteenRush(Town town, String label) {
+    private CanteenRush(Town town, String label, Canteen canteen) {
         this.town = town;
         this.label = label;
+        this.canteen = canteen;
     }
 
-    /// Serves households for that long, and returns a line for the console.
-    String run(Duration time) {
+    /// Opens the canteen and serves one household of each kind.
+    ///
+    /// @throws ApiException if the orders did not compete for a last lunch
+    static CanteenRush start(Town town, String label) {
+        var rush = new CanteenRush(town, label, Canteen.open(town, shop(town), label));
+        for (int number = 0; number < FIRST_HOUSEHOLDS; number++) {
+            rush.serve(number);
+        }
+        if (rush.refused.get() == 0) {
+            throw new ApiException("no household reached its limit: " + rush.summary());
+        }
+        return rush;
+    }
+
+    @Override
+    public void repeatFor(Duration time) {
         var until = town.clock().instant().plus(time).minus(EVERY);
-        tolerating(() -> {
-            var canteen = Canteen.open(town, shop(), label);
-            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                for (int next = 0;
-                        town.clock().instant().isBefore(until)
-                                && town.patience().wait(EVERY);
-                        next++) {
-                    int number = next;
-                    threads.execute(() -> tolerating(() -> serve(canteen, number)));
-                }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int next = FIRST_HOUSEHOLDS;
+                    town.clock().instant().isBefore(until) && town.patience().wait(EVERY);
+                    next++) {
+                int number = next;
+                threads.execute(() -> tolerating(() -> serve(number)));
             }
-        });
+        }
+    }
+
+    @Override
+    public String summary() {
         return "%d lunches ordered under a programme; %d refused at a household's limit"
                 .formatted(ordered.get(), refused.get());
     }
 
-    private Shop shop() {
+    private static Shop shop(Town town) {
         return town.district().shops().stream()
                 .filter(shop -> shop.autoAccept() && shop.neverCloses())
                 .findFirst()
                 .orElseGet(() -> Players.shop(town.district()));
     }
 
-    private void serve(Canteen canteen, int number) {
+    private void serve(int number) {
         String household = label + "-" + number;
         String first = canteen.enrol(UUID.randomUUID(), "Member A", household);
-        String second = canteen.enrol(UUID.randomUUID(), "Member B", household);
+        String second = number % 2 == 0 ? canteen.enrol(UUID.randomUUID(), "Member B", household) : first;
         if (number % 2 == 0
                 && counted(canteen.order(household + "-left", first, false))
                         instanceof Given<OrderJson>(var order, var _)) {

@@ -23,31 +23,35 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /// Short rounds beside a rush: some have more buyers than places, some too few, and some are cancelled.
 /// They are at shops that accept by themselves, whose tills pack whatever is accepted.
-final class RoundRush {
+final class RoundRush implements SideLoad {
 
     private static final System.Logger LOG = System.getLogger(RoundRush.class.getName());
 
-    private static final Duration EVERY = Duration.ofSeconds(20);
+    private static final Duration EVERY = Duration.ofSeconds(10);
     private static final Duration OPEN_FOR = Duration.ofSeconds(30);
     private static final Duration CANCELLED_AFTER = Duration.ofSeconds(25);
     private static final Duration LEAVES_AFTER = Duration.ofSeconds(5);
     private static final Duration PACKING = Duration.ofHours(2);
-    private static final int BUYERS = 6;
+    private static final int MOST_BUYERS = 10;
 
+    /// Few places keep the number of orders low. The buyers of a round order at the same moment.
     private enum Plan {
-        TOO_SMALL(10, 10),
-        OVERSUBSCRIBED(2, 4),
-        CANCELLED(2, 5);
+        TOO_SMALL(4, 4, 3),
+        OVERSUBSCRIBED(1, 3, MOST_BUYERS),
+        CANCELLED(1, 2, 5);
 
         private final int fewest;
         private final int most;
+        private final int buyers;
 
-        Plan(int fewest, int most) {
+        Plan(int fewest, int most, int buyers) {
             this.fewest = fewest;
             this.most = most;
+            this.buyers = buyers;
         }
     }
 
@@ -55,6 +59,7 @@ final class RoundRush {
     private final Customers customers;
     private final Executor people;
     private final String label;
+    private final List<Shop> shops;
     private final AtomicInteger opened = new AtomicInteger();
     private final AtomicInteger joined = new AtomicInteger();
     private final AtomicInteger turnedAway = new AtomicInteger();
@@ -65,25 +70,48 @@ final class RoundRush {
         this.customers = customers;
         this.people = people;
         this.label = label;
-    }
-
-    /// Opens the rounds that close within that time, and returns a line for the console.
-    String run(Duration time) {
-        List<Shop> shops = town.district().shops().stream()
+        this.shops = town.district().shops().stream()
                 .filter(shop -> shop.autoAccept() && shop.neverCloses())
                 .toList();
-        long rounds = shops.isEmpty() ? 0 : time.minus(OPEN_FOR).dividedBy(EVERY);
+    }
+
+    /// Opens and fills one round of each plan.
+    ///
+    /// @throws ApiException if the buyers did not compete for a last place
+    void start() {
+        if (shops.isEmpty()) {
+            throw new ApiException("no shop can hold a round; use another seed");
+        }
+        int plans = Plan.values().length;
+        Together.each(IntStream.range(0, plans).boxed().toList(), plans, number -> {
+            hold(number);
+            return number;
+        });
+        if (turnedAway.get() == 0) {
+            throw new ApiException("no buyer found a round full: " + summary());
+        }
+    }
+
+    /// Opens only rounds that close within that time.
+    @Override
+    public void repeatFor(Duration time) {
+        long rounds = time.minus(OPEN_FOR).minus(EVERY).dividedBy(EVERY);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int next = 0; next < rounds && (next == 0 || town.patience().wait(EVERY)); next++) {
-                int number = next;
-                threads.execute(() -> tolerating(() -> hold(number, shops.get(number % shops.size()))));
+            for (int next = 0; next < rounds && town.patience().wait(EVERY); next++) {
+                int number = Plan.values().length + next;
+                threads.execute(() -> tolerating(() -> hold(number)));
             }
         }
+    }
+
+    @Override
+    public String summary() {
         return "%d rounds opened; %d orders joined them, and %d found one full"
                 .formatted(opened.get(), joined.get(), turnedAway.get());
     }
 
-    private void hold(int number, Shop shop) {
+    private void hold(int number) {
+        Shop shop = shops.get(number % shops.size());
         Plan plan = Plan.values()[number % Plan.values().length];
         Item item = shop.stock().stream()
                 .filter(stocked -> stocked.item().shelf() == Shelf.DRINKS)
@@ -106,14 +134,21 @@ final class RoundRush {
                 .getRoundId();
         opened.incrementAndGet();
         try (var buyers = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int buyer = 1; buyer <= BUYERS; buyer++) {
-                var wish = wish(number * BUYERS + buyer, item);
+            for (int buyer = 1; buyer <= plan.buyers; buyer++) {
+                var wish = wish(number * MOST_BUYERS + buyer, item);
                 buyers.execute(() -> tolerating(() -> join(wish, roundId)));
             }
         }
-        // Depending on the faults, this comes before or after the close.
-        if (plan == Plan.CANCELLED && town.patience().wait(CANCELLED_AFTER)) {
-            till.post("/v1/rounds/" + roundId + "/cancel", Map.of(), RoundJson.class)
+        if (plan == Plan.CANCELLED) {
+            people.execute(() -> tolerating(() -> cancelLater(shop, roundId)));
+        }
+    }
+
+    /// Depending on the faults, this comes before or after the close.
+    private void cancelLater(Shop shop, UUID roundId) {
+        if (town.patience().wait(CANCELLED_AFTER)) {
+            town.tillOf(shop)
+                    .post("/v1/rounds/" + roundId + "/cancel", Map.of(), RoundJson.class)
                     .get();
         }
     }

@@ -312,14 +312,14 @@ public final class SyntheticCity implements DemoCity {
         return known(workloads).rush(ordersPerSecond, time, elapsed -> elapsed.compareTo(time) <= 0);
     }
 
-    /// Holds short group-buying rounds for that long, and returns a summary.
-    public String rounds(Duration time) {
-        return known(workloads).rounds(time);
+    /// Opens short group-buying rounds, and returns when buyers have competed for their places.
+    public SideLoad startRounds() {
+        return known(workloads).startRounds();
     }
 
-    /// Serves subsidised lunches for that long, and returns a summary.
-    public String lunches(Duration time) {
-        return known(workloads).lunches(time);
+    /// Opens a meal programme, and returns when members have competed for their allowances.
+    public SideLoad startLunches() {
+        return known(workloads).startLunches();
     }
 
     /// Like [#rush], for as long as the condition holds.

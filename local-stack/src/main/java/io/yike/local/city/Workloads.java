@@ -51,13 +51,15 @@ record Workloads(
                 .run(ordersPerSecond, goesOn);
     }
 
-    String rounds(Duration time) {
+    SideLoad startRounds() {
         var customers = customers(WalletPayers.troublesome(town));
-        return new RoundRush(town, customers, people, Names.ofRun("round", town.clock())).run(time);
+        var rounds = new RoundRush(town, customers, people, Names.ofRun("round", town.clock()));
+        rounds.start();
+        return rounds;
     }
 
-    String lunches(Duration time) {
-        return new CanteenRush(town, Names.ofRun("lunch", town.clock())).run(time);
+    SideLoad startLunches() {
+        return CanteenRush.start(town, Names.ofRun("lunch", town.clock()));
     }
 
     void stockUp() {

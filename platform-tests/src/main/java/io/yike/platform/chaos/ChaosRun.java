@@ -44,8 +44,8 @@ public final class ChaosRun {
     /// After the last fault; two processors need a minute for eight services that start at once.
     private static final Duration COMES_BACK_WITHIN = Duration.ofMinutes(3);
 
-    /// In a shorter run, the services are down for most of a round's time.
-    private static final Duration ROUNDS_FROM = Duration.ofMinutes(2);
+    /// In a shorter run, the services are down for most of the time that a new round would be open.
+    private static final Duration SIDE_LOADS_REPEAT_FROM = Duration.ofMinutes(2);
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
@@ -153,12 +153,18 @@ public final class ChaosRun {
     private DemoCity.Rushed rush(
             StackAddresses addresses, SyntheticCity city, Saboteur saboteur, FaultPlan plan, double ordersPerSecond)
             throws SQLException {
+        // Before the faults, so that every run has something to check. The rounds close during the faults.
+        var sideLoads = List.of(city.startLunches(), city.startRounds());
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var _ = HeldEvents.hold(addresses)) {
             var sabotage = threads.submit(() -> saboteur.carryOut(plan));
-            if (trial.time().compareTo(ROUNDS_FROM) >= 0) {
-                threads.execute(() -> lines.accept(city.rounds(trial.time())));
-                threads.execute(() -> lines.accept(city.lunches(trial.time())));
+            for (var load : sideLoads) {
+                threads.execute(() -> {
+                    if (trial.time().compareTo(SIDE_LOADS_REPEAT_FROM) >= 0) {
+                        load.repeatFor(trial.time());
+                    }
+                    lines.accept(load.summary());
+                });
             }
             var rushed = city.rush(ordersPerSecond, trial.time());
             saboteur.stop();

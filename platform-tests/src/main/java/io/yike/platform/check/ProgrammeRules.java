@@ -28,7 +28,7 @@ final class ProgrammeRules {
                         Harm.OVERSOLD,
                         "No allowance is exceeded",
                         ORDER,
-                        "select count(*) from programme_use",
+                        "select count(*) from programme_use where used >= most",
                         HELD + """
                         select 'the orders of ' || holder_id || ' hold ' || amount || ' of '
                             || coalesce(nullif(sku, ''), 'subsidy') || ', and ' || most || ' are allowed'

@@ -23,7 +23,7 @@ final class RoundRules {
                         Harm.OVERSOLD,
                         "No round is oversold",
                         ORDER,
-                        "select count(*) from round",
+                        "select count(*) from round where places_at_last_join >= most_orders",
                         """
                         select 'round ' || round.id || ' has ' || count(*) || ' orders for ' || most_orders || ' places'
                         """ + JOINED + """
