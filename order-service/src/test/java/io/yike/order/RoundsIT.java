@@ -199,6 +199,28 @@ class RoundsIT extends RoundJourney {
     }
 
     @Test
+    void cancelsAnOpenRoundThatHasEnoughOrders() {
+        UUID roundId = openRound(newRound(1, 5));
+        UUID orderId = placeAuthorised(joining(roundId, TOKEN));
+
+        assertThat(cancelRound(roundId).text("/state")).isEqualTo("cancelled");
+
+        JsonNode order = awaitField(orderId, "/payment/status", "released");
+        assertThat(order.path("reason").asString()).isEqualTo("round_cancelled");
+        assertThat(published.await("round.closed.v1", roundId).at("/data/state").asString())
+                .isEqualTo("cancelled");
+        assertThat(refusal("/v1/orders", joining(roundId, CASH))).isEqualTo("round_closed roundId");
+    }
+
+    @Test
+    void refusesATestOrder() {
+        UUID roundId = openRound(newRound(1, 5));
+
+        assertThat(refusal("/v1/orders", with(joining(roundId, CASH), "sandbox", Map.of())))
+                .isEqualTo("sandbox_not_possible roundId");
+    }
+
+    @Test
     void readsTheSheetFromTheOrdersThatHoldStock() {
         UUID roundId = openRound(newRound(1, 10));
         List<UUID> orders = joinAll(roundId, CASH, 4);
