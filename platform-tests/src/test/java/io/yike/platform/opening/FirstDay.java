@@ -200,7 +200,7 @@ final class FirstDay {
         windows.clear();
     }
 
-    private Person visit(String address, int width) {
+    Person visit(String address, int width) {
         windows.add(browsers.open(address, width, "en-GB"));
         return new Person(windows.getLast());
     }
@@ -221,7 +221,7 @@ final class FirstDay {
     }
 
     /// Types a place some way north of the store. Forms in China ask for the datum.
-    private Person place(Person operator, double degreesNorth) {
+    Person place(Person operator, double degreesNorth) {
         if (city.country().equals("CN")) {
             operator.field("Coordinate system").selectOption("wgs84");
         }

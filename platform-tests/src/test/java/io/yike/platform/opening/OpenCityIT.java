@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.yike.local.engine.Folders;
+import io.yike.local.engine.RabbitInstallation;
+import io.yike.local.process.Executables;
 import io.yike.local.process.Ports;
 import io.yike.pages.Browsers;
 import io.yike.platform.opening.InstallGuide.Step;
@@ -23,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// From the unpacked package to the first order, a backup and a restore, with `bin/yike` and the pages alone.
 /// The installation runs the commands of the install guide. Their output and screenshots are left in
-/// `target/opening`.
+/// `target/opening`. With `-Dyike.long=true`, Porto also gets a [SecondDay] before its backup.
 class OpenCityIT {
 
     private final Ports ports = new Ports();
@@ -50,6 +52,9 @@ class OpenCityIT {
     }
 
     private void open(District city, String url, int port) throws Exception {
+        boolean hasSecondDay = city.equals(District.PORTO) && Boolean.getBoolean("yike.long");
+        assumeTrue(!hasSecondDay || hasMqtt(), "SKIPPED: RabbitMQ and mosquitto_pub are not installed");
+        int mqttPort = ports.take(0);
         var mail = new GreenMail(new ServerSetup(ports.take(0), "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
         Path outputs = Path.of("target", "opening", city.country()).toAbsolutePath();
         Folders.delete(outputs);
@@ -79,6 +84,9 @@ class OpenCityIT {
                     """.formatted(mail.getSmtp().getPort()));
             // By default a pickup is booked two hours ahead.
             edit(data, "\nservices:\n", "\nservices:\n  recycling-service:\n    yike.recycling.pickups.lead: 1m\n");
+            if (hasSecondDay) {
+                edit(data, "\nmqtt:\n", "\nmqtt:\n  url: mqtt://127.0.0.1:%1$s\n  port: %1$s\n".formatted(mqttPort));
+            }
 
             var day = new FirstDay(city, url, browsers, mail, outputs);
             Path backup = folder.resolve("city.backup");
@@ -97,6 +105,9 @@ class OpenCityIT {
                     day.bookKitchen(operator, resident);
                     day.collectSofa(operator, resident);
                     day.readInTheCitysLanguage();
+                    if (hasSecondDay) {
+                        new SecondDay(day, operator, clerk, resident).run(release, mqttPort);
+                    }
                     release.yike("backup", "--data", data, "--out", backup).succeeds();
                 } finally {
                     day.closeWindows("first-day-");
@@ -118,6 +129,11 @@ class OpenCityIT {
         } finally {
             mail.stop();
         }
+    }
+
+    private static boolean hasMqtt() {
+        return RabbitInstallation.find().isPresent()
+                && Executables.find("mosquitto_pub").isPresent();
     }
 
     /// Opens the link that `serve` printed, then replaces it with the guide's API calls and returns the new one.
