@@ -19,6 +19,7 @@ import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.kit.text.Csv;
 import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -249,22 +249,22 @@ class FeedsController implements FeedsApi {
         if (span.length().compareTo(LONGEST_EXPORT) > 0) {
             throw Refusals.rule("range_too_large", "The time range is too long", "until");
         }
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("booking", "start", "end", "what", "people", "state", "resident", "name"));
+        var file = new StringBuilder(
+                Csv.header("booking", "start", "end", "what", "people", "state", "resident", "name"));
         feeds.ofFacility(facilityId, span)
-                .forEach(booked -> rows.add(List.of(
-                        booked.bookingId().toString(),
+                .forEach(booked -> file.append(Csv.row(
+                        booked.bookingId(),
                         onTheWall.format(booked.span().start()),
                         onTheWall.format(booked.span().end()),
                         booked.what(),
-                        String.valueOf(booked.people()),
+                        booked.people(),
                         booked.state(),
-                        booked.residentId().toString(),
-                        Objects.requireNonNullElse(booked.residentName(), ""))));
+                        booked.residentId(),
+                        booked.residentName())));
         return ResponseEntity.ok()
                 .contentType(CSV)
                 .header("Content-Disposition", "attachment; filename=\"bookings.csv\"")
-                .body(Csv.of(rows));
+                .body(file.toString());
     }
 
     private static CalendarJson wire(Feeds.Link link) {

@@ -103,12 +103,6 @@ class CalendarTest {
     }
 
     @Test
-    void quotesCellsThatASpreadsheetWouldMisread() {
-        assertThat(Csv.of(List.of(List.of("a", "b,c", "say \"x\""), List.of("=1+1", "", "-2"))))
-                .isEqualTo("\uFEFFa,\"b,c\",\"say \"\"x\"\"\"\r\n'=1+1,,'-2\r\n");
-    }
-
-    @Test
     void isACalendarAlsoWhereNothingIsBooked() throws Exception {
         var calendar = new CalendarBuilder().build(new StringReader(new Calendar("Kitchen", List.of()).text()));
 

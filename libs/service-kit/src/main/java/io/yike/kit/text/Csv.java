@@ -1,4 +1,4 @@
-package io.yike.order.wire;
+package io.yike.kit.text;
 
 import java.math.BigDecimal;
 import java.util.Arrays;

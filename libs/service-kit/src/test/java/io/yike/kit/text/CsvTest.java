@@ -1,0 +1,20 @@
+package io.yike.kit.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class CsvTest {
+
+    @Test
+    void quotesCellsThatASpreadsheetWouldMisread() {
+        assertThat(Csv.header("a", "b,c", "say \"x\"")).isEqualTo("\uFEFFa,\"b,c\",\"say \"\"x\"\"\"\r\n");
+        assertThat(Csv.row("=1+1", null, "-2", -2)).isEqualTo("'=1+1,,'-2,-2\r\n");
+    }
+
+    @Test
+    void writesAmountsWithTheDecimalsOfTheirCurrency() {
+        assertThat(Csv.row(Csv.major(-350, "EUR"), Csv.major(350, "JPY"), Csv.major(350, "KWD")))
+                .isEqualTo("-3.50,350,0.350\r\n");
+    }
+}
