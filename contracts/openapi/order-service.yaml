@@ -2191,7 +2191,9 @@ paths:
       summary: Add a resident as a member, or change a member
       description: >-
         Allowed for operators and the paying office. A removed member becomes a member again, with a new card. If the member has no account and a resident has
-        verified `phone`, the membership moves to that resident, and the response has the new `residentId`.
+        verified `phone`, the membership moves to that resident, and the response has the new `residentId`. If an account was linked by `phone`,
+        changing or omitting `phone` unlinks it in the same way, unless it has verified the new number. Orders by card move with the member. The previous
+        `residentId` together with the same `name` still means this member, so the request can be repeated.
       requestBody:
         required: true
         content:

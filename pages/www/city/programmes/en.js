@@ -30,7 +30,7 @@ export default {
   memberName: 'Name',
   reference: 'Member number',
   phone: 'Phone',
-  phoneMeans: 'Links the account that logs in with this number',
+  phoneMeans: 'Links the account that logs in with this number. Changing or removing it unlinks that account',
   household: 'Household',
   householdMeans: 'Members with the same text share the limits',
   subsidy: 'Subsidy per period',

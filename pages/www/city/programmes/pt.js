@@ -30,7 +30,7 @@ export default {
   memberName: 'Nome',
   reference: 'Número de membro',
   phone: 'Telemóvel',
-  phoneMeans: 'Associa a conta que usa este número',
+  phoneMeans: 'Associa a conta que usa este número. Alterá-lo ou removê-lo desassocia essa conta',
   household: 'Agregado',
   householdMeans: 'Os membros com o mesmo texto partilham os limites',
   subsidy: 'Subsídio por período',

@@ -27,7 +27,7 @@ export default {
   memberName: '姓名',
   reference: '编号',
   phone: '手机号',
-  phoneMeans: '用于关联以该号码登录的账号',
+  phoneMeans: '用于关联以该号码登录的账号。修改或清空号码会解除关联',
   household: '户号或住址',
   householdMeans: '填写相同的成员共用限额',
   subsidy: '每周期补贴',

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.Tokens;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -100,6 +102,54 @@ class ProgrammeMembersIT extends ProgrammeJourney {
     }
 
     @Test
+    void unlinksAStrangerWhenTheMistypedPhoneIsRemoved() {
+        theCanteenIsOpen();
+        UUID programmeId = programme(meals());
+        accounts("\"+8613800000009\": \"" + accountId + "\"");
+        ApiClient stranger = api.as(Tokens.caller(Role.RESIDENT, "resident:" + accountId));
+        String card = expect(201, asPlatform().post(members(programmeId), with(wang(), "phone", "+8613800000009")))
+                .text("/card");
+        UUID byCard = served(card, "lunch");
+        var lunch = under(programmeId, List.of(one("lunch")));
+        UUID byStranger = idOf(stranger.post("/v1/orders", lunch));
+
+        assertThat(enrol(programmeId, accountId, wang())).isEqualTo(card);
+        assertThat(enrol(programmeId, accountId, wang())).as("repeated").isEqualTo(card);
+
+        assertThat(member(programmeId, "王秀兰").path("hasAccount").asBoolean()).isFalse();
+        assertThat(stranger.get("/v1/allowances").json().path("items")).isEmpty();
+        assertThat(stranger.post("/v1/orders", lunch).code()).isEqualTo("programme_unknown");
+        expect(404, stranger.get("/v1/orders/" + byCard));
+        expect(200, stranger.get("/v1/orders/" + byStranger));
+    }
+
+    @Test
+    void linksTheAccountOfACorrectedPhoneAlsoAfterARemoval() {
+        UUID programmeId = programme(meals());
+        UUID strangerId = UUID.randomUUID();
+        accounts("\"+8613800000001\": \"%1$s\", \"+8613800000002\": \"%1$s\", \"+8613800000009\": \"%2$s\""
+                .formatted(accountId, strangerId));
+
+        assertThat(linkedAfterImport(programmeId, "13800000009")).isEqualTo(strangerId);
+        assertThat(linkedAfterImport(programmeId, "13800000001")).isEqualTo(accountId);
+        assertThat(linkedAfterImport(programmeId, "13800000002")).isEqualTo(accountId);
+        assertThat(linkedAfterImport(programmeId, "")).isEqualTo(accountId);
+        assertThat(linkedAfterImport(programmeId, "13800000009")).isEqualTo(strangerId);
+        expect(204, asPlatform().delete(members(programmeId) + "/" + strangerId));
+        assertThat(linkedAfterImport(programmeId, "")).isNotIn(strangerId, accountId);
+    }
+
+    @Test
+    void keepsAnAccountThatTheOfficeNamedWhenThePhoneChanges() {
+        UUID programmeId = programme(meals());
+        enrol(programmeId, accountId, with(wang(), "phone", "+8613800000001"));
+
+        enrol(programmeId, accountId, wang());
+
+        assertThat(member(programmeId, "王秀兰").path("residentId").asString()).isEqualTo(accountId.toString());
+    }
+
+    @Test
     void refusesWhatIsNoListOrNoNewMember() {
         UUID programmeId = programme(meals());
         enrol(programmeId, accountId, wang());
@@ -111,6 +161,11 @@ class ProgrammeMembersIT extends ProgrammeJourney {
         assertThat(upload(programmeId, "", "name,subsidy\nLi,-1\n").code()).isEqualTo("nothing_imported");
         expect(415, asPlatform().post(imports, "x", "application/pdf"));
         expect(413, asPlatform().post(imports, new byte[8 * 1024 * 1024 + 1], "text/csv"));
+    }
+
+    private UUID linkedAfterImport(UUID programmeId, String phone) {
+        expect(200, upload(programmeId, "", "编号,姓名,联系电话\nA-1,王秀兰," + phone + "\n"));
+        return UUID.fromString(member(programmeId, "王秀兰").path("residentId").asString());
     }
 
     private void accounts(String byPhone) {

@@ -90,10 +90,24 @@ class ProgrammesPageTest extends PageTest {
                 .setInputFiles(new FilePayload("list.csv", "text/csv", "nome".getBytes(StandardCharsets.UTF_8)));
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Subsidies of €3.50 per period");
         api.lists("/v1/programmes/p1/members", """
-                {'residentId': 'm1', 'name': '%s', 'card': '%s', 'subsidy': %s}""".formatted(NAME, CARD, euros(350)));
+                {'residentId': 'm1', 'name': '%s', 'card': '%s', 'subsidy': %s, 'hasAccount': true,
+                 'phone': '+351912345678'}""".formatted(NAME, CARD, euros(350)));
         press(page, "Import 1 member");
         assertThat(page.locator("main ul")).containsText(NAME);
         assertThat(Browsers.obstacles(page)).isEmpty();
+
+        page.locator("main ul a").click();
+        assertThat(page.locator("main")).containsText("Card and account");
+        press(page, "Edit");
+        page.locator("dialog [name=phone]").fill("");
+        String unlinked = """
+                {'residentId': 'm2', 'name': '%s', 'card': '%s', 'subsidy': %s}""".formatted(NAME, CARD, euros(350));
+        api.answers("PUT /v1/programmes/p1/members/m1", unlinked);
+        api.lists("/v1/programmes/p1/members", unlinked);
+        page.locator("dialog button.big").click();
+        assertThat(api.received("PUT /v1/programmes/p1/members/m1").has("phone")).isFalse();
+        page.waitForURL(url -> url.contains("member=m2"));
+        assertThat(page.locator("main")).containsText("Card only");
 
         page.getByText("Print 1 card").click();
         assertThat(page.locator(".member-card")).containsText("4820 1937 5561 0284");

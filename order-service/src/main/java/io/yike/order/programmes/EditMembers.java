@@ -68,10 +68,14 @@ public class EditMembers {
             UUID programmeId, @Nullable UUID residentId, MemberDetails details, Map<String, UUID> accounts) {
         Roster roster = lockedRoster(programmeId);
         Member before = roster.ofResident(residentId);
+        if (before == null && residentId != null) {
+            // A repeated or outdated request must not add the account that was just unlinked as a new member.
+            before = members.findMoved(programmeId, residentId, details.name()).orElse(null);
+        }
         if (roster.isTaken(details.reference(), before)) {
             return Optional.empty();
         }
-        Member after = roster.put(before, details, account(before == null ? residentId : null, details, accounts));
+        Member after = roster.put(before, details, before == null ? residentId : null, accounts);
         store(before, after);
         return Optional.of(after);
     }
@@ -97,7 +101,7 @@ public class EditMembers {
                 verdicts.add(RowVerdict.REFERENCE_TAKEN);
             } else {
                 MemberDetails details = row.over(before == null ? null : before.details());
-                Member after = roster.put(before, details, account(row.residentId(), details, accounts));
+                Member after = roster.put(before, details, row.residentId(), accounts);
                 listed.add(after.id());
                 subsidy += details.subsidy();
                 verdicts.add(verdict(before, after));
@@ -130,11 +134,6 @@ public class EditMembers {
             return RowVerdict.ADDED;
         }
         return after.equals(before) ? RowVerdict.UNCHANGED : RowVerdict.CHANGED;
-    }
-
-    private static @Nullable UUID account(@Nullable UUID named, MemberDetails details, Map<String, UUID> accounts) {
-        String phone = details.phone();
-        return named != null || phone == null ? named : accounts.get(phone);
     }
 
     private void store(@Nullable Member before, Member after) {

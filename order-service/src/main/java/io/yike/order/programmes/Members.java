@@ -33,6 +33,21 @@ public class Members {
                 .optional();
     }
 
+    /// Finds the member of this name who had the resident id before the last link or unlink.
+    Optional<Member> findMoved(UUID programmeId, UUID formerId, String name) {
+        return jdbc.sql("""
+                select * from programme_member
+                where programme_id = :programme and former_resident_id = :former and name = :name
+                order by added_at desc, id desc
+                limit 1
+                """)
+                .param("programme", programmeId)
+                .param("former", formerId)
+                .param("name", name)
+                .query(Row.to(Members::member))
+                .optional();
+    }
+
     public Optional<Member> findByCard(String card) {
         return jdbc.sql("select * from programme_member where card = :card")
                 .param("card", card)
@@ -71,26 +86,28 @@ public class Members {
     void add(Member member) {
         write("""
                 insert into programme_member (id, programme_id, resident_id, has_account, name, reference, phone,
-                    household, household_id, subsidy, first, card, added_at)
+                    household, household_id, subsidy, first, card, added_at, linked_by_phone)
                 values (:id, :programme, :resident, :hasAccount, :name, :reference, :phone,
-                    :household, :householdId, :subsidy, :first, :card, :addedAt)
+                    :household, :householdId, :subsidy, :first, :card, :addedAt, :linkedByPhone)
                 """, member);
     }
 
-    /// Does nothing to a member who was erased meanwhile. Earlier orders move along to a new resident id, so
-    /// that the resident's export and erasure include them.
+    /// Does nothing to a member who was erased meanwhile. Orders by card move along to a new resident id, so
+    /// that the resident's export and erasure include them. Other orders stay with the account that placed
+    /// them, because they have its address and its payment.
     void change(Member member) {
         write("""
                 with moved as (
                     update orders set resident_id = :resident
                     where id = any(array(
                         select o.order_id from programme_member m join programme_order o on o.member_id = m.id
-                        where m.id = :id and m.resident_id <> :resident))
+                        where m.id = :id and m.resident_id <> :resident and o.named_by = 'card'))
                 )
                 update programme_member
                 set resident_id = :resident, has_account = :hasAccount, name = :name, reference = :reference,
                     phone = :phone, household = :household, household_id = :householdId, subsidy = :subsidy,
-                    first = :first, card = :card, removed_at = null
+                    first = :first, card = :card, removed_at = null, linked_by_phone = :linkedByPhone,
+                    former_resident_id = case when resident_id = :resident then former_resident_id else resident_id end
                 where id = :id
                 """, member);
     }
@@ -102,6 +119,7 @@ public class Members {
                 .param("programme", member.programmeId())
                 .param("resident", member.residentId())
                 .param("hasAccount", member.hasAccount())
+                .param("linkedByPhone", member.linkedByPhone())
                 .param("name", details.name())
                 .param("reference", details.reference())
                 .param("phone", details.phone())
@@ -143,6 +161,7 @@ public class Members {
                 row.uuid("programme_id"),
                 row.uuid("resident_id"),
                 row.flag("has_account"),
+                row.flag("linked_by_phone"),
                 new MemberDetails(
                         row.text("name"),
                         row.findText("reference").orElse(null),

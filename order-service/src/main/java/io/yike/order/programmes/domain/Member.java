@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id holds the subsidy, and stays when the membership moves to an account
 /// @param hasAccount false if `residentId` was created for this membership
+/// @param linkedByPhone whether the account was found by the phone number, and not named by the office
 /// @param householdId holds the pieces; the same for all members of a household
 /// @param card null for a removed member
 public record Member(
@@ -15,6 +16,7 @@ public record Member(
         UUID programmeId,
         UUID residentId,
         boolean hasAccount,
+        boolean linkedByPhone,
         MemberDetails details,
         UUID householdId,
         @Nullable String card,

@@ -81,22 +81,31 @@ public final class Roster {
                 || !(differ(row.phone(), known.phone()) || differ(row.household(), known.household()));
     }
 
-    /// Adds a member, or changes one and makes them current.
+    /// Adds a member, or changes one and makes them current. An account that was found by phone is unlinked
+    /// when the phone changes, unless it has the new number too. An account that another member has is not
+    /// linked, as when a couple shares a phone.
     ///
     /// @param before null for a new member
-    /// @param account the resident whom the office named, or who has verified the member's phone. It is not used
-    ///     if another member has it, as when a couple shares a phone
-    public Member put(@Nullable Member before, MemberDetails details, @Nullable UUID account) {
-        boolean hadAccount = before != null && before.hasAccount();
-        UUID linked = hadAccount || ofResident(account) != null ? null : account;
+    /// @param named the resident whom the office named
+    /// @param accounts resident ids by verified phone number
+    public Member put(
+            @Nullable Member before, MemberDetails details, @Nullable UUID named, Map<String, UUID> accounts) {
+        String phone = details.phone();
+        UUID ofPhone = phone == null ? null : accounts.get(phone);
+        Member kept = before == null || losesAccount(before, phone, ofPhone) ? null : before;
+        boolean isNamed = named != null && ofResident(named) == null;
+        UUID account = isNamed ? named : ofPhone;
+        boolean keepsAccount = kept != null && kept.hasAccount();
+        UUID linked = keepsAccount || ofResident(account) != null ? null : account;
         UUID id = before == null ? ids.get() : before.id();
-        UUID unlinked = before == null ? ids.get() : before.residentId();
+        UUID otherwise = kept == null ? ids.get() : kept.residentId();
         String card = before == null ? null : before.card();
         Member after = new Member(
                 id,
                 programmeId,
-                linked == null ? unlinked : linked,
-                hadAccount || linked != null,
+                linked == null ? otherwise : linked,
+                keepsAccount || linked != null,
+                linked == null ? (kept != null && kept.linkedByPhone()) : !isNamed,
                 details,
                 householdId(before, details.household()),
                 card == null ? cards.get() : card,
@@ -107,6 +116,13 @@ public final class Roster {
         }
         index(after);
         return after;
+    }
+
+    /// A removed member has no phone, so their account stays linked only if it has the new number.
+    private static boolean losesAccount(Member member, @Nullable String phone, @Nullable UUID ofPhone) {
+        return member.linkedByPhone()
+                && !same(phone, member.details().phone())
+                && !member.residentId().equals(ofPhone);
     }
 
     private UUID householdId(@Nullable Member before, @Nullable String household) {
