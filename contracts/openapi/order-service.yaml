@@ -3645,7 +3645,7 @@ components:
         state: {$ref: '#/components/schemas/OrderState'}
         reason: {$ref: '#/components/schemas/Reason', description: Why the order ended without being completed.}
         fault: {$ref: '#/components/schemas/Fault', description: The party responsible if the order ended without being completed.}
-        platformId: {type: string, format: uuid, description: 'The platform that placed the order, or the office of its programme. Absent if there is neither.'}
+        platformId: {type: string, format: uuid, description: 'The platform that placed the order, or the office of its programme. Absent if there is neither. A store does not get the office.'}
         residentId: {type: string, format: uuid, description: The resident that the order is for. Absent if the buyer is not registered.}
         storeId: {type: string, format: uuid, description: The store that has the current offer or accepted the order.}
         storeName: {type: string, description: The name of the store.}

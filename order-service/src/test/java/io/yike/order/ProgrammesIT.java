@@ -76,7 +76,9 @@ class ProgrammesIT extends ProgrammeJourney {
         assertThat(api.as(wang).get("/v1/orders/" + lunch).text("/programmeId")).isEqualTo(programmeId.toString());
         Answer atStore = api.as(store).get("/v1/orders/" + lunch);
         assertThat(fen(atStore.json(), "discount")).isEqualTo(700);
-        assertThat(atStore.body()).doesNotContain(programmeId.toString());
+        assertThat(atStore.body()).doesNotContain(programmeId.toString(), platformId.toString());
+        assertThat(order(lunch).path("platformId").asString()).isEqualTo(platformId.toString());
+        expect(403, api.as(store).get("/v1/programmes/" + programmeId));
         assertThat(published
                         .await("order.placed.v1", lunch)
                         .at("/data/programmeId")
@@ -228,6 +230,8 @@ class ProgrammesIT extends ProgrammeJourney {
                 packed(order, List.of(line(1, "lunch", 1, "as_ordered", 1200), line(2, "rice", 0, "dropped", 3000)));
         assertThat(fen(api.as(store).get("/v1/orders/" + orderId).json(), "discount"))
                 .isEqualTo(200);
+        assertThat(api.as(store).get("/v1/orders/" + orderId).body())
+                .doesNotContain(programmeId.toString(), platformId.toString());
         String code = api.as(wang).get("/v1/orders/" + orderId + "/pickup-code").text("/code");
         expect(200, api.as(store).post("/v1/orders/" + orderId + "/collect", Map.of("code", code)));
         settled(orderId, "order.completed");

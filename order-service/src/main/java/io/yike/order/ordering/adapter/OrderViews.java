@@ -172,7 +172,7 @@ class OrderViews {
                         UnreachableJson.fromValue(WireValues.word(order.ifUnreachable())),
                         WireValues.time(order.placedAt()),
                         WireValues.time(order.updatedAt()))
-                .platformId(order.platformId())
+                .platformId(order.buyer().platformId())
                 .onlyStoreId(order.agreement().onlyStoreId())
                 .roundId(order.agreement().roundId())
                 .ageConfirmed(order.agreement().isAgeConfirmed() ? Boolean.TRUE : null)
@@ -220,11 +220,11 @@ class OrderViews {
         view.residentId(order.buyer().residentId())
                 .quoteId(order.quoteId())
                 .discount(Wire.moneyOrNull(order.discount()))
-                .programmeId(
-                        currentCaller.get().has(Role.STORE)
-                                ? null
-                                : order.agreement().programmeId())
                 .sandbox(SandboxController.view(order.agreement().testRun()));
+        // A store sees a discount but never its reason, even for an order that it took at its counter.
+        if (!currentCaller.get().has(Role.STORE)) {
+            view.platformId(order.platformId()).programmeId(order.agreement().programmeId());
+        }
         NamedStore named = order.agreement().namedStore();
         if (named != null) {
             view.exceptStoreIds(named.except());
