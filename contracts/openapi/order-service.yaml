@@ -1240,6 +1240,8 @@ paths:
         A refunded delivery fee is borne by the party at fault, or else by the city. The payment is a separate step that is
         retried until it takes effect. Until then the refund is `pending`. A refund of money paid at the door is
         `pending` until somebody records paying it (`payCashRefund`) or the resident takes it as credit.
+        A programme's subsidy is reversed in proportion. If it paid for all the goods, a whole refund for any reason but `late` reverses it with a
+        refund of zero, which is `done` at once.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1430,7 +1432,7 @@ paths:
       operationId: claimRefund
       summary: Claim a refund
       description: >-
-        Allowed for the buyer of a paid order that has ended, and for an agent with a mandate. Only one claim can be open at a time. With the reason `late`, the delivery fee is refunded
+        Allowed for the buyer of a paid or subsidised order that has ended, and for an agent with a mandate. Only one claim can be open at a time. With the reason `late`, the delivery fee is refunded
         automatically, once per order, if the hand-over was more than 10 minutes (by default) after the first promised time. An operator decides all other
         claims.
       parameters:
@@ -4553,7 +4555,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/ProgrammeUse'}, description: The results on this page.}
         nextCursor: {type: string, description: The cursor of the next page. Absent on the last page.}
         completed: {type: integer, format: int64, description: The number of completed orders in the month.}
-        subsidyPaid: {$ref: '#/components/schemas/Money', description: The subsidies of those orders.}
+        subsidyPaid: {$ref: '#/components/schemas/Money', description: "What the office pays for the month's ended orders, including those that members did not collect."}
     Allowance:
       type: object
       required: [programmeId, storeIds, memberName, period, periodStart, subsidy, subsidyLeft, goods]

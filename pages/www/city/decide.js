@@ -57,7 +57,7 @@ export function answerClaim(claim, isGranted, then) {
   if (isGranted) {
     askFor({
       title: words.grantRefund, text, button: words.grant, done: words.granted,
-      fields: [{ name: 'amount', label: words.howMuch, kind: 'money', value: paid?.amount, currency: paid?.currency, min: 1, isOptional: true, hint: words.allIfEmpty }, faultField(FAULTS, 'store')],
+      fields: [{ name: 'amount', label: words.howMuch, kind: 'money', value: paid?.amount || undefined, currency: paid?.currency, min: 1, isOptional: true, hint: words.allIfEmpty }, faultField(FAULTS, 'store')],
       run: ({ amount, fault }) => decide({ decision: 'granted', fault: /** @type {any} */ (fault), ...(amount && { amount: { amount: Number(amount), currency: paid?.currency ?? city.currency } }) }),
     });
   } else {

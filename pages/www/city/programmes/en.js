@@ -66,7 +66,7 @@ export default {
   importMembers: count => `Import ${many(count, 'member', 'members')}`,
   monthBefore: 'Previous month',
   monthAfter: 'Next month',
-  totals: (count, sum) => `${many(count, 'order', 'orders')} handed over, with subsidies of ${sum}`,
+  totals: (count, sum) => `${many(count, 'order', 'orders')} handed over · the office pays ${sum}`,
   export: 'Export for auditors',
   noUses: 'No orders in this month',
   onlyLatest: count => `These are the latest ${count}. The export has all.`,

@@ -66,7 +66,7 @@ export default {
   importMembers: count => `Importar ${count} ${count === 1 ? 'membro' : 'membros'}`,
   monthBefore: 'Mês anterior',
   monthAfter: 'Mês seguinte',
-  totals: (count, sum) => `Encomendas entregues: ${count}, com subsídios de ${sum}`,
+  totals: (count, sum) => `Encomendas entregues: ${count} · total de subsídios: ${sum}`,
   export: 'Exportar para auditoria',
   noUses: 'Sem encomendas neste mês',
   onlyLatest: count => `Estas são as últimas ${count}. A exportação tem todas.`,

@@ -63,7 +63,7 @@ export default {
   importMembers: (/** @type {number} */ count) => `导入 ${count} 位成员`,
   monthBefore: '上个月',
   monthAfter: '下个月',
-  totals: (/** @type {number} */ count, /** @type {string} */ sum) => `已交付 ${count} 单，补贴 ${sum}`,
+  totals: (/** @type {number} */ count, /** @type {string} */ sum) => `已交付 ${count} 单 · 出资单位应付 ${sum}`,
   export: '导出审计表',
   noUses: '本月没有订单',
   onlyLatest: (/** @type {number} */ count) => `这里只显示最近 ${count} 条，导出的文件包含全部记录。`,

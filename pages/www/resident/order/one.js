@@ -144,7 +144,7 @@ export function oneView(id) {
     content: html`${aloud(voice => voice.ofOrder(goods(order), common.states[stage(order)], isDone ? 0 : due(order), order.payment?.status === 'due' ? order.total : undefined))}${isDone ? html`${ended(told)}${joined}${news}${afterSales(({ claimsPart, ratingPart }) => html`${claimsPart(order)}${ratingPart(order)}`)}${steps(order, entries)}` : html`${onTheWay(order)}${news}${coming(told)}${joined}`}`,
     aside: html`${isDone ? nothing : html`${steps(order, entries)}${wishes(order)}`}
       ${bill(order)}${afterSales(({ invoicePart, shopPart }) => html`${shopPart(order)}${invoicePart(order)}`)}${choice(({ storeChoice }) => storeChoice(order, known, 'card'))}
-      ${isDone ? html`<div class="pair"><a class="button go" href="/resident/shop/?again=${id}#/basket">${words.again}</a>${order.payment && !['released', 'refused'].includes(order.payment.status) ? html`<a class="button" href="#/refund">${words.wrong}</a>` : nothing}</div>`
+      ${isDone ? html`<div class="pair"><a class="button go" href="/resident/shop/?again=${id}#/basket">${words.again}</a>${(order.payment && !['released', 'refused'].includes(order.payment.status)) || (order.programmeId && order.state === 'completed') ? html`<a class="button" href="#/refund">${words.wrong}</a>` : nothing}</div>`
         : html`<a class="button" href="#/cancel">${words.cancel}</a>`}`,
   };
 }

@@ -6,6 +6,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.Answer;
+import io.yike.kit.testing.ApiClient;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,17 @@ abstract class ProgrammeJourney extends RoundJourney {
                         "readyAt", in(300),
                         "promiseAt", in(720)));
         return settled(orderId, "order.completed");
+    }
+
+    /// Places a member's order, of which the store packs these lines for 12.00.
+    protected UUID packed(ApiClient member, Map<String, Object> order, List<Map<String, Object>> lines) {
+        UUID orderId = idOf(member.post("/v1/orders", order));
+        published.await("order.authorised.v1", orderId);
+        var accepted = offerAccepted(orderId, offer(orderId, STORE, 1), lines);
+        tellStore("store.offer_accepted.v1", orderId, with(accepted, "storeTotal", yuan(1200)));
+        storeSaysReady(orderId);
+        published.await("order.ready.v1", orderId);
+        return orderId;
     }
 
     protected static UUID idOf(Answer placed) {

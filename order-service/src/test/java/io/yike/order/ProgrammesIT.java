@@ -226,8 +226,10 @@ class ProgrammesIT extends ProgrammeJourney {
                 "payment",
                 Map.of("method", "provider", "token", "tok_good"));
 
-        UUID orderId =
-                packed(order, List.of(line(1, "lunch", 1, "as_ordered", 1200), line(2, "rice", 0, "dropped", 3000)));
+        UUID orderId = packed(
+                api.as(wang),
+                order,
+                List.of(line(1, "lunch", 1, "as_ordered", 1200), line(2, "rice", 0, "dropped", 3000)));
         assertThat(fen(api.as(store).get("/v1/orders/" + orderId).json(), "discount"))
                 .isEqualTo(200);
         assertThat(api.as(store).get("/v1/orders/" + orderId).body())
@@ -264,20 +266,6 @@ class ProgrammesIT extends ProgrammeJourney {
     }
 
     @Test
-    void chargesTheOfficeNothingForAMealThatIsNotCollected() {
-        UUID programmeId = programme(meals());
-        enrol(programmeId, wangId, wang());
-        UUID orderId = packed(under(programmeId, LUNCH), List.of(line(1, "lunch", 1, "as_ordered", 1200)));
-
-        cancel(orderId);
-        settled(orderId, "order.cancelled");
-
-        assertThat(shares(orderId)).doesNotContainKey(platformParty);
-        assertThat(subsidyLeft()).isEqualTo(700);
-        assertThat(uses(programmeId).path("completed").asInt()).isZero();
-    }
-
-    @Test
     void handsOverAMealThatCostsTheMemberNothing() {
         UUID programmeId = programme(meals());
         UUID orderId = served(enrol(programmeId, wangId, wang()), "tea");
@@ -291,7 +279,7 @@ class ProgrammesIT extends ProgrammeJourney {
     void opensARoundToMembersWithPriorityFirst() {
         UUID programmeId = programme(meals());
         UUID otherId = UUID.randomUUID();
-        enrol(programmeId, wangId, with(wang(), "first", true));
+        String card = enrol(programmeId, wangId, with(wang(), "first", true));
         enrol(programmeId, otherId, Map.of("name", "Li"));
         var headStart = with(with(newRound(1, 9), "opensToAllAt", in(120)), "skus", List.of("tea"));
         var round = with(headStart, "programmeId", programmeId);
@@ -305,6 +293,8 @@ class ProgrammesIT extends ProgrammeJourney {
 
         assertThat(fen(expect(201, api.as(wang).post("/v1/orders", joining)).json(), "discount"))
                 .isEqualTo(650);
+        var atCounter = with(with(byCard(card, "tea"), "payment", CASH), "roundId", roundId);
+        assertThat(api.as(store).post("/v1/orders", atCounter).code()).isEqualTo("round_mismatch");
         assertThat(api.as(resident(otherId)).post("/v1/orders", joining).code()).isEqualTo("first_members_only");
         clock.advance(Duration.ofSeconds(121));
         UUID second = idOf(api.as(resident(otherId)).post("/v1/orders", joining));
@@ -373,16 +363,6 @@ class ProgrammesIT extends ProgrammeJourney {
                         .post("/v1/programmes", with(meals(), "until", "2001-01-01"))
                         .code())
                 .isEqualTo("range_not_possible");
-    }
-
-    private UUID packed(Map<String, Object> order, List<Map<String, Object>> lines) {
-        UUID orderId = idOf(api.as(wang).post("/v1/orders", order));
-        published.await("order.authorised.v1", orderId);
-        var accepted = offerAccepted(orderId, offer(orderId, STORE, 1), lines);
-        tellStore("store.offer_accepted.v1", orderId, with(accepted, "storeTotal", yuan(1200)));
-        storeSaysReady(orderId);
-        published.await("order.ready.v1", orderId);
-        return orderId;
     }
 
     private void cancel(UUID orderId) {

@@ -7,6 +7,7 @@ import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.ordering.domain.ProgrammeOrders;
 import io.yike.order.ordering.domain.Refund;
 import io.yike.order.ordering.domain.RefundClaim;
 import io.yike.order.ordering.domain.RefundClaim.State;
@@ -76,7 +77,7 @@ public class ClaimRefund {
             List<Integer> lines,
             String claimedBy) {
         Order order = orders.findLocked(orderId).orElseThrow();
-        if (!isPaid(order)) {
+        if (!isPaid(order) && ProgrammeOrders.paidSubsidy(order).isZero()) {
             return new Claiming.NothingPaid();
         }
         List<RefundClaim> before = claims.of(orderId);

@@ -199,7 +199,15 @@ public class KeepBooks {
                     buyer(order),
                     order.payBy().isAtTheDoor() ? Codes.PAYMENT_HELD : Codes.PAYMENT_LOST,
                     at);
+            releaseAllowance.follow(order);
         }
+    }
+
+    /// Whether a subsidy alone has paid for the order's goods, and is not yet reversed.
+    boolean isPaidBySubsidyAlone(Order order) {
+        return order.goods().isZero()
+                && ProgrammeOrders.paidSubsidy(order).isPositive()
+                && settleOrder.coupon(order.id()) > 0;
     }
 
     /// The amount that resaleable lines took off the buyer's debt.
@@ -218,7 +226,7 @@ public class KeepBooks {
                         order,
                         refund.amount(),
                         refund.reason() == RefundReason.LATE,
-                        null,
+                        refund.amount().isZero() ? ProgrammeOrders.paidSubsidy(order) : null,
                         atFault(order, refund.fault())));
     }
 

@@ -29,14 +29,23 @@ public class RefundOrder {
     private final Refunds refunds;
     private final RefundPayment refundPayment;
     private final KeepBooks books;
+    private final ChangeOrder changeOrder;
     private final Ids ids;
     private final Clock clock;
 
-    RefundOrder(Orders orders, Refunds refunds, RefundPayment refundPayment, KeepBooks books, Ids ids, Clock clock) {
+    RefundOrder(
+            Orders orders,
+            Refunds refunds,
+            RefundPayment refundPayment,
+            KeepBooks books,
+            ChangeOrder changeOrder,
+            Ids ids,
+            Clock clock) {
         this.orders = orders;
         this.refunds = refunds;
         this.refundPayment = refundPayment;
         this.books = books;
+        this.changeOrder = changeOrder;
         this.ids = ids;
         this.clock = clock;
     }
@@ -67,6 +76,37 @@ public class RefundOrder {
             Actor operator,
             Consumer<Refund> beforePosting) {
         Order order = orders.findLocked(orderId).orElseThrow();
+        Refunding money = refundMoney(order, wished, reason, fault, operator, beforePosting);
+        boolean isWhole = wished == null || wished.equals(Charge.of(order).total());
+        boolean isBlocked = money instanceof Refunding.Forbidden(RefundRefusal refusal)
+                && refusal != RefundRefusal.NOTHING_TO_REFUND;
+        if (!isWhole || isBlocked || reason == RefundReason.LATE || !books.isPaidBySubsidyAlone(order)) {
+            return money;
+        }
+        Refund subsidy = reverseSubsidy(order, reason, fault, operator);
+        return money instanceof Refunding.Begun ? money : new Refunding.Begun(subsidy);
+    }
+
+    /// A subsidy is reversed in proportion to the member's money. If the member paid nothing for the goods, a
+    /// refund of zero reverses all of it.
+    private Refund reverseSubsidy(Order order, RefundReason reason, Fault fault, Actor operator) {
+        Instant now = clock.instant();
+        Money nothing = Money.zero(order.total().currency());
+        Refund refund =
+                new Refund(ids.next(), order.id(), nothing, reason, fault, operator, Refund.Status.DONE, now, now);
+        refunds.add(refund);
+        changeOrder.change(order.id(), locked -> locked.refunded(refund, now));
+        return refund;
+    }
+
+    private Refunding refundMoney(
+            Order order,
+            @Nullable Money wished,
+            RefundReason reason,
+            Fault fault,
+            Actor operator,
+            Consumer<Refund> beforePosting) {
+        UUID orderId = order.id();
         if (order.payBy() == PaymentMethod.NOTHING) {
             return new Refunding.Forbidden(RefundRefusal.NOTHING_TO_REFUND);
         }

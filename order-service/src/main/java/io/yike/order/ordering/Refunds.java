@@ -25,8 +25,10 @@ public class Refunds {
 
     public void add(Refund refund) {
         jdbc.sql("""
-                insert into refund (id, order_id, amount, currency, reason, fault, requested_by, status, requested_at)
-                values (:id, :orderId, :amount, :currency, :reason, :fault, :requestedBy, :status, :requestedAt)
+                insert into refund
+                    (id, order_id, amount, currency, reason, fault, requested_by, status, requested_at, settled_at)
+                values (:id, :orderId, :amount, :currency, :reason, :fault, :requestedBy, :status, :requestedAt,
+                    :settledAt::timestamptz)
                 """)
                 .param("id", refund.id())
                 .param("orderId", refund.orderId())
@@ -37,6 +39,7 @@ public class Refunds {
                 .param("requestedBy", refund.requestedBy().id())
                 .param("status", WireValues.word(refund.status()))
                 .param("requestedAt", WireValues.timeOrNull(refund.requestedAt()))
+                .param("settledAt", WireValues.timeOrNull(refund.settledAt()))
                 .update();
     }
 

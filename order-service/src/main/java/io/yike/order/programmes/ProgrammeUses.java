@@ -50,7 +50,7 @@ public class ProgrammeUses {
         }
     }
 
-    /// The completed orders of a month, and their subsidies in minor units.
+    /// The completed orders of a month, and the subsidies of all its ended orders in minor units.
     public record Totals(long completed, long subsidy) {}
 
     /// Lists a month's orders, latest hand-over first.
@@ -78,9 +78,10 @@ public class ProgrammeUses {
 
     public Totals totals(UUID programmeId, YearMonth month) {
         return ofMonth("""
-                select count(*) as completed, coalesce(sum(u.subsidy), 0)::bigint as subsidy
+                select count(*) filter (where o.state = 'completed') as completed,
+                    coalesce(sum(u.subsidy), 0)::bigint as subsidy
                 from programme_order u join orders o on o.id = u.order_id
-                where %s and o.state = 'completed'
+                where %s and o.ended_at is not null
                 """.formatted(OF_MONTH), programmeId, month)
                 .query(Row.to(row -> new Totals(row.number("completed"), row.number("subsidy"))))
                 .single();

@@ -12,6 +12,7 @@ import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.Ending;
 import io.yike.order.ordering.domain.Filled;
 import io.yike.order.ordering.domain.Order;
+import io.yike.order.ordering.domain.ProgrammeOrders;
 import io.yike.order.ordering.domain.Refund;
 import io.yike.order.ordering.domain.RefundReason;
 import io.yike.order.paying.Payments;
@@ -85,7 +86,12 @@ class MarkResaleable {
             }
         }
         Money amount = sum(order, lines, Filled::total);
-        Money storePrice = order.buyer().pricedBy() == PricedBy.STORE ? amount : sum(order, lines, Filled::storeTotal);
+        Money subsidy = sum(order, lines, Filled::discount)
+                .max(Money.zero(amount.currency()))
+                .min(ProgrammeOrders.paidSubsidy(order));
+        Money storePrice = order.buyer().pricedBy() == PricedBy.STORE
+                ? amount.plus(subsidy)
+                : sum(order, lines, Filled::storeTotal);
         List<Integer> marked = lines.stream().distinct().sorted().toList();
         if (amount.isPositive() && isPaid(order)) {
             refund(

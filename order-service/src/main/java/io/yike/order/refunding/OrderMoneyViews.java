@@ -77,7 +77,10 @@ class OrderMoneyViews {
         Order order = orders.find(orderId).orElseThrow();
         Payment payment = payments.of(List.of(orderId)).get(orderId);
         Resale resale = resales.find(orderId).orElse(null);
-        List<Refund> granted = refunds.list(orderId, Integer.MAX_VALUE).reversed();
+        // The reversal of a subsidy moves none of the buyer's money.
+        List<Refund> granted = refunds.list(orderId, Integer.MAX_VALUE).reversed().stream()
+                .filter(refund -> refund.amount().isPositive())
+                .toList();
         List<CashRefund> inCash = cashRefunds.of(orderId);
         List<OrderRepaymentJson> repayments = repayments(order, granted, inCash, resale);
         if (payment != null && payment.method() == PaymentMethod.CHECKOUT) {

@@ -86,6 +86,12 @@ class MessageTextsTest {
     }
 
     @Test
+    void announcesNoRefundWhenOnlyASubsidyIsReversed() throws IOException {
+        assertThat(read(Moment.ORDER_REFUNDED, Map.of("refunded", Map.of("amount", 0, "currency", "EUR"))))
+                .isEmpty();
+    }
+
+    @Test
     void saysNothingAboutWhatTheResidentDid() throws IOException {
         assertThat(read(Moment.ORDER_CANCELLED, Map.of("fault", "resident"))).isEmpty();
         assertThat(read(Moment.CELL_OPENED, Map.of("use", "collect"))).isEmpty();

@@ -35,6 +35,11 @@ public record Filled(
         return forAll == null ? unitPrice.times(quantity) : forAll;
     }
 
+    /// The part of the order's discount that falls on this line.
+    public Money discount() {
+        return unitPrice.times(quantity).minus(total());
+    }
+
     Filled costing(Money total) {
         return new Filled(line, outcome, sku, quantity, unitPrice, storeUnitPrice, name, total, weightGrams);
     }

@@ -18,15 +18,16 @@ public final class ProgrammeOrders {
             return agreed;
         }
         return acceptance.lines().stream()
-                .map(line -> line.unitPrice().times(line.quantity()).minus(line.total()))
+                .map(Filled::discount)
                 .reduce(order.nothing(), Money::plus)
                 .max(order.nothing())
                 .min(agreed);
     }
 
-    /// Returns what the programme's office pays. It pays only for goods that were handed over.
+    /// Returns what the programme's office pays. Like the member, it pays for goods that were handed over,
+    /// or that were packed and then not taken through the member's fault.
     public static Money paidSubsidy(Order order) {
-        Money subsidy = order.state() instanceof OrderState.Completed ? subsidy(order) : null;
+        Money subsidy = Charge.of(order).inFull() ? subsidy(order) : null;
         return subsidy == null ? order.nothing() : subsidy;
     }
 

@@ -46,6 +46,8 @@ public record Notification(
             case STORE_OFFER_MADE -> event.data().get("roundId") == null;
             case ROUND_CLOSED -> !"round_cancelled".equals(event.data().get("reason"));
             case ORDER_CANCELLED -> !"resident".equals(event.data().get("fault"));
+            // The reversal of a subsidy returns no money.
+            case ORDER_REFUNDED -> amount(object(event.data(), "refunded")).minorUnits() > 0;
             default -> true;
         };
         return isWanted && !event.test() ? Optional.of(read(moment, event)) : Optional.empty();
