@@ -697,7 +697,7 @@ paths:
       description: >-
         Returns the store's accepted or ready pickup order that has this code. Complete it with `collectOrder` and the same code.
         At an unattended store, the buyer cannot cancel the order and it does not expire for the next five minutes. Otherwise the lookup changes nothing.
-        After 10 wrong codes in 10 minutes, the store's lookups fail with 429 for the rest of that time; `collectOrder` still works.
+        After five wrong codes in a row, the store's lookups fail with 429 for one minute; `collectOrder` still works. A right code resets the count, at most once a minute.
       requestBody:
         required: true
         content:

@@ -96,19 +96,40 @@ class HandOverRulesIT extends Journey {
     }
 
     @Test
-    void locksOutAStoreThatGuessesCodes() {
+    void locksOutAStoreForAMinuteAfterFiveWrongCodesInARow() {
         String code = codeOf(acceptedWith(platform, pickup(), storeId, Map.of()));
-        String wrong = code.equals("000000") ? "000001" : "000000";
-        for (int attempt = 0; attempt < 10; attempt++) {
-            assertThat(lookUp(wrong).status()).isEqualTo(422);
-        }
+        enterWrongCodes(4, code);
+        assertThat(lookUp(code).status()).isEqualTo(200);
+        enterWrongCodes(5, code);
 
-        assertThat(lookUp(code).status()).isEqualTo(429);
-        jdbc.sql(
-                        "update pickup_lookup_failure set counted_from = counted_from - interval '10 minutes' where store_id = :id")
+        Answer locked = lookUp(code);
+        assertThat(locked.status()).isEqualTo(429);
+        assertThat(Integer.parseInt(locked.header("Retry-After"))).isBetween(1, 61);
+        jdbc.sql("update pickup_lookup_failure set counted_from = counted_from - interval '61 s' where store_id = :id")
                 .param("id", storeId)
                 .update();
+        enterWrongCodes(1, code);
         assertThat(lookUp(code).status()).isEqualTo(200);
+    }
+
+    @Test
+    void locksOutAStoreThatRepeatsAKnownCodeBetweenGuesses() {
+        String code = codeOf(acceptedWith(platform, pickup(), storeId, Map.of()));
+        for (int round = 0; round < 2; round++) {
+            enterWrongCodes(4, code);
+            assertThat(lookUp(code).status()).isEqualTo(200);
+        }
+
+        enterWrongCodes(1, code);
+
+        assertThat(lookUp(code).status()).isEqualTo(429);
+    }
+
+    private void enterWrongCodes(int count, String right) {
+        for (int attempt = 0; attempt < count; attempt++) {
+            assertThat(lookUp(right.equals("000000") ? "000001" : "000000").status())
+                    .isEqualTo(422);
+        }
     }
 
     @Test

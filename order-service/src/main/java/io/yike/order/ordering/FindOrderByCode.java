@@ -7,6 +7,7 @@ import io.yike.order.ordering.domain.Order;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -18,8 +19,8 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class FindOrderByCode {
 
-    private static final int MOST_FAILURES = 10;
-    private static final Duration PERIOD = Duration.ofMinutes(10);
+    private static final int MOST_FAILURES = 5;
+    private static final Duration LOCKOUT = Duration.ofMinutes(1);
     /// The time that an unattended store has from the lookup until it reports ready.
     private static final Duration DISPENSING = Duration.ofMinutes(5);
 
@@ -46,6 +47,7 @@ public class FindOrderByCode {
         record LockedOut(Duration remaining) implements Lookup {}
     }
 
+    /// @param countedFrom when a right code last reset the count, or a lockout began
     private record Failures(Instant countedFrom, int count) {}
 
     @Transactional
@@ -54,15 +56,18 @@ public class FindOrderByCode {
         Failures failures = lockFailures(storeId, now);
         if (failures.count() >= MOST_FAILURES) {
             return new Lookup.LockedOut(
-                    Duration.between(now, failures.countedFrom().plus(PERIOD)));
+                    Duration.between(now, failures.countedFrom().plus(LOCKOUT)));
         }
         Optional<Order> order = codes.findOrder(storeId, digits).flatMap(orders::find);
         if (order.isPresent() && (!order.get().isAtUnattendedStore() || beginsDispensing(order.get(), now))) {
+            // At most once a minute, or a store could repeat one known code to guess without limit.
+            if (failures.count() > 0 && !now.isBefore(failures.countedFrom().plus(LOCKOUT))) {
+                save(storeId, new Failures(now, 0));
+            }
             return new Lookup.Found(order.get());
         }
-        jdbc.sql("update pickup_lookup_failure set failures = failures + 1 where store_id = :storeId")
-                .param("storeId", storeId)
-                .update();
+        int count = failures.count() + 1;
+        save(storeId, new Failures(count < MOST_FAILURES ? failures.countedFrom() : now, count));
         return new Lookup.WrongCode();
     }
 
@@ -74,18 +79,25 @@ public class FindOrderByCode {
                 instanceof Decision.Forbidden);
     }
 
-    /// Starts a new period if the last one is over.
+    private void save(UUID storeId, Failures failures) {
+        jdbc.sql("update pickup_lookup_failure set failures = :count, counted_from = :from where store_id = :storeId")
+                .param("storeId", storeId)
+                .param("count", failures.count())
+                .param("from", Row.utc(failures.countedFrom()))
+                .update();
+    }
+
+    /// Resets the count if a lockout is over.
     private Failures lockFailures(UUID storeId, Instant now) {
         return jdbc.sql("""
-                insert into pickup_lookup_failure as f (store_id, counted_from, failures) values (:storeId, :now, 0)
+                insert into pickup_lookup_failure as f (store_id, counted_from, failures) values (:storeId, :expired, 0)
                 on conflict (store_id) do update
-                set failures = case when f.counted_from > :expired then f.failures else 0 end,
-                    counted_from = case when f.counted_from > :expired then f.counted_from else :now end
+                set failures = case when f.failures >= :most and f.counted_from <= :expired then 0 else f.failures end
                 returning counted_from, failures
                 """)
                 .param("storeId", storeId)
-                .param("now", Row.utc(now))
-                .param("expired", Row.utc(now.minus(PERIOD)))
+                .param("most", MOST_FAILURES)
+                .param("expired", Row.utc(now.minus(LOCKOUT).truncatedTo(ChronoUnit.MICROS)))
                 .query(Row.to(row -> new Failures(row.instant("counted_from"), row.integer("failures"))))
                 .single();
     }
