@@ -3315,6 +3315,7 @@ components:
         window: {$ref: '#/components/schemas/TimeWindow', description: 'The requested time window. Default: as soon as possible.'}
         programmeId: {type: string, format: uuid, description: 'Residents, agents and counters only. Buys under this programme, at the prices of the store that `onlyStoreId` or `storeId` names; `unitPrice` is ignored. Default: the programme of `card` or of the round, otherwise none.'}
         card: {$ref: '#/components/schemas/MemberCard', description: 'Counter orders only. Names the member of a programme. Default: none.'}
+        prepaid: {type: boolean, description: 'Whether the order will be paid in advance, online or with credit. Only then can the quote name a vending machine that `onlyStoreId` does not name. Default: false.'}
         test: {type: boolean, description: 'Whether the quote is for a test order. If it cannot be served, it does not count as unmet demand. Only for platforms that may place test orders. Default: false.'}
     BasketLine:
       type: object

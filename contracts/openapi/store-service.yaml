@@ -2577,6 +2577,7 @@ components:
         onlyStoreId: {type: string, format: uuid, description: 'Check only this store, by all rules of routing. Ignored with `storeId`, which checks a counter order. Default: all stores.'}
         exceptStoreIds: {type: array, maxItems: 20, items: {type: string, format: uuid}, description: 'Stores that are skipped because they have declined. Default: none.'}
         includeKept: {type: boolean, description: 'Whether the lines may name kept items, as those of a round or a programme may. Default: false.'}
+        prepaid: {type: boolean, description: 'Whether the order will be paid in advance. Otherwise unattended stores are skipped, except the one in `onlyStoreId`. Default: false.'}
         test: {type: boolean, description: 'Whether the request is for a test order, which is not recorded as unmet demand. Default: false.'}
     PricedLine:
       type: object

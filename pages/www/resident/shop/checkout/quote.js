@@ -9,7 +9,7 @@ import { online, payingPage } from '../../shared/wallet.js';
 import { me } from '../../shared/frame.js';
 import { basket, emptied, isPaidBefore, openBasket, pieces, scope, underWay } from '../basket.js';
 import { door, home } from '../doors.js';
-import { skippedMachines } from './machines.js';
+import { hasMachines, skipsMachines } from './machines.js';
 import { programmeFields } from '../programmes/allowances.js';
 
 /** @typedef {import('../../../types.js').Quote} Quote */
@@ -47,15 +47,14 @@ const wish = () => ({
   ...programmeFields(),
 });
 
-/** @param {string[]} [exceptStoreIds] @returns {Promise<Quote>} */
-const quoteFor = exceptStoreIds => ask('POST', '/v1/quotes', { key: newKey(), body: { ...wish(), destination: point(), exceptStoreIds } });
+/** @param {boolean} [prepaid] @returns {Promise<Quote>} */
+const quoteFor = prepaid => ask('POST', '/v1/quotes', { key: newKey(), body: { ...wish(), destination: point(), prepaid } });
 
 async function look() {
   const mine = asked;
   try {
-    const skipped = scope.roundId || programmeFields().onlyStoreId ? [] : skippedMachines(null);
-    const elsewhere = skipped.length ? await quoteFor(skipped) : null;
-    const quote = elsewhere?.serviceable ? elsewhere : await quoteFor();
+    const elsewhere = skipsMachines(null) ? await quoteFor() : null;
+    const quote = elsewhere?.serviceable ? elsewhere : await quoteFor(hasMachines() || undefined);
     if (mine !== asked) return;
     offer.quote = quote;
     offer.failure = null;
@@ -68,7 +67,7 @@ async function look() {
 
 /** Asks what is not known yet, or no longer. */
 export function price() {
-  const next = JSON.stringify([wish(), point(), skippedMachines(offer.quote)]);
+  const next = JSON.stringify([wish(), point(), hasMachines(), skipsMachines(offer.quote)]);
   const ends = Date.parse(offer.quote?.expiresAt ?? '');
   const isOld = ends - now() < FRESH;
   if (!basket.lines.length || !point() || (next === asked && !isOld && !isOver)) return;

@@ -51,6 +51,16 @@ class NamedStoreIT extends MoneyJourney {
     }
 
     @Test
+    void asksForAMachineOnlyIfTheQuoteIsPrepaid() {
+        UUID machine = UUID.randomUUID();
+        storeAnswers("$.prepaid", true, machine);
+
+        assertThat(asPlatform().post("/v1/quotes", WISH).text("/storeId")).isEqualTo(STORE.toString());
+        assertThat(asPlatform().post("/v1/quotes", with(WISH, "prepaid", true)).text("/storeId"))
+                .isEqualTo(machine.toString());
+    }
+
+    @Test
     void letsAnOrderNameOnlyTheStoreOfItsQuote() {
         Map<String, Object> order = with(inCash(), "quoteId", quoteId());
 
@@ -95,7 +105,7 @@ class NamedStoreIT extends MoneyJourney {
     }
 
     /// store-service answers a request that has this value with a store 1.5 km away.
-    private void storeAnswers(String path, UUID value, UUID storeId) {
+    private void storeAnswers(String path, Object value, UUID storeId) {
         stores.stubFor(post(urlPathEqualTo("/v1/serviceability"))
                 .withRequestBody(matchingJsonPath(path, equalTo(value.toString())))
                 .willReturn(okJson("""

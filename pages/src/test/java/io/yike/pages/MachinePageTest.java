@@ -83,7 +83,7 @@ class MachinePageTest extends PageTest {
         platform.others.put(
                 "POST /v1/quotes",
                 request -> json(
-                        !request.containsKey("exceptStoreIds")
+                        request.containsKey("prepaid")
                                 ? quote("m1")
                                 : shopHasIt.get()
                                         ? quote("s1")

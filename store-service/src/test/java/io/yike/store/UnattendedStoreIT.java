@@ -8,6 +8,7 @@ import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
 import io.yike.kit.testing.ServiceTest;
+import io.yike.kit.testing.Tokens;
 import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +111,13 @@ class UnattendedStoreIT {
     }
 
     @Test
+    void isQuotedOnlyToABuyerWhoPaysInAdvanceOrNamesIt() {
+        assertThat(quotedStore(Map.of())).isEqualTo(shop.toString());
+        assertThat(quotedStore(Map.of("prepaid", true))).isEqualTo(machine.toString());
+        assertThat(quotedStore(Map.of("onlyStoreId", machine))).isEqualTo(machine.toString());
+    }
+
+    @Test
     void sellsNoTobaccoAlcoholOrMedicineWhateverItsLicences() {
         for (String licence : List.of("tobacco", "alcohol", "medicine", "food")) {
             Map<String, Object> item = new HashMap<>(StoreFixtures.item(licence, 300, 9));
@@ -200,6 +208,14 @@ class UnattendedStoreIT {
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
         index.catchUp();
         return answer;
+    }
+
+    private String quotedStore(Map<String, Object> fields) {
+        Map<String, Object> question = new HashMap<>(fields);
+        question.put("fulfilment", "pickup");
+        question.put("lines", List.of(Map.of("sku", "cola", "quantity", 2, "substitution", "allowed")));
+        question.put("destination", city.point(0));
+        return api.as(Tokens.service()).post("/v1/serviceability", question).text("/storeId");
     }
 
     private Answer setState(UUID storeId, Map<String, Object> change) {

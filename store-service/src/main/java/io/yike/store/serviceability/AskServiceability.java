@@ -12,6 +12,7 @@ import io.yike.store.ranking.Ranking;
 import io.yike.store.ranking.ShelfItem;
 import io.yike.store.ranking.Wanted;
 import io.yike.store.ranking.Wanted.Fulfilment;
+import io.yike.store.ranking.Wanted.Terms;
 import io.yike.store.ranking.Wanted.Window;
 import io.yike.travel.Coordinate;
 import java.time.Clock;
@@ -66,10 +67,9 @@ public class AskServiceability {
             Coordinate destination,
             @Nullable Window window,
             Set<UUID> declined,
-            boolean includeKept,
+            Terms terms,
             boolean isTest) {
-        List<Candidate> candidates =
-                index.rank(wanted(fulfilment, needs, destination, window, declined, includeKept), 1);
+        List<Candidate> candidates = index.rank(wanted(fulfilment, needs, destination, window, declined, terms), 1);
         return first(candidates, needs.keySet())
                 .orElseGet(() -> isTest
                         ? new Answer.NotServiceable(candidates, NobodyLeft.of(candidates))
@@ -85,8 +85,10 @@ public class AskServiceability {
             Coordinate destination,
             @Nullable Window window,
             boolean includeKept) {
+        // A buyer who names a machine is assumed to pay in advance. Routing checks it.
+        Terms terms = new Terms(includeKept, false);
         List<Candidate> candidates =
-                index.rankOnly(wanted(fulfilment, needs, destination, window, Set.of(), includeKept), storeId);
+                index.rankOnly(wanted(fulfilment, needs, destination, window, Set.of(), terms), storeId);
         return first(candidates, needs.keySet())
                 .orElseGet(() -> new Answer.NotServiceable(
                         candidates, candidates.isEmpty() ? NobodyLeft.STORE_UNKNOWN : NobodyLeft.of(candidates)));
@@ -131,8 +133,9 @@ public class AskServiceability {
         }
         Coordinate point = outlet.store().profile().point();
         Coordinate place = destination == null ? point : destination;
+        Terms terms = new Terms(includeKept, false);
         Candidate candidate =
-                ranking.figures(wanted(fulfilment, new TreeMap<>(), place, window, Set.of(), includeKept), outlet);
+                ranking.figures(wanted(fulfilment, new TreeMap<>(), place, window, Set.of(), terms), outlet);
         if (fulfilment == Fulfilment.DELIVERY
                 && !outlet.store().profile().reach().covers(point, place)) {
             return new Answer.NotServiceable(List.of(candidate), NobodyLeft.OUT_OF_REACH);
@@ -178,17 +181,9 @@ public class AskServiceability {
             Coordinate destination,
             @Nullable Window window,
             Set<UUID> declined,
-            boolean includeKept) {
+            Terms terms) {
         Map<UUID, PassedOver> asked = declined.stream().collect(Collectors.toMap(id -> id, _ -> PassedOver.DECLINED));
         return new Wanted(
-                fulfilment,
-                needs,
-                destination,
-                window,
-                clock.instant(),
-                settings.longestPromise(),
-                asked,
-                null,
-                new Wanted.Terms(includeKept, false));
+                fulfilment, needs, destination, window, clock.instant(), settings.longestPromise(), asked, null, terms);
     }
 }

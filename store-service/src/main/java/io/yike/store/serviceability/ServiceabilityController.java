@@ -25,6 +25,7 @@ import io.yike.store.ranking.Candidate;
 import io.yike.store.ranking.Need;
 import io.yike.store.ranking.ShelfItem;
 import io.yike.store.ranking.Wanted.Fulfilment;
+import io.yike.store.ranking.Wanted.Terms;
 import io.yike.store.ranking.Wanted.Window;
 import io.yike.store.ranking.Weight;
 import io.yike.store.serviceability.AskServiceability.Answer;
@@ -100,14 +101,9 @@ class ServiceabilityController implements ServiceabilityApi {
             return askServiceability.askOnly(only, fulfilment, needs, destination, window, includesKept(question));
         }
         Set<UUID> declined = Set.copyOf(Objects.requireNonNullElse(question.getExceptStoreIds(), List.of()));
+        Terms terms = new Terms(includesKept(question), !Boolean.TRUE.equals(question.getPrepaid()));
         return askServiceability.ask(
-                fulfilment,
-                needs,
-                destination,
-                window,
-                declined,
-                includesKept(question),
-                Boolean.TRUE.equals(question.getTest()));
+                fulfilment, needs, destination, window, declined, terms, Boolean.TRUE.equals(question.getTest()));
     }
 
     private static boolean includesKept(ServiceabilityQuestionJson question) {

@@ -134,7 +134,8 @@ class QuoteController implements QuotesApi {
                     new StoreChoice(
                             request.getOnlyStoreId(),
                             Objects.requireNonNullElse(request.getExceptStoreIds(), List.of())));
-            Wanted wanted = Baskets.accepted(judgeBasket.judge(roundWishes.of(wish, request.getRoundId())));
+            Wanted judged = Baskets.accepted(judgeBasket.judge(roundWishes.of(wish, request.getRoundId())));
+            Wanted wanted = Boolean.TRUE.equals(request.getPrepaid()) ? judged.paidInAdvance() : judged;
             Buyer buyer = buyers.of(caller, wanted, request.getPlatformId(), request.getResidentId());
             boolean test = Boolean.TRUE.equals(request.getTest());
             if (test && !sandbox.mayTest(buyer.platformId())) {

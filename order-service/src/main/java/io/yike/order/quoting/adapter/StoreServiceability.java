@@ -170,6 +170,7 @@ class StoreServiceability implements Serviceability {
         return question.onlyStoreId(wanted.stores().only())
                 .exceptStoreIds(except.isEmpty() ? null : except)
                 .includeKept((wanted.underProgramme() || wanted.stores().roundId() != null) ? Boolean.TRUE : null)
+                .prepaid(wanted.prepaid() ? Boolean.TRUE : null)
                 .test(test ? Boolean.TRUE : null);
     }
 }

@@ -65,6 +65,7 @@ public record BasketRules(
                 wish.destination(),
                 window,
                 wish.stores(),
+                false,
                 false));
     }
 

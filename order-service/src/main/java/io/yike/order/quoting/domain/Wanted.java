@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param destination where the goods go, or where the resident who fetches them is; null only for counter pickups
 /// @param window null for as soon as possible
 /// @param underProgramme whether the store's kept items can be bought without a round
+/// @param prepaid whether the buyer has said that they pay in advance, which a vending machine requires
 public record Wanted(
         PricedBy pricedBy,
         Kind kind,
@@ -27,7 +28,8 @@ public record Wanted(
         @Nullable Coordinate destination,
         @Nullable Window window,
         StoreChoice stores,
-        boolean underProgramme) {
+        boolean underProgramme,
+        boolean prepaid) {
 
     public Wanted {
         lines = List.copyOf(lines);
@@ -57,7 +59,14 @@ public record Wanted(
                 there.add(line.less(less));
             }
         }
-        return new Wanted(pricedBy, kind, fulfilment, storeId, there, destination, window, stores, underProgramme);
+        return new Wanted(
+                pricedBy, kind, fulfilment, storeId, there, destination, window, stores, underProgramme, prepaid);
+    }
+
+    /// The same for a buyer who pays in advance.
+    public Wanted paidInAdvance() {
+        return new Wanted(
+                pricedBy, kind, fulfilment, storeId, lines, destination, window, stores, underProgramme, true);
     }
 
     /// The same under a programme. Prices that the buyer named do not count, because the office pays a share.
@@ -73,7 +82,7 @@ public record Wanted(
                         null,
                         line.weightGrams()))
                 .toList();
-        return new Wanted(pricedBy, kind, fulfilment, storeId, unpriced, destination, window, stores, true);
+        return new Wanted(pricedBy, kind, fulfilment, storeId, unpriced, destination, window, stores, true, prepaid);
     }
 
     /// What of it earns a free delivery: a price that a buyer names for what no store is known to have counts nothing.
