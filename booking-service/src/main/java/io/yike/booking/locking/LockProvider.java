@@ -45,7 +45,7 @@ public class LockProvider {
             BulkheadRegistry bulkheads,
             Clock clock) {
         this.api = settings.kind() == LockSettings.Kind.TTLOCK
-                ? new TtLockApi(settings.ttlock(), clock)
+                ? new TtLockApi(settings.ttlock(), settings.lease(), clock)
                 : new HttpLockApi(settings, builder);
         this.circuitBreaker = circuitBreakers.circuitBreaker(
                 NAME,

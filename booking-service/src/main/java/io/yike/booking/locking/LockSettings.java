@@ -16,7 +16,8 @@ import org.springframework.validation.annotation.Validated;
 /// @param key Bearer key for the lock provider. Empty: there is no provider.
 /// @param timeLimit Timeout of one call to the lock provider.
 /// @param pollEvery Poll interval for due lock steps.
-/// @param lease How long an instance holds a lock step exclusively. It must exceed the longest call.
+/// @param lease How long an instance holds a lock step exclusively. It must exceed the longest call, or two
+///     calls to TTLock.
 /// @param doubt How long after an unconfirmed call a code may still reach the lock.
 /// @param atOnce Number of lock steps that run concurrently.
 /// @param sendBefore How long before a code becomes valid it is sent to the lock.
@@ -39,6 +40,9 @@ record LockSettings(
         if (kind == Kind.TTLOCK && !ttlock.isComplete()) {
             throw new IllegalArgumentException("YIKE_LOCK_PROVIDER=ttlock needs YIKE_TTLOCK_CLIENT_ID,"
                     + " YIKE_TTLOCK_CLIENT_SECRET, YIKE_TTLOCK_USERNAME and YIKE_TTLOCK_PASSWORD");
+        }
+        if (kind == Kind.TTLOCK && lease.compareTo(ttlock.timeLimit().multipliedBy(2)) <= 0) {
+            throw new IllegalArgumentException("yike.locks.lease must exceed twice yike.locks.ttlock.time-limit");
         }
     }
 

@@ -7,12 +7,14 @@ import io.yike.kit.time.Span;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +83,11 @@ final class TtLockApi implements LockApi {
         }
     }
 
+    /// The calls for one lock.
+    ///
+    /// @param lastCallAt a call that started later could outlast the lease, and overlap with the step's retry
+    private record Step(String lockId, Instant lastCallAt) {}
+
     /// Ends a step early with this answer.
     private static final class Rejected extends RuntimeException {
 
@@ -94,15 +101,17 @@ final class TtLockApi implements LockApi {
 
     private final LockSettings.TtLock account;
     private final RestClient client;
+    private final Duration callsStartWithin;
     private final Clock clock;
     private @Nullable String token;
 
-    TtLockApi(LockSettings.TtLock account, Clock clock) {
+    TtLockApi(LockSettings.TtLock account, Duration lease, Clock clock) {
         this.account = account;
         // Not the service's builder: traces would record the URL of a listing, which contains the token.
         this.client = RestClient.builder()
                 .requestFactory(LockApi.requests(account.timeLimit()))
                 .build();
+        this.callsStartWithin = lease.minus(account.timeLimit()).minusSeconds(1);
         this.clock = clock;
     }
 
@@ -112,8 +121,8 @@ final class TtLockApi implements LockApi {
     /// period is rounded outwards.
     @Override
     public Answer set(String lockId, String reference, String code, Span valid) {
-        return step(lockId, () -> {
-            if (find(lockId, reference).isEmpty()) {
+        return take(lockId, step -> {
+            if (find(step, reference).isEmpty()) {
                 Instant start = valid.start().truncatedTo(ChronoUnit.MINUTES);
                 Instant end = valid.end()
                         .minusNanos(1)
@@ -125,17 +134,17 @@ final class TtLockApi implements LockApi {
                         "startDate", Long.toString(start.toEpochMilli()),
                         "endDate", Long.toString(end.toEpochMilli()),
                         "addType", THROUGH_GATEWAY);
-                require(call(HttpMethod.POST, "/v3/keyboardPwd/add", lockId, form), "keyboardPwdId");
+                require(call(HttpMethod.POST, "/v3/keyboardPwd/add", step, form), "keyboardPwdId");
             }
         });
     }
 
     @Override
     public Answer revoke(String lockId, String reference) {
-        return step(lockId, () -> {
-            for (String passcodeId : find(lockId, reference)) {
+        return take(lockId, step -> {
+            for (String passcodeId : find(step, reference)) {
                 var form = Map.of("keyboardPwdId", passcodeId, "deleteType", THROUGH_GATEWAY);
-                Reply reply = call(HttpMethod.POST, "/v3/keyboardPwd/delete", lockId, form);
+                Reply reply = call(HttpMethod.POST, "/v3/keyboardPwd/delete", step, form);
                 if (reply.meaning() == Meaning.REFUSED) {
                     // The passcode is still listed, so it still opens the door.
                     throw new Rejected(new Answer.Unknown(reply.describe()));
@@ -149,7 +158,7 @@ final class TtLockApi implements LockApi {
 
     @Override
     public Answer open(String lockId, String reference) {
-        return step(lockId, () -> require(call(HttpMethod.POST, "/v3/lock/unlock", lockId, Map.of()), "errcode"));
+        return take(lockId, step -> require(call(HttpMethod.POST, "/v3/lock/unlock", step, Map.of()), "errcode"));
     }
 
     /// Yike does not read TTLock's unlock records.
@@ -158,12 +167,12 @@ final class TtLockApi implements LockApi {
         return false;
     }
 
-    private static Answer step(String lockId, Runnable calls) {
+    private Answer take(String lockId, Consumer<Step> calls) {
         if (!LOCK_ID.matcher(lockId).matches()) {
             return new Answer.Never("a TTLock lock id is a number");
         }
         try {
-            calls.run();
+            calls.accept(new Step(lockId, clock.instant().plus(callsStartWithin)));
             return new Answer.Done();
         } catch (Rejected rejected) {
             return rejected.answer;
@@ -171,7 +180,7 @@ final class TtLockApi implements LockApi {
     }
 
     /// Returns the ids of the passcodes with exactly this name. `searchStr` is fuzzy, and only shortens the list.
-    private List<String> find(String lockId, String name) {
+    private List<String> find(Step step, String name) {
         List<String> found = new ArrayList<>();
         for (int page = 1; page <= MOST_PAGES; page++) {
             var query = Map.of(
@@ -183,7 +192,7 @@ final class TtLockApi implements LockApi {
                     Integer.toString(PAGE_SIZE),
                     "orderBy",
                     "1");
-            Reply reply = call(HttpMethod.GET, "/v3/lock/listKeyboardPwd", lockId, query);
+            Reply reply = call(HttpMethod.GET, "/v3/lock/listKeyboardPwd", step, query);
             if (reply.meaning() == Meaning.NO_PASSCODES) {
                 return found;
             }
@@ -218,23 +227,23 @@ final class TtLockApi implements LockApi {
     }
 
     /// An expired or revoked token is replaced, and the call is repeated once.
-    private Reply call(HttpMethod method, String path, String lockId, Map<String, String> parameters) {
+    private Reply call(HttpMethod method, String path, Step step, Map<String, String> parameters) {
         Map<String, String> all = new HashMap<>(parameters);
         all.put("clientId", account.clientId());
-        all.put("lockId", lockId);
-        String used = tokenOtherThan(null);
+        all.put("lockId", step.lockId());
+        String used = tokenOtherThan(null, step);
         all.put("accessToken", used);
         all.put("date", Long.toString(clock.millis()));
-        Reply reply = send(method, path, all);
+        Reply reply = send(method, path, step, all);
         if (reply.meaning() != Meaning.TOKEN_INVALID) {
             return reply;
         }
-        all.put("accessToken", tokenOtherThan(used));
-        return send(method, path, all);
+        all.put("accessToken", tokenOtherThan(used, step));
+        return send(method, path, step, all);
     }
 
     /// A token lasts 90 days. TTLock allows a new login instead of a refresh, so no refresh token is stored.
-    private synchronized String tokenOtherThan(@Nullable String rejected) {
+    private synchronized String tokenOtherThan(@Nullable String rejected, Step step) {
         if (token == null || token.equals(rejected)) {
             // The newer documentation spells the client's fields in camel case, and the older with underscores.
             var form = Map.of(
@@ -244,7 +253,7 @@ final class TtLockApi implements LockApi {
                     "client_secret", account.clientSecret(),
                     "username", account.username(),
                     "password", DigestUtils.md5DigestAsHex(account.password().getBytes(UTF_8)));
-            Reply reply = send(HttpMethod.POST, "/oauth2/token", form);
+            Reply reply = send(HttpMethod.POST, "/oauth2/token", step, form);
             String issued = reply.body().path("access_token").asString("");
             if (issued.isEmpty()) {
                 throw new Failure("The login failed with " + reply.describe());
@@ -254,7 +263,10 @@ final class TtLockApi implements LockApi {
         return token;
     }
 
-    private Reply send(HttpMethod method, String path, Map<String, String> parameters) {
+    private Reply send(HttpMethod method, String path, Step step, Map<String, String> parameters) {
+        if (clock.instant().isAfter(step.lastCallAt())) {
+            throw new Rejected(new Answer.Unknown("TTLock is too slow for the step to end within its lease"));
+        }
         String encoded = parameters.entrySet().stream()
                 .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
                 .collect(Collectors.joining("&"));

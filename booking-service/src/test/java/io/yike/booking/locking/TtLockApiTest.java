@@ -12,6 +12,7 @@ import io.yike.booking.locking.LockCode.Answer;
 import io.yike.kit.time.Span;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -60,6 +61,19 @@ class TtLockApiTest {
                 .containsEntry("endDate", millis("2026-11-26T11:30:00Z"))
                 .containsEntry("date", millis("2026-11-25T09:45:00Z"));
         assertThat(TTLOCK.logins).hasValue(1);
+    }
+
+    @Test
+    void startsNoCallThatCouldOutlastTheLeaseAndContinuesInTheRetry() {
+        InstantSource twelveSecondsPerCall = () -> CLOCK.instant()
+                .plusSeconds(12L * TTLOCK.server.getAllServeEvents().size());
+        LockProvider slow = TTLOCK.provider("123456", twelveSecondsPerCall.withZone(ZoneOffset.UTC));
+
+        assertThat(slow.set(LOCK, "booking-1", "481936", VALID)).isInstanceOf(Answer.Unknown.class);
+        assertThat(TTLOCK.passcodes).isEmpty();
+
+        assertThat(slow.set(LOCK, "booking-1", "481936", VALID)).isEqualTo(DONE);
+        assertThat(TTLOCK.passcodes).hasSize(1);
     }
 
     @Test
