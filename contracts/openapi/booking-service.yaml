@@ -392,6 +392,7 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/LockTaken'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/facilities/{facilityId}/cell-openings:
@@ -2693,7 +2694,7 @@ components:
               value: {type: 'urn:yike:problem:parent_has_bookings', title: The room has upcoming bookings, status: 409, code: parent_has_bookings, fields: [{field: 'parentId', code: parent_has_bookings}]}
     ResourceRefused:
       description: |-
-        `parent_unknown`: the parent room is not in this facility. `parent_not_a_room`: the parent and its parts must be rooms. `rules_invalid`. `blackout_invalid`. `pricing_invalid`: there is no price, a price is not in the city's currency, or a later refund tier is higher than an earlier one. `idempotency_key_reused`.
+        `parent_unknown`: the parent room is not in this facility. `parent_not_a_room`: the parent and its parts must be rooms. `rules_invalid`. `blackout_invalid`. `pricing_invalid`: there is no price, a price is not in the city's currency, or a later refund tier is higher than an earlier one. `lock_taken`: only facilities that the caller does not keep use this `lockId`. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2708,7 +2709,7 @@ components:
               value: {type: 'urn:yike:problem:blackout_invalid', title: The blackout ends before it starts, status: 422, code: blackout_invalid, fields: [{field: 'blackouts[0].end', code: blackout_invalid}]}
     RulesRefused:
       description: |-
-        `rules_invalid`: the maximum duration is below the minimum, or is not a multiple of the step. `blackout_invalid`: a blackout ends before it starts. `pricing_invalid`.
+        `rules_invalid`: the maximum duration is below the minimum, or is not a multiple of the step. `blackout_invalid`: a blackout ends before it starts. `pricing_invalid`. `lock_taken`: only facilities that the caller does not keep use this `lockId`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -3128,9 +3129,18 @@ components:
           examples:
             cell_label_taken:
               value: {type: 'urn:yike:problem:cell_label_taken', title: Another cell has this label, status: 409, code: cell_label_taken, fields: [{field: 'label', code: cell_label_taken}]}
+    LockTaken:
+      description: >-
+        `lock_taken`: only facilities that the caller does not keep use this `lockId`.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          examples:
+            lock_taken:
+              value: {type: 'urn:yike:problem:lock_taken', title: Another facility uses this lock, status: 422, code: lock_taken, fields: [{field: 'lockId', code: lock_taken}]}
     CellRefused:
       description: >-
-        `idempotency_key_reused`.
+        `lock_taken`: only facilities that the caller does not keep use this `lockId`. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}

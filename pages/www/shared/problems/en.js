@@ -118,6 +118,7 @@ export default {
   lines_all_refused: 'If you collected nothing, choose “Nothing collected”.',
   lines_required: 'Select the items that you did not collect.',
   lock_refuses: 'The lock did not open. Try again or contact the facility.',
+  lock_taken: 'Another facility uses this lock. Check the ID, or ask the operator.',
   lock_unreachable: 'The lock is offline. Enter the door code on its keypad.',
   locker_not_asked: 'This order does not need a locker.',
   locker_not_offered: 'This locker is not available.',

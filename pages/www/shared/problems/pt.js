@@ -120,6 +120,7 @@ export default {
   lines_all_refused: 'Se nada foi recolhido, escolha «Nada recolhido».',
   lines_required: 'Indique o que não foi carregado.',
   lock_refuses: 'A fechadura não abriu. Tente de novo ou fale com o responsável.',
+  lock_taken: 'Outro espaço usa esta fechadura. Confirme o ID ou fale com o operador.',
   lock_unreachable: 'A fechadura não responde. Marque o código da porta no teclado.',
   locker_not_asked: 'Esta encomenda não precisa de cacifo.',
   locker_not_offered: 'Não é possível escolher este cacifo.',

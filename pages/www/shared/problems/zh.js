@@ -116,6 +116,7 @@ export default {
   lines_all_refused: '如果全部未收，请选择“未收取”。',
   lines_required: '请选择未收取的物品。',
   lock_refuses: '开锁失败，请重试或联系管理员。',
+  lock_taken: '这把锁已由其他设施使用，请核对编号或联系运营人员。',
   lock_unreachable: '无法远程开锁，请在门锁上输入开门密码。',
   locker_not_asked: '该订单无需选择快递柜。',
   locker_not_offered: '该快递柜不可选。',

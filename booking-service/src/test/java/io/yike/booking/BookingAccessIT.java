@@ -377,9 +377,9 @@ class BookingAccessIT extends OutsideProviders {
 
     /// With a cell whose lock is at the provider.
     private Locker locker() {
-        LOCKS.stubFor(any(urlMatching("/locks/lock-of-the-walk/.*")).willReturn(ok()));
+        LOCKS.stubFor(any(urlMatching("/locks/lock-of-the-walk-.*")).willReturn(ok()));
         Locker locker = Locker.at(api, -30);
-        locker.cell("A-1", "small", "lock-of-the-walk");
+        locker.cell("A-1", "small", "lock-of-the-walk-" + UUID.randomUUID());
         return locker;
     }
 
@@ -598,7 +598,7 @@ class BookingAccessIT extends OutsideProviders {
         keepers(walk, "listUnsentCodes", (call, house) -> call.get("/v1/facilities/" + house.id + "/unsent-codes"));
         keepers(walk, "setOfflineCode", (call, house) -> {
             Map<String, Object> room = House.resource("room", "Hall");
-            room.put("lockId", "lock-1");
+            room.put("lockId", "lock-" + UUID.randomUUID());
             return call.put("/v1/resources/" + house.create(room) + "/offline-code", Map.of("code", "90412277"));
         });
         walk.on("handOut").as(Role.KEEPER, () -> {
@@ -621,10 +621,10 @@ class BookingAccessIT extends OutsideProviders {
 
     /// A booking of a room whose lock is at the provider, shortly before it begins.
     private Booked locked() {
-        LOCKS.stubFor(any(urlMatching("/locks/lock-of-the-walk/.*")).willReturn(ok()));
+        LOCKS.stubFor(any(urlMatching("/locks/lock-of-the-walk-.*")).willReturn(ok()));
         House house = House.open(api);
         Map<String, Object> room = House.resource("room", "Hall");
-        room.put("lockId", "lock-of-the-walk");
+        room.put("lockId", "lock-of-the-walk-" + UUID.randomUUID());
         UUID hall = house.create(room);
         Instant soon = Instant.ofEpochSecond((clock.instant().getEpochSecond() / 1800 + 1) * 1800);
         UUID id = house.book(ann, soon, soon.plus(Duration.ofHours(1)), hall);

@@ -19,13 +19,17 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import io.yike.booking.locking.LockProvider;
 import io.yike.booking.locking.SimulatedTtLock;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.security.Caller;
+import io.yike.kit.security.Role;
 import io.yike.kit.testing.Answer;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
+import io.yike.kit.testing.Tokens;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -282,7 +286,9 @@ class LockIT extends OutsideProviders {
                 Map<String, Object> room = House.resource("room", "Hall");
                 room.put("lockId", SimulatedTtLock.LOCK);
                 Instant end = start.plus(Duration.ofHours(2));
-                UUID id = house.book(ann, start, end, house.create(room));
+                // As an operator, because a second attempt of this test finds the lock in use.
+                Answer hall = api.as(Tokens.operator()).post("/v1/facilities/" + house.id + "/resources", room);
+                UUID id = house.book(ann, start, end, UUID.fromString(hall.text("/resourceId")));
 
                 retryUntil(
                         Duration.ofSeconds(1), () -> !events.all(NOT_SENT, id).isEmpty());
@@ -323,6 +329,47 @@ class LockIT extends OutsideProviders {
         LOCKS.stubFor(post(urlEqualTo(openings)).willReturn(aResponse().withStatus(202)));
         assertThat(api.as(resident(ann)).post(path).text("/bookingId")).isEqualTo(id.toString());
         assertThat(house.state(id)).isEqualTo("in_use");
+    }
+
+    @Test
+    void refusesTheLockOfAnotherKeeperForRoomsAndCells() {
+        room(House.open(api));
+        Locker.at(api, -71).cell("A-1", "small", lock + "-cell");
+        Locker own = Locker.at(api, -72);
+        ApiClient keeper = api.as(own.house.keeper);
+        String facility = "/v1/facilities/" + own.house.id;
+        String hall = "/v1/resources/" + own.house.room("Hall");
+        String cell = "/v1/cells/" + own.cell("A-1", "small", null);
+
+        for (String taken : List.of(lock, lock.toUpperCase(Locale.ROOT), lock + "-cell")) {
+            Map<String, Object> created = House.resource("room", "Kitchen");
+            created.put("lockId", taken);
+            Map<String, Object> edit = Map.of("name", "Hall", "rules", House.rules(), "lockId", taken);
+            assertThat(List.of(
+                            keeper.post(facility + "/resources", created),
+                            keeper.withHeader("If-Match", keeper.get(hall).header("ETag"))
+                                    .put(hall, edit),
+                            keeper.post(facility + "/cells", Map.of("label", "A-2", "size", "small", "lockId", taken)),
+                            keeper.put(cell, Map.of("lockId", taken, "retired", false))))
+                    .allSatisfy(answer -> assertThat(answer.code()).isEqualTo("lock_taken"));
+        }
+    }
+
+    @Test
+    void letsAKeeperOfBothFacilitiesOrAnOperatorShareADoor() {
+        House first = House.open(api);
+        room(first);
+        Map<String, Object> room = House.resource("room", "Kitchen");
+        room.put("lockId", lock);
+        House second = House.open(api);
+        Caller ofBoth = Tokens.caller(Role.KEEPER, "facility:" + first.id, "facility:" + second.id);
+        House third = House.open(api);
+
+        assertThat(List.of(
+                        api.as(ofBoth).post("/v1/facilities/" + second.id + "/resources", room),
+                        api.as(Tokens.operator()).post("/v1/facilities/" + third.id + "/resources", room),
+                        api.as(third.keeper).post("/v1/facilities/" + third.id + "/resources", room)))
+                .allSatisfy(answer -> assertThat(answer.status()).isEqualTo(201));
     }
 
     @Test

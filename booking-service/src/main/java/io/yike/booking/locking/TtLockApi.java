@@ -39,7 +39,9 @@ final class TtLockApi implements LockApi {
     private static final int PAGE_SIZE = 100;
 
     private static final int MOST_PAGES = 20;
-    private static final Pattern LOCK_ID = Pattern.compile("[0-9]{1,10}");
+
+    /// Without leading zeros, which would give a lock a second id that another facility could use.
+    private static final Pattern LOCK_ID = Pattern.compile("[1-9][0-9]{0,9}");
 
     /// What an `errcode` means. TTLock sends errors with HTTP 200, and omits `errcode` from some successes.
     private enum Meaning {
@@ -169,7 +171,7 @@ final class TtLockApi implements LockApi {
 
     private Answer take(String lockId, Consumer<Step> calls) {
         if (!LOCK_ID.matcher(lockId).matches()) {
-            return new Answer.Never("a TTLock lock id is a number");
+            return new Answer.Never("a TTLock lock id is a number without leading zeros");
         }
         try {
             calls.accept(new Step(lockId, clock.instant().plus(callsStartWithin)));

@@ -37,6 +37,10 @@ public final class Refusals {
                 new Problem(409, "door_locked", "Too many wrong codes", null, List.of(), Duration.between(now, until)));
     }
 
+    public static ProblemException lockTaken() {
+        return rule("lock_taken", "Another facility uses this lock", "lockId");
+    }
+
     public static ProblemException stale() {
         return new ProblemException(
                 new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
@@ -76,11 +80,16 @@ public final class Refusals {
         return caller.has(Role.KEEPER) && caller.is("facility", facilityId);
     }
 
+    /// Whether the caller keeps this facility, or is an operator.
+    public static boolean manages(Caller caller, UUID facilityId) {
+        return caller.has(Role.OPERATOR) || keeps(caller, facilityId);
+    }
+
     /// Passes the facility's keeper, and operators.
     ///
     /// @throws ProblemException 404 otherwise
     public static void requireKeeper(Caller caller, UUID facilityId) {
-        if (!caller.has(Role.OPERATOR) && !keeps(caller, facilityId)) {
+        if (!manages(caller, facilityId)) {
             throw notFound();
         }
     }

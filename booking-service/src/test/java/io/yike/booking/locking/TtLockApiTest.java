@@ -146,6 +146,12 @@ class TtLockApiTest {
     }
 
     @Test
+    void sendsNothingForAnIdWithALeadingZero() {
+        assertThat(provider.open("0" + LOCK, "now")).isInstanceOf(Answer.Never.class);
+        assertThat(TTLOCK.server.getAllServeEvents()).isEmpty();
+    }
+
+    @Test
     void takesNoBrokenResponseForASuccess() {
         for (var response : List.of(
                 ok("<html>"),

@@ -5,6 +5,7 @@ import io.yike.booking.keeping.Facilities;
 import io.yike.booking.keeping.KeepFacility;
 import io.yike.booking.keeping.KeepResource;
 import io.yike.booking.keeping.KeepResource.Creation;
+import io.yike.booking.keeping.LockOwners;
 import io.yike.booking.keeping.Resources;
 import io.yike.booking.keeping.domain.Facility;
 import io.yike.booking.keeping.domain.Pricing;
@@ -32,6 +33,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -43,6 +45,7 @@ class FacilitiesController implements FacilitiesApi {
     private final Resources resources;
     private final KeepFacility keepFacility;
     private final KeepResource keepResource;
+    private final LockOwners lockOwners;
     private final BookingSettings settings;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
@@ -52,6 +55,7 @@ class FacilitiesController implements FacilitiesApi {
             Resources resources,
             KeepFacility keepFacility,
             KeepResource keepResource,
+            LockOwners lockOwners,
             BookingSettings settings,
             Idempotency idempotency,
             CurrentCaller currentCaller) {
@@ -59,6 +63,7 @@ class FacilitiesController implements FacilitiesApi {
         this.resources = resources;
         this.keepFacility = keepFacility;
         this.keepResource = keepResource;
+        this.lockOwners = lockOwners;
         this.settings = settings;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
@@ -114,8 +119,10 @@ class FacilitiesController implements FacilitiesApi {
         var profile = priced(KeepingWire.profile(wanted));
         return idempotency.once(
                 "createResource", idempotencyKey, List.of(facilityId, wanted), ResourceJson.class, () -> {
-                    var resource = created(keepResource.create(
-                            facility, KeepingWire.kind(wanted.getKind()), wanted.getParentId(), profile));
+                    var resource = created(withLock(
+                            profile.lockId(),
+                            () -> keepResource.create(
+                                    facility, KeepingWire.kind(wanted.getKind()), wanted.getParentId(), profile)));
                     return ResponseEntity.created(URI.create("/v1/resources/" + resource.id()))
                             .eTag(EntityTag.of(resource.version()))
                             .body(KeepingWire.resource(resource));
@@ -168,9 +175,18 @@ class FacilitiesController implements FacilitiesApi {
         if (!EntityTag.matches(ifMatch, former.version())) {
             throw Refusals.stale();
         }
-        return answer(keepResource
-                .edit(former, profile, Boolean.TRUE.equals(edit.getRetired()))
-                .orElseThrow(Refusals::stale));
+        boolean retired = Boolean.TRUE.equals(edit.getRetired());
+        Resource edited = withLock(
+                profile.lockId(),
+                () -> keepResource.edit(former, profile, retired).orElseThrow(Refusals::stale));
+        return answer(edited);
+    }
+
+    private <T> T withLock(@Nullable String lockId, Supplier<T> save) {
+        Caller caller = currentCaller.get();
+        return lockOwners
+                .saveIfAllowed(lockId, owner -> Refusals.manages(caller, owner), save)
+                .orElseThrow(Refusals::lockTaken);
     }
 
     private Facility facility(UUID facilityId) {

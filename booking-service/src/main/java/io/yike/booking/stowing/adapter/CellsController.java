@@ -1,6 +1,7 @@
 package io.yike.booking.stowing.adapter;
 
 import io.yike.booking.keeping.Facilities;
+import io.yike.booking.keeping.LockOwners;
 import io.yike.booking.stowing.CellHolds;
 import io.yike.booking.stowing.Cells;
 import io.yike.booking.stowing.ChangeCellHold;
@@ -51,6 +52,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
@@ -67,6 +69,7 @@ class CellsController implements CellsApi {
     private final Cells cells;
     private final CellHolds holds;
     private final KeepCells keepCells;
+    private final LockOwners lockOwners;
     private final HoldCell holdCell;
     private final OpenCell openCell;
     private final ChangeCellHold changeCellHold;
@@ -80,6 +83,7 @@ class CellsController implements CellsApi {
             Cells cells,
             CellHolds holds,
             KeepCells keepCells,
+            LockOwners lockOwners,
             HoldCell holdCell,
             OpenCell openCell,
             ChangeCellHold changeCellHold,
@@ -91,6 +95,7 @@ class CellsController implements CellsApi {
         this.cells = cells;
         this.holds = holds;
         this.keepCells = keepCells;
+        this.lockOwners = lockOwners;
         this.holdCell = holdCell;
         this.openCell = openCell;
         this.changeCellHold = changeCellHold;
@@ -106,22 +111,25 @@ class CellsController implements CellsApi {
         caller.require(Role.KEEPER, Role.OPERATOR);
         Refusals.requireKeeper(caller, facilityId);
         requireFacility(facilityId);
-        return idempotency.once(
-                "createCell",
-                idempotencyKey,
-                List.of(facilityId, wanted),
-                CellJson.class,
-                () -> ResponseEntity.status(HttpStatus.CREATED)
-                        .body(keepCells
-                                .create(
-                                        facilityId,
-                                        wanted.getLabel(),
-                                        size(wanted.getSize()),
-                                        wanted.getLockId(),
-                                        wanted.getOfflineCode())
-                                .map(CellsController::wire)
-                                .orElseThrow(() -> Refusals.conflict(
-                                        "cell_label_taken", "Another cell has this label", "label"))));
+        Supplier<Cell> create = () -> keepCells
+                .create(
+                        facilityId,
+                        wanted.getLabel(),
+                        size(wanted.getSize()),
+                        wanted.getLockId(),
+                        wanted.getOfflineCode())
+                .orElseThrow(() -> Refusals.conflict("cell_label_taken", "Another cell has this label", "label"));
+        return idempotency.once("createCell", idempotencyKey, List.of(facilityId, wanted), CellJson.class, () -> {
+            Cell cell = withLock(wanted.getLockId(), create);
+            return ResponseEntity.status(HttpStatus.CREATED).body(wire(cell));
+        });
+    }
+
+    private <T> T withLock(@Nullable String lockId, Supplier<T> save) {
+        Caller caller = currentCaller.get();
+        return lockOwners
+                .saveIfAllowed(lockId, owner -> Refusals.manages(caller, owner), save)
+                .orElseThrow(Refusals::lockTaken);
     }
 
     private void requireFacility(UUID facilityId) {
@@ -143,8 +151,10 @@ class CellsController implements CellsApi {
         caller.require(Role.KEEPER, Role.OPERATOR);
         var former = cells.find(cellId).orElseThrow(Refusals::notFound);
         Refusals.requireKeeper(caller, former.facilityId());
-        return ResponseEntity.ok(
-                wire(keepCells.edit(former, edit.getLockId(), edit.getOfflineCode(), edit.getRetired())));
+        Cell edited = withLock(
+                edit.getLockId(),
+                () -> keepCells.edit(former, edit.getLockId(), edit.getOfflineCode(), edit.getRetired()));
+        return ResponseEntity.ok(wire(edited));
     }
 
     /// A keypad that did not hear the answer asks again with the same key: the answer is the same, also when
