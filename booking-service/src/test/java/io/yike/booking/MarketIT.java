@@ -152,6 +152,29 @@ class MarketIT extends OutsideProviders {
         assertThat(next(near).path("date").asString()).isEqualTo(day.toString());
     }
 
+    @Test
+    void listsAMarketBehindHundredsOfStallsOfAPastOne() {
+        LocalDate lastMonth = day.minusWeeks(9);
+        House past = market(it -> it.put("location", Map.of("lat", 38.72, "lng", -9.14)), lastMonth);
+        House upcoming = market(it -> it.put("location", Map.of("lat", 38.721, "lng", -9.14)), day);
+        stalls(upcoming, 1, _ -> {});
+        UUID original = stalls(past, 0, _ -> {});
+        jdbc.sql("""
+                        insert into resource
+                        select twin.* from (select gen_random_uuid() as id from generate_series(1, 200)) as ids, resource,
+                            jsonb_populate_record(resource, jsonb_build_object('id', ids.id)) as twin
+                        where resource.id = :id
+                        """).param("id", original).update();
+
+        Answer listed = api.anonymous().get("/v1/markets?lat=38.72&lng=-9.14");
+
+        jdbc.sql("delete from resource where facility_id = :facility and id <> :id")
+                .param("facility", past.id)
+                .param("id", original)
+                .update();
+        assertThat(listed.json().findValuesAsString("facilityId")).containsExactly(upcoming.id.toString());
+    }
+
     /// city-service grades a circle by these two counts, and ignores a facility that has neither.
     @Test
     void reportsNoToolsOrRoomsToTheCity() {

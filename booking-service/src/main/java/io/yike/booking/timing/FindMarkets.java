@@ -3,7 +3,6 @@ package io.yike.booking.timing;
 import io.yike.booking.keeping.Facilities;
 import io.yike.booking.keeping.Resources;
 import io.yike.booking.keeping.domain.Facility;
-import io.yike.booking.keeping.domain.Kind;
 import io.yike.booking.keeping.domain.Resource;
 import io.yike.booking.timing.domain.Market;
 import io.yike.booking.timing.domain.Pool;
@@ -29,7 +28,6 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(readOnly = true)
 public class FindMarkets {
 
-    private static final int CANDIDATES = 200;
     private static final int MOST_MARKETS = 20;
     private static final int MOST_DATES = 20;
 
@@ -62,7 +60,8 @@ public class FindMarkets {
     public List<Market> near(Nearby.@Nullable Place place, Duration ahead) {
         List<Market> markets = new ArrayList<>();
         Set<UUID> seen = new HashSet<>();
-        for (Nearby.Match match : nearby.list(place, Kind.ITEMS, Set.of(Resource.STALL), CANDIDATES)) {
+        Instant now = clock.instant();
+        for (Nearby.Match match : nearby.listStalls(place, new Span(now, now.plus(ahead)))) {
             if (markets.size() < MOST_MARKETS && seen.add(match.facilityId())) {
                 find(match.facilityId(), match.metres(), ahead).ifPresent(markets::add);
             }

@@ -2,8 +2,13 @@ package io.yike.booking.timing;
 
 import io.yike.booking.Texts;
 import io.yike.booking.keeping.domain.Kind;
+import io.yike.booking.keeping.domain.Resource;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -39,11 +44,29 @@ public class Nearby {
     }
 
     /// Those that are booked, of this kind, with all these features; nearest first, or by name without a place.
-    ///
+    public List<Match> list(@Nullable Place place, @Nullable Kind kind, Set<String> features, int limit) {
+        return query(place, kind, features, "", limit).query(Row.to(Nearby::match)).list();
+    }
+
+    /// All stalls of the facilities that may be open in this period, in the same order. The range of days is
+    /// widened, because they are local dates and an opening may end on the next day.
+    public List<Match> listStalls(@Nullable Place place, Span period) {
+        String hasDate = """
+                and (cardinality(open_week) > 0 or exists (select from special_day
+                    where facility_id = facility.id and day between :first and :last and cardinality(open_day) > 0))
+                """;
+        return query(place, Kind.ITEMS, Set.of(Resource.STALL), hasDate, Integer.MAX_VALUE)
+                .param("first", LocalDate.ofInstant(period.start(), ZoneOffset.UTC).minusDays(2))
+                .param("last", LocalDate.ofInstant(period.end(), ZoneOffset.UTC).plusDays(1))
+                .query(Row.to(Nearby::match))
+                .list();
+    }
+
     /// Great circles by the haversine formula, on a sphere of the mean radius (6,371,008.8 m). A degree of
     /// latitude is 111,195 m everywhere, so the band is looked up by its index first; meridians meet at the
     /// poles, so nothing is cut off by longitude.
-    public List<Match> list(@Nullable Place place, @Nullable Kind kind, Set<String> features, int limit) {
+    private JdbcClient.StatementSpec query(
+            @Nullable Place place, @Nullable Kind kind, Set<String> features, String facilityFilter, int limit) {
         return jdbc.sql("""
                         with far as (
                             select facility.id, facility.name,
@@ -53,7 +76,7 @@ public class Nearby {
                                         + cos(radians(:lat)) * cos(radians(lat)) * sin(radians(lng - :lng) / 2) ^ 2)))
                                 end as metres
                             from facility
-                            where not retired and (:lat::double precision is null
+                            where not retired %s and (:lat::double precision is null
                                 or lat between :lat - :within / 111195.0 and :lat + :within / 111195.0))
                         select resource.facility_id, resource.id, round(far.metres)::int as metres, resource.name,
                             resource.second_name, concat_ws(', ', far.name, details, second_details) as context
@@ -61,20 +84,22 @@ public class Nearby {
                         where (far.metres is null or far.metres <= :within) and not resource.retired
                             and (:kind::text is null or resource.kind = :kind) and resource.features @> :features::text[]
                         order by far.metres, far.name, resource.name, resource.id limit :limit
-                        """)
+                        """.formatted(facilityFilter))
                 .param("lat", place == null ? null : place.lat())
                 .param("lng", place == null ? 0.0 : place.lng())
                 .param("within", place == null ? 0 : place.withinMetres())
                 .param("kind", kind == null ? null : WireValues.word(kind))
                 .param("features", Texts.array(features))
-                .param("limit", limit)
-                .query(Row.to(row -> new Match(
-                        row.uuid("facility_id"),
-                        row.uuid("id"),
-                        row.findInteger("metres").orElse(null),
-                        row.text("name"),
-                        row.findText("second_name").orElse(null),
-                        row.text("context"))))
-                .list();
+                .param("limit", limit);
+    }
+
+    private static Match match(Row row) throws SQLException {
+        return new Match(
+                row.uuid("facility_id"),
+                row.uuid("id"),
+                row.findInteger("metres").orElse(null),
+                row.text("name"),
+                row.findText("second_name").orElse(null),
+                row.text("context"));
     }
 }
