@@ -64,7 +64,7 @@ paths:
       operationId: addOutlet
       summary: Add an outlet
       description: |-
-        An outlet added by a resident or a courier is `doubtful` until a second person or an operator confirms it. If the outlet already exists, it is returned in its current state.
+        An outlet added by a resident or a courier is `doubtful` until a second person or an operator confirms it. If the outlet already exists, it is returned in its current state. A courier can add only a `courier_station`.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -154,7 +154,7 @@ paths:
       operationId: reportSighting
       summary: Report an outlet sighting
       description: |-
-        Only each person's latest report counts, and a courier's report counts like a resident's. Reports from two people or one operator close an outlet. Residents can report a mobile outlet as gone only during its scheduled stops.
+        Only each person's latest report counts. A courier can report only on a `courier_station`, and only `open` if it also has another category. Reports from two people or one operator close an outlet. Residents can report a mobile outlet as gone only during its scheduled stops.
       requestBody:
         required: true
         content:

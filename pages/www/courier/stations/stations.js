@@ -59,7 +59,7 @@ function add(event, point) {
 /** @param {Outlet} station */
 const reportSheet = station => sheet(station.name, html`<div class="pair">
   <button ?disabled=${form.isBusy} @click=${() => report(station, 'open')}>${words.isOpen}</button>
-  <button ?disabled=${form.isBusy} @click=${() => report(station, 'closed_for_good')}>${words.isGone}</button></div>`, stopAsking);
+  ${station.categories.length > 1 ? nothing : html`<button ?disabled=${form.isBusy} @click=${() => report(station, 'closed_for_good')}>${words.isGone}</button>`}</div>`, stopAsking);
 
 /** @param {Point} here */
 const addSheet = here => sheet(words.add, html`<form class="stack" @submit=${(/** @type {SubmitEvent} */ event) => add(event, here)}>

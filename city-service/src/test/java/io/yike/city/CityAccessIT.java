@@ -57,7 +57,10 @@ class CityAccessIT extends InACity {
                                 .put("/v1/outlets/" + city.outlet("repair", 10), City.newOutlet("repair", 20))
                                 .withHeader("If-Match", "\"1\""))
                 .on("reportSighting")
-                .as(Role.COURIER, () -> by(City.courier()).post(sightings(), Map.of("seen", "open")))
+                .as(Role.COURIER, () -> {
+                    UUID station = city.outlet("courier_station", 10);
+                    return by(City.courier()).post("/v1/outlets/" + station + "/sightings", Map.of("seen", "open"));
+                })
                 .as(Role.RESIDENT, () -> by(City.resident(UUID.randomUUID())).post(sightings(), Map.of("seen", "open")))
                 .as(Role.OPERATOR, () -> by(OPERATOR).post(sightings(), Map.of("seen", "open")))
                 .on("getRulebook")

@@ -65,6 +65,23 @@ class StationsIT extends InACity {
     }
 
     @Test
+    void letsACourierReportOnlyOnStationsAndCloseNoShop() {
+        ApiClient courier = api.as(City.courier());
+        String shop = "/v1/outlets/" + add("Bakery", "bakery", -30_000) + "/sightings";
+        Map<String, Object> both = City.newOutlet(STATION, -30_400);
+        both.put("categories", List.of("supermarket", STATION));
+        String host = "/v1/outlets/" + City.id(city.operator().post("/v1/outlets", both), "/outletId") + "/sightings";
+
+        assertThat(List.of(
+                        courier.post(shop, Map.of("seen", "closed_for_good")),
+                        courier.post(shop, Map.of("seen", "open")),
+                        courier.post(host, Map.of("seen", "closed_for_good")),
+                        courier.post("/v1/outlets", City.newOutlet("bakery", -30_800))))
+                .allSatisfy(answer -> assertThat(answer.status()).isEqualTo(403));
+        assertThat(courier.post(host, Map.of("seen", "open")).status()).isEqualTo(200);
+    }
+
+    @Test
     void listsANewStationOnceASecondCourierReportsIt() {
         Map<String, Object> station = City.newOutlet(STATION, -36_000);
         station.put("name", "骑手驿站");

@@ -20,6 +20,7 @@ class StationsPageTest extends PageTest {
     private static String station(String id, String name, int north, String more) {
         return """
                 {'outletId': '%s', 'name': '%s', 'address': '宁海路 %d 号', 'point': {'lat': 31.23%d, 'lng': 121.47},
+                 'categories': ['courier_station'],
                  'skills': ['rest.water', 'rest.charging', 'rest.toilet']%s}""".formatted(id, name, north, north, more);
     }
 

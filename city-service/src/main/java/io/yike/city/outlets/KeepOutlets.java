@@ -15,6 +15,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -78,8 +79,14 @@ public class KeepOutlets {
     }
 
     /// A resident has seen what nobody knew; or it is known, and they have seen that.
-    public Outlet report(UUID residentId, Profile profile) {
-        UUID known = findTwin.find(profile.point(), entry(profile, false)).orElse(null);
+    ///
+    /// @param mayConfirm the known outlets that the reporter may report on
+    public Outlet report(UUID residentId, Profile profile, Predicate<Profile> mayConfirm) {
+        UUID known = findTwin.find(profile.point(), entry(profile, false))
+                .flatMap(outlets::find)
+                .filter(twin -> mayConfirm.test(twin.profile()))
+                .map(Outlet::id)
+                .orElse(null);
         if (known != null) {
             return see(known, residentId, Sightings.Seen.OPEN, null).orElseThrow();
         }

@@ -32,6 +32,8 @@ import io.yike.kit.http.EntityTag;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
 import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
@@ -55,6 +57,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// Outlets over HTTP. Everybody reads them.
 @RestController
 class OutletsController implements OutletsApi {
+
+    private static final String STATION = "courier_station";
 
     private final Outlets outlets;
     private final Sources sources;
@@ -156,7 +160,12 @@ class OutletsController implements OutletsApi {
         UUID reporterId = caller.has(Role.OPERATOR) ? null : Refusals.reporter(caller);
         return idempotency.once("addOutlet", idempotencyKey, edit, OutletJson.class, () -> {
             Profile profile = profile(edit);
-            Outlet outlet = reporterId == null ? keepOutlets.add(profile) : keepOutlets.report(reporterId, profile);
+            if (!mayReport(caller, profile, false)) {
+                throw new ProblemException(Problem.forbidden());
+            }
+            Outlet outlet = reporterId == null
+                    ? keepOutlets.add(profile)
+                    : keepOutlets.report(reporterId, profile, known -> mayReport(caller, known, true));
             return answer(ResponseEntity.created(URI.create("/v1/outlets/" + outlet.id())), outlet);
         });
     }
@@ -193,11 +202,23 @@ class OutletsController implements OutletsApi {
         caller.require(Role.RESIDENT, Role.COURIER, Role.OPERATOR);
         UUID reporterId = caller.has(Role.OPERATOR) ? null : Refusals.reporter(caller);
         Sightings.Seen seen = constant(Sightings.Seen.class, sighting.getSeen().getValue());
+        Outlet outlet = outlets.find(outletId).orElseThrow(Refusals::notFound);
+        if (!mayReport(caller, outlet.profile(), seen == Sightings.Seen.OPEN)) {
+            throw new ProblemException(Problem.forbidden());
+        }
         return answer(
                 ResponseEntity.ok(),
                 keepOutlets
                         .see(outletId, reporterId, seen, sighting.getClosedUntil())
                         .orElseThrow(Refusals::notFound));
+    }
+
+    /// A courier reports only on stations, and can only confirm one that is also a shop.
+    private static boolean mayReport(Caller caller, Profile outlet, boolean onlyConfirms) {
+        List<String> categories = outlet.categories();
+        return caller.has(Role.OPERATOR)
+                || caller.has(Role.RESIDENT)
+                || (categories.contains(STATION) && (onlyConfirms || categories.size() == 1));
     }
 
     private Profile profile(OutletEditJson edit) {
