@@ -1,8 +1,10 @@
 package io.yike.booking;
 
 import static io.yike.booking.House.resident;
+import static io.yike.booking.House.yuan;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.Answer;
@@ -49,6 +51,9 @@ class MarketIT extends OutsideProviders {
 
     @Autowired
     private JdbcClient jdbc;
+
+    @Autowired
+    private CircuitBreakerRegistry circuitBreakers;
 
     private final UUID ann = UUID.randomUUID();
     private final UUID bob = UUID.randomUUID();
@@ -118,6 +123,32 @@ class MarketIT extends OutsideProviders {
         api.as(resident(ann)).post(approved + "/cancel");
         assertThat(signs(next(market))).isEmpty();
         assertThat(hold(ann, stalls, "x".repeat(81)).status()).isEqualTo(400);
+    }
+
+    @Test
+    void chargesForAnApprovedStallAndReleasesTheMoneyOfARefusedOne() {
+        circuitBreakers.circuitBreaker("payment-provider").reset();
+        day = day.minusWeeks(5).plusDays(3);
+        House market = market(_ -> {}, day);
+        Map<String, Object> stall =
+                House.priced("items", "Stall", Map.of("perBooking", yuan(3000), "deposit", yuan(5000)));
+        stall.put("features", List.of("stall"));
+        House.change(stall, "maxMinutes", 300);
+        UUID stalls = market.create(stall);
+        List.of("1", "2").forEach(code -> market.unit(stalls, code));
+        UUID approved = pay(market, ann, stalls, "Jam");
+        UUID refused = pay(market, bob, stalls, "Fireworks");
+        assertThat(signs(next(market))).isEmpty();
+
+        api.as(market.keeper).post("/v1/bookings/" + approved + "/approve");
+        api.as(market.keeper).post("/v1/bookings/" + refused + "/refuse", Map.of("reason", "unsuitable"));
+
+        assertThat(signs(next(market))).containsExactly("Jam");
+        awaitEffects(refused, "authorise 3000", "authorise 5000", "void 0", "void 0");
+        clock.advance(Duration.between(clock.instant(), at(day, 9)));
+        market.handOutAndTakeBack(approved);
+        api.as(market.keeper).post("/v1/bookings/" + approved + "/deposit", Map.of("keep", yuan(0)));
+        awaitEffects(approved, "authorise 3000", "authorise 5000", "captures 3000", "void 0");
     }
 
     @Test
@@ -336,6 +367,21 @@ class MarketIT extends OutsideProviders {
         assertThat(api.as(resident(residentId)).post(path + "/confirm").text("/state"))
                 .isEqualTo("requested");
         return path;
+    }
+
+    /// @return a booking that is paid online and waits for the keeper
+    private UUID pay(House market, UUID residentId, UUID stalls, String sign) {
+        UUID id = UUID.fromString(hold(residentId, stalls, sign).text("/bookingId"));
+        Map<String, String> payment = Map.of("method", "provider", "token", "tok_" + id);
+        api.as(resident(residentId)).post("/v1/bookings/" + id + "/confirm", Map.of("payment", payment));
+        Awaitility.await().untilAsserted(() -> assertThat(market.state(id)).isEqualTo("requested"));
+        return id;
+    }
+
+    private static void awaitEffects(UUID bookingId, String... effects) {
+        Awaitility.await()
+                .untilAsserted(
+                        () -> assertThat(PROVIDER.effects("tok_" + bookingId)).containsExactlyInAnyOrder(effects));
     }
 
     private Answer join(UUID residentId, UUID stalls, String sign) {
