@@ -38,7 +38,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// A flea market on the next Saturday and some weeks later, and a care slot at the shared house.
+/// A flea market on the next Saturday and some weeks later, and a care slot and a room with a smart lock
+/// at the shared house.
 final class SampleMarket {
 
     private static final String MARKET = "Flea market";
@@ -69,6 +70,7 @@ final class SampleMarket {
     void topUp() {
         registry.once("sample market", this::addMarket);
         registry.once("sample care slot", this::addCareSlot);
+        registry.once("sample lock", this::addRoomWithLock);
         var id = registry.getId(MARKET);
         operator.replace("/v1/facilities/" + id, form()).get();
         operator.get("/v1/markets?facilityId=" + id, MarketListJson.class).get().getItems().stream()
@@ -150,6 +152,17 @@ final class SampleMarket {
                         house + "/members/" + residents.getFirst().id(),
                         new MemberEditJson(List.of("elderly")),
                         MemberJson.class)
+                .get();
+    }
+
+    private void addRoomWithLock() {
+        var room = new NewResourceJson(ResourceKindJson.ROOM, "自助琴房", new RulesJson(15, 30, 120))
+                .secondName("Self-service music room")
+                .details("装有智能门锁，可在预约页面开锁。")
+                .secondDetails("It has a smart lock, which you can open from your booking.")
+                .picture("goods/chair/sky")
+                .lockId("music-room");
+        operator.post("/v1/facilities/" + sharing.houseId() + "/resources", key("lock"), room, ResourceJson.class)
                 .get();
     }
 

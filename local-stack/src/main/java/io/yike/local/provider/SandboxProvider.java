@@ -37,6 +37,9 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// `POST /webhooks` needs no key and discards its body. It is the endpoint of the demo platform's webhooks.
 ///
+/// `/locks/…` is the protocol of `docs/operate/locks.md`. Every lock accepts every command, and the inbox
+/// shows it.
+///
 /// The token decides how an authorization goes: `tok_ok`; `tok_declined`; `tok_slow` takes effect and is answered after
 /// 8 s; `tok_lost` takes effect and the connection is closed without an answer, the first time; `tok_flaky` fails twice
 /// with 500 before it takes effect. Any other is declined.
@@ -164,8 +167,29 @@ public final class SandboxProvider implements AutoCloseable {
             }
             case "POST authorizations/0" -> authorise(exchange);
             case "POST authorizations/2" -> send(exchange, move(exchange, path[1], path[2]));
+            case "PUT locks/3", "DELETE locks/3", "POST locks/2" -> send(exchange, commandLock(exchange, path));
             default -> throw new BadRequest(404, "not_found");
         }
+    }
+
+    private Answer commandLock(HttpExchange exchange, String[] path) throws IOException {
+        String lockId = path[1];
+        String command = exchange.getRequestMethod() + " " + path[2];
+        String reference = path.length > 3 ? path[3] : idempotencyKey(exchange);
+        String id = String.join(" ", command, lockId, reference);
+        switch (command) {
+            case "PUT codes" -> {
+                JsonNode body = body(exchange);
+                String valid = text(body, "validFrom") + " – " + text(body, "validUntil");
+                var fields = Map.of("reference", reference, "code", text(body, "code"), "valid", valid);
+                simulators.showLockCommand(id, lockId, "Code set · 已写入密码", fields);
+            }
+            case "DELETE codes" ->
+                simulators.showLockCommand(id, lockId, "Code deleted · 已删除密码", Map.of("reference", reference));
+            case "POST openings" -> simulators.showLockCommand(id, lockId, "Opened · 已开锁", Map.of());
+            default -> throw new BadRequest(404, "not_found");
+        }
+        return Answer.ok(Map.of());
     }
 
     private Answer list(HttpExchange exchange) {

@@ -73,6 +73,11 @@ final class Simulators implements AutoCloseable {
         inbox.add(new Inbox.Message(id, clock.instant(), channel, to, purpose, Map.of("code", code), ""));
     }
 
+    /// Adds a command for a door lock to the inbox.
+    void showLockCommand(String id, String lockId, String command, Map<String, String> fields) {
+        inbox.add(new Inbox.Message("lock/" + id, clock.instant(), "Door lock · 门锁", lockId, command, fields, ""));
+    }
+
     @Override
     public void close() throws IOException {
         notices.close();

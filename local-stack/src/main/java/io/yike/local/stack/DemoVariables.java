@@ -30,8 +30,12 @@ record DemoVariables(
             }
             // Visitors may place test orders beside the city's.
             case ORDER -> variables.put("YIKE_SANDBOX_PLATFORMS", "any");
-            // The demo's locker is small.
-            case BOOKING -> variables.put("YIKE_CELL_OPENS_AGAIN_WITHIN", "20s");
+            case BOOKING -> {
+                // The demo's locker is small.
+                variables.put("YIKE_CELL_OPENS_AGAIN_WITHIN", "20s");
+                variables.put("YIKE_LOCK_PROVIDER_URL", payments.address());
+                variables.put("YIKE_LOCK_PROVIDER_KEY", payments.key());
+            }
             // The demo's couriers move many times faster than real ones.
             case DISPATCH -> variables.put("YIKE_UNREACHABLE_AFTER", "5s");
             case WEBHOOK -> {

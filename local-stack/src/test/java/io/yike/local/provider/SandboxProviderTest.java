@@ -94,6 +94,25 @@ class SandboxProviderTest {
     }
 
     @Test
+    void showsEachCommandForALockOnce() throws Exception {
+        String code = """
+                {"code": "481936", "validFrom": "2026-12-18T12:00:00Z", "validUntil": "2026-12-18T13:00:00Z"}""";
+        for (String method : List.of("PUT", "PUT", "DELETE")) {
+            HttpRequest command = HttpRequest.newBuilder(uri("/locks/hall/codes/booking-1"))
+                    .header("Authorization", "Bearer secret")
+                    .method(method, HttpRequest.BodyPublishers.ofString(code))
+                    .build();
+            assertThat(send(command).status).isEqualTo(200);
+        }
+        assertThat(post("/locks/hall/openings", "now", "").status).isEqualTo(200);
+
+        HttpRequest inbox = HttpRequest.newBuilder(uri("/inbox?to=hall")).build();
+        assertThat(http.send(inbox, HttpResponse.BodyHandlers.ofString()).body())
+                .containsOnlyOnce("<b>481936</b>")
+                .contains("Code deleted", "Opened");
+    }
+
+    @Test
     void capturesOnceOf20AtOnce() throws Exception {
         String id = authorise("order-1", "tok_ok").body.get("id").asString();
 

@@ -30,6 +30,8 @@ class SampleDataIT {
             assertThat(items(operator, "/v1/projects")).hasSize(3);
             assertThat(items(operator, "/v1/markets?withinDays=7")).hasSize(1);
             assertThat(items(operator, "/v1/resources?feature=care")).hasSize(1);
+            assertThat(items(operator, "/v1/resources?kind=room&limit=200").toString())
+                    .contains("Self-service music room");
             assertThat(items(visit(demo, "agent"), "/v1/mandates")).hasSize(3);
             assertThat(items(visit(demo, "developer"), "/v1/webhook-deliveries"))
                     .isNotEmpty();
