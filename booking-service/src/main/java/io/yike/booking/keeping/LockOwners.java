@@ -11,8 +11,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/// A lock belongs to the facilities whose resources or cells have its id. All locks are in one account at the
-/// provider, so a keeper who could enter another facility's lock id could open that door.
+/// A lock belongs to the facilities whose resources or cells have its id. All locks are in one account
+/// at the provider, so a keeper who could enter another facility's lock id could open that door.
 ///
 /// This is not a unique index, because rooms and facilities may share a door.
 @Repository

@@ -87,7 +87,7 @@ final class TtLockApi implements LockApi {
 
     /// The calls for one lock.
     ///
-    /// @param lastCallAt a call that started later could outlast the lease, and overlap with the step's retry
+    /// @param lastCallAt a later call could outlast the lease, and overlap with the step's retry
     private record Step(String lockId, Instant lastCallAt) {}
 
     /// Ends a step early with this answer.

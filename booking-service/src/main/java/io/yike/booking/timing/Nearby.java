@@ -48,8 +48,8 @@ public class Nearby {
         return query(place, kind, features, "", limit).query(Row.to(Nearby::match)).list();
     }
 
-    /// All stalls of the facilities that may be open in this period, in the same order. The range of days is
-    /// widened, because they are local dates and an opening may end on the next day.
+    /// All stalls of the facilities that may be open in this period, in the same order. The range of days
+    /// is widened, because they are local dates and an opening may end on the next day.
     public List<Match> listStalls(@Nullable Place place, Span period) {
         String hasDate = """
                 and (cardinality(open_week) > 0 or exists (select from special_day
