@@ -1,7 +1,6 @@
 package io.yike.platform.drill;
 
 import io.yike.local.city.api.ApiClient;
-import io.yike.local.city.api.Connection;
 import io.yike.local.engine.PostgresEngine;
 import io.yike.local.engine.PostgresServer;
 import io.yike.local.engine.RedisEngine;
@@ -12,7 +11,6 @@ import io.yike.platform.year.ListLatencies.Latency;
 import io.yike.platform.year.ListRequests;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -94,7 +92,7 @@ final class Year extends Drill {
                 variables.put("YIKE_RATE_LIMIT_PER_SECOND", "2000");
             }
         });
-        try (var connection = new Connection(run.addresses().gateways(), Clock.systemUTC())) {
+        try (var connection = run.connect()) {
             var operator = new ApiClient(connection, run.addresses().operator());
             var platform = new ApiClient(connection, run.addresses().platform());
             cancelSome(run, platform);
