@@ -26,6 +26,8 @@ public final class ListLatencies {
     /// Ends the samples of a list that is far too slow.
     private static final Duration AT_MOST = Duration.ofSeconds(20);
 
+    private static final Duration TIMEOUT_AT_LEAST = Duration.ofSeconds(1);
+
     /// The latencies of one list, in milliseconds.
     ///
     /// @param items the mean number of items on a page
@@ -70,7 +72,7 @@ public final class ListLatencies {
 
     /// Measures every list.
     ///
-    /// @throws IOException if a response is not 200
+    /// @throws IOException if a response is neither 200 nor a timeout
     public static List<Latency> measure(URI gateway, ListRequests requests, CpuMeter meter, Consumer<String> progress)
             throws Exception {
         try (var http =
@@ -132,7 +134,9 @@ public final class ListLatencies {
         long begun = System.nanoTime();
         var response = http.send(get, BodyHandlers.ofString());
         double millis = (System.nanoTime() - begun) / 1e6;
-        if (response.statusCode() != 200) {
+        // A query that timed out is a slow sample, and the other lists are still worth timing.
+        boolean isTimeout = response.statusCode() == 503 && millis >= TIMEOUT_AT_LEAST.toMillis();
+        if (response.statusCode() != 200 && !isTimeout) {
             throw new IOException(
                     "GET %s returned %d: %s".formatted(get.uri(), response.statusCode(), response.body()));
         }
