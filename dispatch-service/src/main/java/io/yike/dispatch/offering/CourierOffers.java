@@ -132,8 +132,8 @@ public class CourierOffers {
     public List<CourierOffer> list(Filter filter, @Nullable Cursor after, int limit) {
         NewestIds newest = new NewestIds("courier_offer", "offered_at", "offer_id");
         Set<UUID> couriers = couriers(filter);
-        // Few offers have another state, or belong to one delivery, so their own index is the better start.
-        boolean byCourier = filter.deliveryId() == null && (filter.state() == null || filter.state() == State.ACCEPTED);
+        // Few offers are open, or belong to one delivery, so their own index is the better start.
+        boolean byCourier = filter.deliveryId() == null && filter.state() != State.OPEN;
         if (couriers != null && byCourier) {
             newest.ownedBy("courier_id", couriers);
         }
