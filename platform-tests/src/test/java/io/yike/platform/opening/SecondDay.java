@@ -108,7 +108,7 @@ final class SecondDay {
         shows(clerk, "€3.49 − €2.00 = €1.49").press("Take €1.49 and hand over").sees("Scan the card");
 
         office.getByText("Uses", new Page.GetByTextOptions().setExact(true)).click();
-        shows(operator, "1 order handed over, with subsidies of €2.00").sees("Member pays €1.49");
+        shows(operator, "1 order handed over · the office pays €2.00").sees("Member pays €1.49");
         Download export = office.waitForDownload(() -> operator.follow("Export for auditors"));
         assertThat(Files.readString(export.path())).contains(MEMBER, ",completed,", ",EUR,1.49,2.00");
         shows(operator.follow("The office's statement"), "Coupons and subsidies").sees("€2.00");
