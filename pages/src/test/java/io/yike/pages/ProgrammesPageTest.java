@@ -105,7 +105,8 @@ class ProgrammesPageTest extends PageTest {
         api.answers("PUT /v1/programmes/p1/members/m1", unlinked);
         api.lists("/v1/programmes/p1/members", unlinked);
         page.locator("dialog button.big").click();
-        assertThat(api.received("PUT /v1/programmes/p1/members/m1").has("phone")).isFalse();
+        assertThat(api.received("PUT /v1/programmes/p1/members/m1").has("phone"))
+                .isFalse();
         page.waitForURL(url -> url.contains("member=m2"));
         assertThat(page.locator("main")).containsText("Card only");
 

@@ -249,8 +249,8 @@ class FeedsController implements FeedsApi {
         if (span.length().compareTo(LONGEST_EXPORT) > 0) {
             throw Refusals.rule("range_too_large", "The time range is too long", "until");
         }
-        var file = new StringBuilder(
-                Csv.header("booking", "start", "end", "what", "people", "state", "resident", "name"));
+        var file =
+                new StringBuilder(Csv.header("booking", "start", "end", "what", "people", "state", "resident", "name"));
         feeds.ofFacility(facilityId, span)
                 .forEach(booked -> file.append(Csv.row(
                         booked.bookingId(),

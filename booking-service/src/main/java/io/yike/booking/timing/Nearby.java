@@ -45,7 +45,9 @@ public class Nearby {
 
     /// Those that are booked, of this kind, with all these features; nearest first, or by name without a place.
     public List<Match> list(@Nullable Place place, @Nullable Kind kind, Set<String> features, int limit) {
-        return query(place, kind, features, "", limit).query(Row.to(Nearby::match)).list();
+        return query(place, kind, features, "", limit)
+                .query(Row.to(Nearby::match))
+                .list();
     }
 
     /// All stalls of the facilities that may be open in this period, in the same order. The range of days
@@ -56,7 +58,9 @@ public class Nearby {
                     where facility_id = facility.id and day between :first and :last and cardinality(open_day) > 0))
                 """;
         return query(place, Kind.ITEMS, Set.of(Resource.STALL), hasDate, Integer.MAX_VALUE)
-                .param("first", LocalDate.ofInstant(period.start(), ZoneOffset.UTC).minusDays(2))
+                .param(
+                        "first",
+                        LocalDate.ofInstant(period.start(), ZoneOffset.UTC).minusDays(2))
                 .param("last", LocalDate.ofInstant(period.end(), ZoneOffset.UTC).plusDays(1))
                 .query(Row.to(Nearby::match))
                 .list();

@@ -111,7 +111,8 @@ final class SecondDay {
         shows(operator, "1 order handed over · the office pays €2.00").sees("Member pays €1.49");
         Download export = office.waitForDownload(() -> operator.follow("Export for auditors"));
         assertThat(Files.readString(export.path())).contains(MEMBER, ",completed,", ",EUR,1.49,2.00");
-        shows(operator.follow("The office's statement"), "Coupons and subsidies").sees("€2.00");
+        shows(operator.follow("The office's statement"), "Coupons and subsidies")
+                .sees("€2.00");
     }
 
     private void bookStall() {

@@ -141,8 +141,7 @@ class OrderViews {
                         }
                         case AS_STORE -> {
                             // No recipient, no address, and only a payment that the store collects itself.
-                            view.discount(
-                                    Wire.moneyOrNull(ProgrammeOrders.subsidy(order)));
+                            view.discount(Wire.moneyOrNull(ProgrammeOrders.subsidy(order)));
                             Payment payment = paid.get(order.id());
                             if (payment != null) {
                                 view.payment(PaymentViews.view(payment, RefundTotals.NONE));

@@ -10,9 +10,8 @@ public final class ProgrammeOrders {
 
     /// Returns the subsidy for the goods that the store supplies; null if the order is under no programme.
     public static @Nullable Money subsidy(Order order) {
-        Money agreed = order.agreement().programme() == null
-                ? null
-                : order.agreement().discount();
+        Money agreed =
+                order.agreement().programme() == null ? null : order.agreement().discount();
         Acceptance acceptance = order.state().findAcceptance().orElse(null);
         if (agreed == null || acceptance == null) {
             return agreed;
