@@ -15,15 +15,21 @@ import java.nio.file.Files;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The operator imports a member, the counter serves her twice by her card, and the office's books show it.
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
-@ExtendWith(Neighbourhood.Visits.class)
 class MealJourneyIT {
 
+    /// The programme is part of the sample data.
     @Test
-    void aSubsidisedLunchAtTheCounterReachesTheAuditor(Neighbourhood neighbourhood) throws IOException {
+    void aSubsidisedLunchAtTheCounterReachesTheAuditor() throws Exception {
+        try (var demo = Neighbourhood.withSampleData()) {
+            assertThat(demo.awaitSampleData()).startsWith("sample data added");
+            serveLunch(demo);
+        }
+    }
+
+    private static void serveLunch(Neighbourhood neighbourhood) throws IOException {
         Page office = neighbourhood.visit("operator", 1280, "en-GB");
         Page till = neighbourhood.visit("clerk?alone", 1024, "en-GB");
         String name = "Wang " + UUID.randomUUID().toString().substring(0, 6);
