@@ -59,6 +59,7 @@ public record GatewayProperties(
     /// @param photo Maximum size of a photo upload.
     /// @param readings Maximum size of a batch of device readings.
     /// @param bulk Maximum size of a bulk import.
+    /// @param ordersInFlight Maximum number of new orders that wait for a response, once one has waited 250 ms.
     public record Limits(
             @NotNull @DefaultValue("10s") Duration time,
             @NotNull @DefaultValue("40s") Duration waitingTime,
@@ -66,7 +67,8 @@ public record GatewayProperties(
             @NotNull @DefaultValue("64KB") DataSize body,
             @NotNull @DefaultValue("10MB") DataSize photo,
             @NotNull @DefaultValue("2MB") DataSize readings,
-            @NotNull @DefaultValue("64MB") DataSize bulk) {}
+            @NotNull @DefaultValue("64MB") DataSize bulk,
+            @Min(1) @DefaultValue("64") int ordersInFlight) {}
 
     /// Rate limits, kept as token buckets in Redis.
     ///

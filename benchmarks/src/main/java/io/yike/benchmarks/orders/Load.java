@@ -59,9 +59,10 @@ final class Load implements AutoCloseable {
         return accepted.get();
     }
 
-    /// Returns a load generator that sends the same order at a fixed rate, regardless of the responses.
+    /// Returns a load generator that sends the same order at a fixed rate, regardless of the responses. No store of
+    /// the demo city has its items.
     FixedRateLoad atFixedRate() throws IOException, InterruptedException {
-        return new FixedRateLoad(connection.gateway(), platform.bearer(), ORDER.toString());
+        return new FixedRateLoad(connection.gateway(), platform.bearer(), ORDER.toString().replace("699000", "none-"));
     }
 
     @Override

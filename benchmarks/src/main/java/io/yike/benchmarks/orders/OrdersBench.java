@@ -78,7 +78,8 @@ public final class OrdersBench implements Callable<Integer> {
     @Option(
             names = "--overload",
             paramLabel = "SECONDS",
-            description = "Seconds at ten times the completed rate, after the rounds (default: ${DEFAULT-VALUE}).")
+            description = "Seconds at ten times the completed rate, after the rounds, and again while orders are"
+                    + " being delivered (default: ${DEFAULT-VALUE}).")
     private int overload = 0;
 
     @Option(names = "--statements", description = "List the SQL statements of each kind of order.")
@@ -141,18 +142,19 @@ public final class OrdersBench implements Callable<Integer> {
             out.println("restarting PostgreSQL with pg_stat_statements");
             SqlCounter sql = SqlCounter.in(platform);
             PgbenchBaseline baseline = PgbenchBaseline.in(addresses.database("order-service"), platform.folder());
+            double peak;
             try (Load load = new Load(addresses, clients)) {
                 out.printf("%d s of warm-up%n", warmUp);
                 out.flush();
                 load.place(Duration.ofSeconds(warmUp));
                 awaitOrdersEnded(addresses, Instant.EPOCH);
-                double peak = measure(platform, sql, baseline, load, out);
+                peak = measure(platform, sql, baseline, load, out);
                 if (overload > 0) {
                     Overload.measure(platform, load.atFixedRate(), peak, Duration.ofSeconds(overload), out);
                 }
             }
             if (deliveredOrderCount > 0) {
-                deliver(platform, sql, out);
+                deliver(platform, sql, peak, out);
             }
             out.printf(Locale.ROOT, "after the load: %,d MiB including engines%n", Memory.mebibytes(platform));
             return new Footprint(untilHealthy, memory, invariantsHold(addresses, platform.data(), out));
@@ -200,7 +202,7 @@ public final class OrdersBench implements Callable<Integer> {
 
     /// Measures delivered orders, with the requests of their buyers, stores and couriers. The demo city's
     /// bookings, bins and collection crews do not run.
-    private void deliver(RunningPlatform platform, SqlCounter sql, PrintWriter out)
+    private void deliver(RunningPlatform platform, SqlCounter sql, double peak, PrintWriter out)
             throws IOException, InterruptedException, SQLException {
         try (SyntheticCity city = new SyntheticCity(platform.addresses(), 1, Clock.systemUTC())) {
             city.load();
@@ -241,6 +243,12 @@ public final class OrdersBench implements Callable<Integer> {
                     (double) polling.statements() / IDLE.toSeconds(),
                     (double) polling.transactions() / IDLE.toSeconds());
             out.flush();
+            if (overload > 0) {
+                try (Load load = new Load(platform.addresses(), clients)) {
+                    Overload.measureDeliveries(
+                            platform, city, load.atFixedRate(), peak, Duration.ofSeconds(overload), out);
+                }
+            }
         }
     }
 

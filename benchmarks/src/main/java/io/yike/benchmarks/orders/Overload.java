@@ -2,6 +2,8 @@ package io.yike.benchmarks.orders;
 
 import io.yike.benchmarks.orders.FixedRateLoad.Response;
 import io.yike.platform.check.OpenOrders;
+import io.yike.demo.DemoCity.DayResult;
+import io.yike.demo.city.SyntheticCity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
@@ -10,12 +12,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /// Offers ten times the orders that the platform can complete, and prints what becomes of them.
 final class Overload {
 
     private static final int FACTOR = 10;
+    private static final int EARLIER_ORDERS = 30;
+
+    /// The demo city places its orders within this time, and delivers hardly any.
+    private static final Duration HEAD_START = Duration.ofSeconds(5);
 
     private Overload() {}
 
@@ -45,6 +52,31 @@ final class Overload {
         out.printf(Locale.ROOT, "  memory: %,d MiB before, %,d MiB after%n", memoryBefore, Memory.mebibytes(platform));
         out.flush();
         OrdersBench.awaitOrdersEnded(platform.addresses(), begun);
+    }
+
+    /// Lets the demo city place some orders, starts the overload, and prints how its stores and couriers finish them.
+    static void measureDeliveries(
+            RunningPlatform platform,
+            SyntheticCity city,
+            FixedRateLoad load,
+            double peak,
+            Duration time,
+            PrintWriter out)
+            throws IOException, InterruptedException, SQLException {
+        city.stockUp();
+        Instant begun = Instant.now();
+        CompletableFuture<String> day = CompletableFuture.supplyAsync(() -> {
+            DayResult result = city.ordersOnly(EARLIER_ORDERS);
+            return "  %d of %d earlier orders were delivered; the last ended %d s after the overload began"
+                    .formatted(
+                            result.delivered(),
+                            result.placed(),
+                            Duration.between(begun.plus(HEAD_START), Instant.now()).toSeconds());
+        });
+        Thread.sleep(HEAD_START);
+        measure(platform, load, peak, time, out);
+        out.println(day.join());
+        out.flush();
     }
 
     private static String outcome(Response response) {

@@ -2,13 +2,16 @@ package io.yike.gateway.routing;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.yike.gateway.GatewayProperties;
 import io.yike.gateway.problem.Problem;
 import io.yike.gateway.problem.ProblemWriter;
 import io.yike.gateway.request.RequestIdentity;
 import java.time.Duration;
+import org.springframework.cloud.gateway.filter.GatewayFilter;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
+import org.springframework.cloud.gateway.filter.OrderedGatewayFilter;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.stereotype.Component;
@@ -17,7 +20,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/// Refuses new orders for a moment after order-service has reported that it is overloaded.
+/// Refuses new orders while [OrdersInFlight] has no room for them.
 ///
 /// Refusing must leave the CPU to the orders already accepted. This filter therefore runs before sessions,
 /// tokens and rate limits, and it counts its refusals instead of logging them.
@@ -29,14 +32,18 @@ final class OrderShedding implements WebFilter {
     /// gateway removes it.
     private static final String OVERLOADED = "Yike-Overloaded";
 
-    private static final Duration PAUSE = Duration.ofMillis(300);
+    /// The position of the counting filter: after the body has arrived and the token and the rate limit are checked, so
+    /// that neither a slow upload nor a stranger takes up room.
+    private static final int COUNTING_ORDER = 1;
+
     private static final Problem REFUSAL = Problem.unavailable(Duration.ofSeconds(2));
 
     private final ProblemWriter problems;
     private final Counter shedOrders;
-    private volatile long pausedUntil = System.nanoTime();
+    private final OrdersInFlight inFlight;
 
-    OrderShedding(ProblemWriter problems, MeterRegistry meters) {
+    OrderShedding(ProblemWriter problems, GatewayProperties properties, MeterRegistry meters) {
+        this.inFlight = new OrdersInFlight(properties.limits().ordersInFlight(), System::nanoTime);
         this.problems = problems;
         this.shedOrders = Counter.builder("yike.gateway.orders.shed")
                 .description("New orders that the gateway refused while order-service was overloaded")
@@ -45,24 +52,33 @@ final class OrderShedding implements WebFilter {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        ServerHttpRequest request = exchange.getRequest();
-        if (!HttpMethod.POST.equals(request.getMethod())
-                || !request.getPath().value().equals("/v1/orders")) {
+        if (!isNewOrder(exchange.getRequest()) || inFlight.hasRoom()) {
             return chain.filter(exchange);
         }
-        if (System.nanoTime() - pausedUntil < 0) {
-            shedOrders.increment();
-            RequestIdentity.omitFromLog(exchange);
-            return problems.write(exchange, REFUSAL, "Too many orders are waiting");
+        shedOrders.increment();
+        RequestIdentity.omitFromLog(exchange);
+        return problems.write(exchange, REFUSAL, "Too many orders are waiting");
+    }
+
+    /// Returns the route filter that counts the orders in flight and reads order-service's overload reports.
+    GatewayFilter counting() {
+        return new OrderedGatewayFilter(this::count, COUNTING_ORDER);
+    }
+
+    private Mono<Void> count(ServerWebExchange exchange, GatewayFilterChain chain) {
+        if (!isNewOrder(exchange.getRequest())) {
+            return chain.filter(exchange);
         }
-        exchange.getResponse().beforeCommit(() -> {
-            HttpHeaders headers = exchange.getResponse().getHeaders();
-            if (headers.containsHeader(OVERLOADED)) {
-                headers.remove(OVERLOADED);
-                pausedUntil = System.nanoTime() + PAUSE.toNanos();
-            }
-            return Mono.empty();
-        });
-        return chain.filter(exchange);
+        return Mono.using(inFlight::begin, _ -> chain.filter(exchange), OrdersInFlight.Forwarded::end)
+                .doOnSuccess(_ -> {
+                    if (exchange.getResponse().getHeaders().remove(OVERLOADED) != null) {
+                        inFlight.recordOverload();
+                    }
+                });
+    }
+
+    private static boolean isNewOrder(ServerHttpRequest request) {
+        return HttpMethod.POST.equals(request.getMethod())
+                && request.getPath().value().equals("/v1/orders");
     }
 }

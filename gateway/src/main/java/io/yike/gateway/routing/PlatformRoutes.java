@@ -39,16 +39,19 @@ class PlatformRoutes {
 
     private final TokenRequired tokenRequired = new TokenRequired(new PublicOperations());
     private final RateLimit rateLimit;
+    private final OrderShedding shedding;
     private final Instances instances;
     private final LoadBalancerClientFactory balancers;
     private final GatewayProperties.Limits limits;
 
     PlatformRoutes(
             RateLimit rateLimit,
+            OrderShedding shedding,
             Instances instances,
             LoadBalancerClientFactory balancers,
             GatewayProperties properties) {
         this.rateLimit = rateLimit;
+        this.shedding = shedding;
         this.instances = instances;
         this.balancers = balancers;
         this.limits = properties.limits();
@@ -455,6 +458,9 @@ class PlatformRoutes {
                     filters.filter(rateLimit);
                     if (spec.access() == Access.BY_RULES) {
                         filters.filter(tokenRequired);
+                    }
+                    if (spec.service().equals(ORDERS)) {
+                        filters.filter(shedding.counting());
                     }
                     String name = spec.breaker();
                     if (name != null) {
