@@ -27,6 +27,11 @@ final class Candidates {
     private final int[] covered;
     private final int[] touched;
     private int touchedCount;
+    private int[] matchingTerms = {};
+
+    /// A bit for each stop word of a query that also has other terms. Stop words are frequent and weigh little, so
+    /// every text is assumed to have them.
+    private final int ignored;
 
     /// Each value holds a step, from 0 for the best, an index and a position in that index.
     private long[] found = new long[256];
@@ -36,6 +41,7 @@ final class Candidates {
     Candidates(Scorer scorer, List<TextIndex> indexes) {
         this.scorer = scorer;
         query = scorer.query;
+        ignored = scorer.requiredTermMask == 0 ? 0 : ((1 << query.length) - 1) & ~scorer.requiredTermMask;
         int largest = indexes.stream().mapToInt(TextIndex::size).max().orElse(0);
         estimates = new float[largest * query.length];
         covered = new int[largest];
@@ -59,10 +65,23 @@ final class Candidates {
         return (char) found[rank];
     }
 
+    /// Reads the occurrences of the terms that may match, unless those terms together cannot cover the query.
     private void read(TextIndex index) {
+        if (matchingTerms.length < index.terms.length) {
+            matchingTerms = new int[index.terms.length];
+        }
+        int count = 0;
+        int coveredByAll = ignored;
         for (int term = 0; term < index.terms.length; term++) {
-            if (scorer.comparisons.coversAny(index.terms[term])) {
-                readTerm(index, term);
+            int covers = scorer.comparisons.covers(index.terms[term]) & ~ignored;
+            if (covers != 0) {
+                matchingTerms[count++] = term;
+                coveredByAll |= covers;
+            }
+        }
+        if (scorer.coversEnough(coveredByAll)) {
+            for (int each = 0; each < count; each++) {
+                readTerm(index, matchingTerms[each]);
             }
         }
     }
@@ -73,13 +92,16 @@ final class Candidates {
         int from = index.firstGroup[term];
         int end = index.firstGroup[term + 1];
         for (int position = 0; position < query.length; position++) {
+            if ((ignored & (1 << position)) != 0) {
+                continue;
+            }
             float quality = comparison.qualities()[position];
             boolean runContinues = position + 1 < query.length && query[position + 1].continuesRun;
             for (int group = from; quality > 0 && group < end; group++) {
                 int next = index.nextTerms[group];
                 boolean isFollowed = position + 1 < query.length
                         && next != TextIndex.NO_TERM
-                        && scorer.comparisons.ofTerm(next).qualities()[position + 1] > 0;
+                        && scorer.comparisons.matches(next, position + 1);
                 float estimate = runContinues && !isFollowed ? BROKEN_RUN * quality : quality;
                 add(index, group, position, 1, estimate, isFollowed ? query.length - position : 1, headFirst);
             }
@@ -147,7 +169,7 @@ final class Candidates {
                 sum += scorer.weights[position] * estimates[text * query.length + position];
                 estimates[text * query.length + position] = 0;
             }
-            if (scorer.coversEnough(covered[text])) {
+            if (scorer.coversEnough(covered[text] | ignored)) {
                 long step = Math.max(0, STEPS - 1 - (int) (STEPS_PER_POINT * sum / scorer.totalWeight));
                 found[size++] = (step << (Integer.SIZE + Short.SIZE)) | ((long) index << Short.SIZE) | text;
             }

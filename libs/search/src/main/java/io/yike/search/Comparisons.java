@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// cannot match costs one array lookup per term.
 final class Comparisons {
 
-    private static final byte COVERS_NONE = 1;
-    private static final byte COVERS_SOME = 2;
+    private static final long COMPUTED = Long.MIN_VALUE;
 
     /// How one term of a searched text matches the terms of the query.
     ///
@@ -35,8 +34,15 @@ final class Comparisons {
     /// The query's synonyms by their first character.
     private final Map<Character, List<Start>> startsByInitial = new HashMap<>();
 
+    /// A bit for the low six bits of each key of `startsByInitial`, which spares most terms the lookup.
+    private long initialBits;
+
     private final float[] scratch;
-    private byte[] coverage = new byte[Term.count()];
+
+    /// By term: the query terms that it covers in the low half, and those that it matches in the high half. The array
+    /// is flat, because it is read for every term of every index.
+    private long[] masks = new long[Term.count()];
+
     private @Nullable Comparison[] byTerm = new @Nullable Comparison[Term.count()];
 
     Comparisons(QueryTerm[] query, boolean lenient) {
@@ -49,6 +55,7 @@ final class Comparisons {
                         .add(new Start(i, replacement));
             }
         }
+        startsByInitial.keySet().forEach(initial -> initialBits |= 1L << initial);
         this.scratch = new float[query.length];
         this.noMatch = new Comparison(0, new float[query.length], new @Nullable SpellingStart[query.length], List.of());
     }
@@ -57,16 +64,31 @@ final class Comparisons {
         return ofTerm(token >>> SearchText.FLAG_BITS);
     }
 
-    /// Whether a match may begin with the term. The answer is cached in a flat array, because it is read for every
-    /// term of every index.
-    boolean coversAny(int id) {
-        if (id >= coverage.length) {
-            coverage = Arrays.copyOf(coverage, 2 * id + 1);
+    /// Returns [Comparison#covers] of a term.
+    int covers(int id) {
+        return (int) masksOf(id);
+    }
+
+    /// Whether the term has a match quality above 0 for the query term at the position.
+    boolean matches(int id, int position) {
+        return (masksOf(id) >>> (Integer.SIZE + position) & 1) != 0;
+    }
+
+    private long masksOf(int id) {
+        return id < masks.length && masks[id] != 0 ? masks[id] : computeMasks(id);
+    }
+
+    private long computeMasks(int id) {
+        if (id >= masks.length) {
+            masks = Arrays.copyOf(masks, 2 * id + 1);
         }
-        if (coverage[id] == 0) {
-            coverage[id] = ofTerm(id).covers() == 0 ? COVERS_NONE : COVERS_SOME;
+        Comparison comparison = ofTerm(id);
+        long found = COMPUTED | comparison.covers();
+        for (int position = 0; comparison.covers() != 0 && position < query.length; position++) {
+            found |= comparison.qualities()[position] > 0 ? 1L << (Integer.SIZE + position) : 0;
         }
-        return coverage[id] == COVERS_SOME;
+        masks[id] = found;
+        return found;
     }
 
     Comparison ofTerm(int id) {
@@ -94,7 +116,9 @@ final class Comparisons {
                 covers |= 1 << i;
             }
         }
-        for (Start start : startsByInitial.getOrDefault(term.first, List.of())) {
+        List<Start> starts = (initialBits >>> term.first & 1) == 0 ? null : startsByInitial.get(term.first);
+        for (int i = 0; starts != null && i < starts.size(); i++) {
+            Start start = starts.get(i);
             if (isSame(start.replacement().alternative().terms().getFirst(), term)) {
                 replacements = new ArrayList<>(replacements);
                 replacements.add(start);

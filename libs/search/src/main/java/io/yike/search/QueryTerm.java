@@ -73,6 +73,10 @@ final class QueryTerm {
         if (needsSameStart && term.first != other.first) {
             return 0;
         }
+        if (term.kind == Kind.CHARACTER && other.kind == Kind.CHARACTER) {
+            boolean isSame = term.first == other.first && term.text.equals(other.text);
+            return isSame ? EXACT : lenient && term.soundsLike(other) ? SAME_SOUND : 0;
+        }
         String typed = term.text;
         if (typed.equals(other.text)) {
             return EXACT;
@@ -82,9 +86,6 @@ final class QueryTerm {
         }
         if (term.kind != other.kind) {
             return 0;
-        }
-        if (term.kind == Kind.CHARACTER) {
-            return lenient && term.soundsLike(other) ? SAME_SOUND : 0;
         }
         if (other.text.startsWith(typed)) {
             return 0.7f + 0.15f * typed.length() / other.text.length();

@@ -40,7 +40,7 @@ final class Scorer {
     private final Spelling spelling = new Spelling();
     final float[] weights;
     final float totalWeight;
-    private final int requiredTermMask;
+    final int requiredTermMask;
 
     private int[] tokens = {};
     private Piece piece = new Piece();
@@ -87,7 +87,7 @@ final class Scorer {
         tokens = text.tokens;
         int covered = 0;
         for (int token : tokens) {
-            covered |= comparisons.of(token).covers();
+            covered |= comparisons.covers(token >>> SearchText.FLAG_BITS);
         }
         return coversEnough(covered) && cover();
     }
@@ -180,10 +180,10 @@ final class Scorer {
     private void findPiece(int position) {
         piece.length = 0;
         for (int at = 0; at < tokens.length; at++) {
-            Comparison comparison = comparisons.of(tokens[at]);
-            if ((comparison.covers() & (1 << position)) == 0) {
+            if ((comparisons.covers(tokens[at] >>> SearchText.FLAG_BITS) & (1 << position)) == 0) {
                 continue;
             }
+            Comparison comparison = comparisons.of(tokens[at]);
             if (comparison.qualities()[position] > 0) {
                 offerRun(position, at);
             }

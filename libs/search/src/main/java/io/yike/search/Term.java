@@ -97,7 +97,7 @@ final class Term {
     }
 
     private boolean isPortuguesePluralOf(Term singular) {
-        for (int i = 0; text.endsWith("s") && i < PLURALS.size(); i += 2) {
+        for (int i = 0; text.charAt(text.length() - 1) == 's' && i < PLURALS.size(); i += 2) {
             int root = text.length() - PLURALS.get(i).length();
             if (text.endsWith(PLURALS.get(i)) && singular.text.equals(text.substring(0, root) + PLURALS.get(i + 1))) {
                 return true;

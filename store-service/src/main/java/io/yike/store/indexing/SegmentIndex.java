@@ -5,6 +5,7 @@ import io.yike.search.TextIndex;
 import io.yike.store.ranking.ItemBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ final class SegmentIndex {
     private static final long POSITION_MASK = 0xFFFF;
 
     private static final int SKU_KEY_LENGTH = 6;
+    private static final int BITS_PER_PRODUCT = 16;
 
     /// The batches that were indexed. A changed label gives its batch a new one.
     final BatchIndex[] batches;
@@ -28,6 +30,11 @@ final class SegmentIndex {
 
     private final long[] byProduct;
     private final long[] bySku;
+
+    /// A bit for the hash of each product. A page asks every segment for each of its products, and most have none.
+    private final BitSet productHashes;
+
+    private final int hashMask;
     private volatile @Nullable TextIndex texts;
 
     SegmentIndex(List<ItemBatch> items, BatchIndex[] batches) {
@@ -37,12 +44,15 @@ final class SegmentIndex {
         placeOf = new byte[size];
         byProduct = new long[size];
         bySku = new long[size];
+        hashMask = Integer.highestOneBit(Math.max(1, size) * BITS_PER_PRODUCT) - 1;
+        productHashes = new BitSet(hashMask + 1);
         int position = 0;
         for (int batch = 0; batch < batches.length; batch++) {
             for (int place = 0; place < batches[batch].size(); place++, position++) {
                 batchOf[position] = (short) batch;
                 placeOf[position] = (byte) place;
                 byProduct[position] = (batches[batch].productId(place) & ~POSITION_MASK) | position;
+                productHashes.set(Long.hashCode(batches[batch].productId(place)) & hashMask);
                 bySku[position] = skuKey(items.get(batch).sku(place), 0) | position;
             }
         }
@@ -61,7 +71,9 @@ final class SegmentIndex {
 
     /// Visits the positions of the product's items, and rarely of others.
     void forProduct(long productId, IntConsumer action) {
-        forRange(byProduct, productId & ~POSITION_MASK, productId | POSITION_MASK, action);
+        if (productHashes.get(Long.hashCode(productId) & hashMask)) {
+            forRange(byProduct, productId & ~POSITION_MASK, productId | POSITION_MASK, action);
+        }
     }
 
     /// Visits the positions of the items whose SKU begins like the prefix in its first characters, ignoring case.
