@@ -62,7 +62,8 @@ final class Load implements AutoCloseable {
     /// Returns a load generator that sends the same order at a fixed rate, regardless of the responses. No store of
     /// the demo city has its items.
     FixedRateLoad atFixedRate() throws IOException, InterruptedException {
-        return new FixedRateLoad(connection.gateway(), platform.bearer(), ORDER.toString().replace("699000", "none-"));
+        return new FixedRateLoad(
+                connection.gateway(), platform.bearer(), ORDER.toString().replace("699000", "none-"));
     }
 
     @Override

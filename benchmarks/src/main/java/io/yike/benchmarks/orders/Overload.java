@@ -1,9 +1,9 @@
 package io.yike.benchmarks.orders;
 
 import io.yike.benchmarks.orders.FixedRateLoad.Response;
-import io.yike.platform.check.OpenOrders;
 import io.yike.demo.DemoCity.DayResult;
 import io.yike.demo.city.SyntheticCity;
+import io.yike.platform.check.OpenOrders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
@@ -71,7 +71,8 @@ final class Overload {
                     .formatted(
                             result.delivered(),
                             result.placed(),
-                            Duration.between(begun.plus(HEAD_START), Instant.now()).toSeconds());
+                            Duration.between(begun.plus(HEAD_START), Instant.now())
+                                    .toSeconds());
         });
         Thread.sleep(HEAD_START);
         measure(platform, load, peak, time, out);
