@@ -5,6 +5,7 @@ import io.yike.benchmarks.booking.AvailabilityBench;
 import io.yike.benchmarks.dispatch.CouriersBench;
 import io.yike.benchmarks.dispatch.MealDeliveryBench;
 import io.yike.benchmarks.orders.BacklogBench;
+import io.yike.benchmarks.orders.DistrictBench;
 import io.yike.benchmarks.orders.OrdersBench;
 import io.yike.benchmarks.quiet.QuietDayBench;
 import io.yike.benchmarks.roads.RoadsBench;
@@ -44,6 +45,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             IngestionBench.class,
             OrdersBench.class,
             BacklogBench.class,
+            DistrictBench.class,
             ImportBench.class,
             QuietDayBench.class,
             HelpCommand.class

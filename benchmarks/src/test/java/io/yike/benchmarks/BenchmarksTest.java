@@ -30,6 +30,7 @@ class BenchmarksTest {
                         "ingestion",
                         "orders",
                         "backlog",
+                        "district",
                         "import",
                         "quiet-day");
     }
@@ -50,6 +51,7 @@ class BenchmarksTest {
                 "ingestion",
                 "orders",
                 "backlog",
+                "district",
                 "import",
                 "quiet-day"
             })
@@ -64,7 +66,7 @@ class BenchmarksTest {
         assertThat(errors.toString())
                 .startsWith(
                         "yike bench: unknown name 'rankin' (there are: ranking stores assortment mdrp couriers roads routes"
-                                + " sites addresses availability ingestion orders backlog import quiet-day help)");
+                                + " sites addresses availability ingestion orders backlog district import quiet-day help)");
     }
 
     @ParameterizedTest
@@ -91,6 +93,8 @@ class BenchmarksTest {
                 "roads . --copies 0",
                 "mdrp one two",
                 "backlog 2 1",
+                "district --minutes 0",
+                "district --streets /nowhere/at/all",
                 "mdrp /nowhere/at/all",
                 "mdrp . --city 10",
                 "mdrp --city -1",

@@ -21,7 +21,8 @@ final class Memory {
                 / 1024;
     }
 
-    private static long kibibytes(ProcessHandle process) {
+    /// The proportional set size; zero if the process has ended.
+    static long kibibytes(ProcessHandle process) {
         try {
             return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "smaps_rollup")).stream()
                     .filter(line -> line.startsWith("Pss:"))

@@ -1,12 +1,12 @@
 package io.yike.benchmarks.orders;
 
-import io.yike.local.settings.Setting;
+import io.yike.local.settings.HeapLimit;
 import io.yike.local.stack.Layout;
 
 /// How a measured platform spreads its services over JVMs.
 enum Mode {
     /// All services run in one JVM, as with `yike serve`.
-    ONE("one process, C2", new Layout.OneProcess(Setting.MEMORY.fallback(), true)),
+    ONE("one process, C2", new Layout.OneProcess(HeapLimit.byDefault().size(), true)),
 
     /// Each service runs in its own JVM, as with `./yike up --separate`.
     SEPARATE("one process per service, C1", new Layout.Separate(1));

@@ -47,6 +47,15 @@ final class SqlCounter {
         }
     }
 
+    /// Counts in a server that was started with the extension's library.
+    ///
+    /// @param address `host:port`
+    static SqlCounter preloadedAt(String address, String superuserPassword) throws SQLException {
+        var counter = new SqlCounter("jdbc:postgresql://" + address + "/postgres", superuserPassword);
+        counter.execute("CREATE EXTENSION pg_stat_statements");
+        return counter;
+    }
+
     void reset() throws SQLException {
         execute("SELECT pg_stat_statements_reset()");
     }

@@ -79,8 +79,13 @@ record SqlCounts(List<Statement> all) {
     /// Lists the statements that ran at least once in a hundred orders, the most frequent of a database
     /// first.
     void list(int orders, PrintWriter out) {
+        list(orders, "order", out);
+    }
+
+    /// The same for another unit than an order, such as a second.
+    void list(int orders, String unit, PrintWriter out) {
         byDatabase().forEach((database, counts) -> {
-            out.println(database + ": calls, rows and milliseconds per order");
+            out.println(database + ": calls, rows and milliseconds per " + unit);
             counts.all.stream()
                     .filter(one -> (one.isWork() || one.begins()) && perOrder(orders, one.calls) >= 0.01)
                     .sorted(Comparator.comparingLong(Statement::calls).reversed())

@@ -1,0 +1,156 @@
+package io.yike.benchmarks.orders;
+
+import io.yike.facts.CityFacts;
+import io.yike.local.ClientCredentials;
+import io.yike.local.engine.Binaries;
+import io.yike.local.engine.Folders;
+import io.yike.local.engine.InstalledEngines;
+import io.yike.local.engine.PostgresEngine;
+import io.yike.local.process.LogFiles;
+import io.yike.local.process.PartRecord;
+import io.yike.local.process.Ports;
+import io.yike.local.settings.Settings;
+import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.Installation;
+import io.yike.local.stack.Postgres;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A new city that `yike init` and `yike serve` of this checkout run in a temporary folder. The only change to their
+/// defaults is that PostgreSQL counts statements. Closing it stops the city and deletes the data.
+///
+/// @param supervisor the process of `yike serve`
+record ServedCity(DataFolder data, Settings settings, Process supervisor) implements AutoCloseable {
+
+    private static final Duration STOPS_WITHIN = Duration.ofMinutes(3);
+    private static final String OUTPUT = "serve";
+
+    /// Creates and starts the city, and waits until it is ready.
+    static ServedCity start(Optional<Path> streets) throws IOException, InterruptedException {
+        Path checkout = Path.of(System.getenv().getOrDefault("YIKE_HOME", "")).toAbsolutePath();
+        var data = new DataFolder(Files.createTempDirectory("yike-bench"));
+        ServedCity city;
+        try {
+            initialise(checkout, data, streets);
+            preloadStatementCounter(checkout, data);
+            Files.createDirectories(data.logs());
+            city = new ServedCity(
+                    data,
+                    Settings.read(data.root(), System.getenv()),
+                    yike(checkout, "serve", data, List.of())
+                            .redirectOutput(data.log(OUTPUT).toFile())
+                            .start());
+        } catch (IOException failure) {
+            Folders.delete(data.root());
+            throw failure;
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(city::stop));
+        city.awaitReady();
+        return city;
+    }
+
+    private static void initialise(Path checkout, DataFolder data, Optional<Path> streets)
+            throws IOException, InterruptedException {
+        String port = Integer.toString(Ports.random().take(0));
+        var options = new ArrayList<>(List.of("--name", "District", "--country", "PT", "--zone", "Europe/Lisbon"));
+        options.addAll(List.of("--port", port, "--public-url", "http://127.0.0.1:" + port));
+        streets.ifPresent(
+                file -> options.addAll(List.of("--streets", file.toAbsolutePath().toString())));
+        Process init = yike(checkout, "init", data, options).start();
+        init.getOutputStream().close();
+        String output = init.inputReader().readAllAsString();
+        if (init.waitFor() != 0) {
+            throw new IOException("yike init failed: " + output.strip());
+        }
+    }
+
+    /// Creates PostgreSQL's folder before the start, because a restart would free memory that `serve` keeps.
+    private static void preloadStatementCounter(Path checkout, DataFolder data) throws IOException {
+        var binaries = new Binaries(new Installation(checkout).cache(data), InstalledEngines.find());
+        PostgresEngine engine =
+                Postgres.local(binaries, data, data.secrets(), 0, 1).engine().orElseThrow();
+        var _ = engine.prepare();
+        Files.writeString(
+                engine.folder().resolve("data/postgresql.auto.conf"),
+                "shared_preload_libraries = 'pg_stat_statements'\n",
+                StandardOpenOption.APPEND);
+    }
+
+    private static ProcessBuilder yike(Path checkout, String name, DataFolder data, List<String> options) {
+        var command = new ArrayList<>(List.of(
+                checkout.resolve("yike").toString(), name, "--data", data.root().toString()));
+        command.addAll(options);
+        return new ProcessBuilder(command).redirectErrorStream(true);
+    }
+
+    private void awaitReady() throws IOException, InterruptedException {
+        while (!Files.readString(data.log(OUTPUT)).contains("ready in ")) {
+            if (supervisor.waitFor(Duration.ofMillis(500))) {
+                List<String> lastLines = LogFiles.tail(data.log(OUTPUT), 10);
+                close();
+                throw new IOException("yike serve failed: " + String.join(" | ", lastLines));
+            }
+        }
+    }
+
+    URI gateway() {
+        return settings.publicUrl();
+    }
+
+    ClientCredentials operator() throws IOException {
+        return new ClientCredentials("operator", data.secrets().get("operator"));
+    }
+
+    /// The centre of the street map; without one, a square in Porto.
+    CityFacts.Point centre() {
+        return settings.city().centre().orElse(new CityFacts.Point(41.1496, -8.6109));
+    }
+
+    SqlCounter sqlCounter() throws IOException, SQLException {
+        PartRecord postgres = data.records().list().stream()
+                .filter(part -> part.part().equals("postgresql"))
+                .findAny()
+                .orElseThrow(() -> new IOException("PostgreSQL is not running"));
+        return SqlCounter.preloadedAt(postgres.address(), data.secrets().get("postgresql"));
+    }
+
+    /// The memory of the supervisor, and of each part with its child processes, in KiB.
+    Map<String, Long> kibibytesByPart() throws IOException {
+        var memory = new LinkedHashMap<String, Long>();
+        memory.put("supervisor", Memory.kibibytes(supervisor.toHandle()));
+        for (PartRecord part : data.records().list()) {
+            long kibibytes = part.process().find().stream()
+                    .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                    .mapToLong(Memory::kibibytes)
+                    .sum();
+            memory.merge(part.part().replace("-epmd", ""), kibibytes, Long::sum);
+        }
+        return memory;
+    }
+
+    private void stop() {
+        supervisor.destroy();
+        try {
+            supervisor.waitFor(STOPS_WITHIN);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        stop();
+        Folders.delete(data.root());
+    }
+}
