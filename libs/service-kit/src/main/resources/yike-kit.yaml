@@ -16,7 +16,9 @@ spring:
     hikari:
       pool-name: database
       maximum-pool-size: ${YIKE_DB_POOL:10}
-      minimum-idle: 2
+      # Each connection is a PostgreSQL process of 3 to 8 MB, so those that a peak opened are closed soon.
+      minimum-idle: 1
+      idle-timeout: 30000
       connection-timeout: 5000
       # After a failover, evicts the connections to the former primary.
       exception-override-class-name: io.yike.kit.jdbc.RetryableSqlStates

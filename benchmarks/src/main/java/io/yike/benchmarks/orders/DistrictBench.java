@@ -88,7 +88,9 @@ public final class DistrictBench implements Callable<Integer> {
         try (ServedCity city = ServedCity.start(Optional.ofNullable(streets))) {
             SqlCounter sql = city.sqlCounter();
             Map<String, Long> afterStart = city.kibibytesByPart();
-            print("data in %s; memory is the proportional set size, in MiB", city.data().root());
+            print(
+                    "data in %s; memory is the proportional set size, in MiB",
+                    city.data().root());
             print("| | %s | all |", String.join(" | ", afterStart.keySet()));
             print("|---".repeat(afterStart.size() + 2) + "|");
             printRow("after the start", afterStart);
@@ -147,7 +149,9 @@ public final class DistrictBench implements Callable<Integer> {
         }
         var largest = largestSample(city, people, () -> buyersDone.get() == buyers);
         long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
-        printRow("peak: " + completed.get() + " orders completed and " + failed.get() + " failed in " + seconds + " s", largest);
+        printRow(
+                "peak: " + completed.get() + " orders completed and " + failed.get() + " failed in " + seconds + " s",
+                largest);
     }
 
     private static Map<String, Long> largestSample(ServedCity city, DistrictPeople people, BooleanSupplier isDone)

@@ -77,13 +77,20 @@ final class DistrictPeople implements AutoCloseable {
                 .map(day -> Map.of("day", day.name().toLowerCase(Locale.ROOT), "opens", "00:00", "closes", "24:00"))
                 .toList();
         var profile = Map.of(
-                "name", "Store " + number,
-                "address", "Market Street " + number,
-                "point", point(number),
-                "timeZone", "Europe/Lisbon",
-                "hours", Map.of("weekly", always),
-                "reach", Map.of("radiusMetres", 2000),
-                "preparationSeconds", 60);
+                "name",
+                "Store " + number,
+                "address",
+                "Market Street " + number,
+                "point",
+                point(number),
+                "timeZone",
+                "Europe/Lisbon",
+                "hours",
+                Map.of("weekly", always),
+                "reach",
+                Map.of("radiusMetres", 2000),
+                "preparationSeconds",
+                60);
         String id = create(operator, "/v1/stores", profile).path("id").asString();
         String items = IntStream.range(0, ITEMS)
                 .mapToObj(item -> "%s,%s,%d,100000\n".formatted(sku(number, item), name(number, item), PRICE))
@@ -196,8 +203,8 @@ final class DistrictPeople implements AutoCloseable {
                 "/v1/products?lat=%s&lng=%s&q=%s"
                         .formatted(home.get("lat"), home.get("lng"), GOODS.get(item % GOODS.size())));
         var price = Map.of("amount", PRICE, "currency", "EUR");
-        var lines = List.of(
-                Map.of("sku", sku(store, item), "name", name(store, item), "quantity", 4, "unitPrice", price));
+        var lines =
+                List.of(Map.of("sku", sku(store, item), "name", name(store, item), "quantity", 4, "unitPrice", price));
         JsonNode quote =
                 create(buyers, "/v1/quotes", Map.of("fulfilment", fulfilment, "lines", lines, "destination", home));
         if (!quote.path("serviceable").asBoolean()) {

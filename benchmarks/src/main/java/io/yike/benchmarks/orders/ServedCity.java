@@ -65,8 +65,8 @@ record ServedCity(DataFolder data, Settings settings, Process supervisor) implem
         String port = Integer.toString(Ports.random().take(0));
         var options = new ArrayList<>(List.of("--name", "District", "--country", "PT", "--zone", "Europe/Lisbon"));
         options.addAll(List.of("--port", port, "--public-url", "http://127.0.0.1:" + port));
-        streets.ifPresent(
-                file -> options.addAll(List.of("--streets", file.toAbsolutePath().toString())));
+        streets.ifPresent(file ->
+                options.addAll(List.of("--streets", file.toAbsolutePath().toString())));
         Process init = yike(checkout, "init", data, options).start();
         init.getOutputStream().close();
         String output = init.inputReader().readAllAsString();

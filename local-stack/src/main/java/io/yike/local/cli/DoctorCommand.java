@@ -1,10 +1,10 @@
 package io.yike.local.cli;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.yike.local.backup.Durability;
 import io.yike.local.engine.OrdinaryUser;
 import io.yike.local.engine.RabbitInstallation;
 import io.yike.local.process.Ports;
+import io.yike.local.settings.HeapLimit;
 import io.yike.local.settings.InvalidSettings;
 import io.yike.local.settings.Settings;
 import io.yike.local.stack.Databases;
@@ -13,7 +13,6 @@ import io.yike.local.stack.Secrets;
 import io.yike.local.stack.StartFailed;
 import io.yike.local.stack.SupervisorLock;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -27,7 +26,8 @@ import picocli.CommandLine.Mixin;
 final class DoctorCommand implements Callable<Integer> {
 
     private static final long MEBIBYTE = 1 << 20;
-    private static final long MEMORY_MEBIBYTES = 3_000;
+    private static final long DEMO_MEMORY_MEBIBYTES = 3_000;
+    private static final long CITY_MEMORY_MEBIBYTES = 1_700;
     private static final long DISK_MEBIBYTES = 2_000;
     private static final int[] PORTS = {8080, 8081, 8082, 8083, 8084, 8085, 8086, 8087, 8090, 5432, 6379, 5672};
 
@@ -50,19 +50,23 @@ final class DoctorCommand implements Callable<Integer> {
         checkBroker();
         checkRedis();
         checkDurability();
-        String command = Files.exists(data.folder().of(Settings.FILE)) ? "yike serve" : "./yike up";
+        String command = isRealCity() ? "yike serve" : "./yike up";
         console.line(canRun ? "this machine can run " + command : "this machine cannot run " + command + " yet");
         return canRun ? Yike.OK : Yike.FAILED;
     }
 
+    private boolean isRealCity() {
+        return Files.exists(data.folder().of(Settings.FILE));
+    }
+
     private void checkMemory() {
-        var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        var total = system.getTotalMemorySize() / MEBIBYTE;
+        long total = HeapLimit.machineMebibytes();
+        long needed = isRealCity() ? CITY_MEMORY_MEBIBYTES : DEMO_MEMORY_MEBIBYTES;
         check(
-                total >= MEMORY_MEBIBYTES,
-                "memory: %,d MB, %d processors".formatted(total, system.getAvailableProcessors()),
-                "the parts need about %,d MB: close other programs or use a larger machine"
-                        .formatted(MEMORY_MEBIBYTES));
+                total >= needed,
+                "memory: %,d MB, %d processors"
+                        .formatted(total, Runtime.getRuntime().availableProcessors()),
+                "the parts need about %,d MB: close other programs or use a larger machine".formatted(needed));
     }
 
     private void checkDisk() throws IOException {

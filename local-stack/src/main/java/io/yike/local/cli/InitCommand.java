@@ -5,6 +5,7 @@ import io.yike.facts.InvalidSetting;
 import io.yike.local.backup.RestoreBackup;
 import io.yike.local.engine.Folders;
 import io.yike.local.settings.Countries;
+import io.yike.local.settings.HeapLimit;
 import io.yike.local.settings.Setting;
 import io.yike.local.settings.Settings;
 import io.yike.local.settings.SettingsTemplate;
@@ -47,8 +48,8 @@ final class InitCommand implements Callable<Integer> {
 
     private static final String EXTRACT = "map/streets.osm.pbf";
 
-    /// The default of `server.memory`, in bytes: an extract that would not fit is refused now.
-    private static final long DEFAULT_HEAP = 1500L << 20;
+    /// An extract that needs a larger heap is refused on any machine, because this process could not read it.
+    private static final long LARGEST_HEAP_MEBIBYTES = 1500;
 
     @Mixin
     private DataOption data = new DataOption();
@@ -216,7 +217,9 @@ final class InitCommand implements Callable<Integer> {
             throw new IllegalArgumentException("there is no file " + file);
         }
         try {
-            ExtractSummary map = ExtractSummary.of(file, DEFAULT_HEAP);
+            // An extract that would not fit into the default of `server.memory` is refused now.
+            long heap = Math.min(LARGEST_HEAP_MEBIBYTES, HeapLimit.byDefault().mebibytes());
+            ExtractSummary map = ExtractSummary.of(file, heap << 20);
             values.put(Setting.STREETS, EXTRACT);
             values.put(Setting.CENTRE, "%.5f,%.5f".formatted(map.centreLat(), map.centreLng()));
             values.put(

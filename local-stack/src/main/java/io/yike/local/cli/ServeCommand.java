@@ -1,5 +1,6 @@
 package io.yike.local.cli;
 
+import io.yike.local.settings.HeapLimit;
 import io.yike.local.settings.Setting;
 import io.yike.local.settings.Settings;
 import io.yike.local.stack.CityStack;
@@ -33,13 +34,21 @@ final class ServeCommand implements Callable<Integer> {
         var stack = new CityStack(DataOption.checkout(), folder, settings, System.getenv(), console);
         return new Supervision(folder, console, stack::stop).runRealCity(() -> {
             console.line(settings.city().name() + " starts; data in " + folder.root());
-            GatewayClient api = stack.start(
-                    separate ? new Layout.Separate(1) : new Layout.OneProcess(settings.get(Setting.MEMORY), true));
+            GatewayClient api = stack.start(separate ? new Layout.Separate(1) : oneProcess(settings));
             describe(settings);
             inviteFirstOperator(api);
+            // From here on this process only waits, so it returns the heap that the start needed.
+            System.gc();
             console.line("ready in %.0f s".formatted((System.nanoTime() - begin) / 1e9));
             return awaitSignal();
         });
+    }
+
+    private Layout oneProcess(Settings settings) {
+        HeapLimit heap = settings.heapLimit();
+        console.note("memory: the services' heap may grow to %,d of %,d MiB (server.memory)"
+                .formatted(heap.mebibytes(), HeapLimit.machineMebibytes()));
+        return new Layout.OneProcess(heap.size(), true);
     }
 
     private void describe(Settings settings) {

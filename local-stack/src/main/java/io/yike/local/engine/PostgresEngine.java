@@ -19,8 +19,15 @@ import java.util.Map;
 /// A durable PostgreSQL server on the loopback interface, with its data in a folder.
 ///
 /// @param maxConnections the limit for the connection pools of all services together
+/// @param bufferMebibytes `shared_buffers`
 public record PostgresEngine(
-        Binaries binaries, Path folder, Path log, int port, String superuserPassword, int maxConnections)
+        Binaries binaries,
+        Path folder,
+        Path log,
+        int port,
+        String superuserPassword,
+        int maxConnections,
+        int bufferMebibytes)
         implements Part {
 
     private static final String SUPERUSER = "postgres";
@@ -28,6 +35,16 @@ public record PostgresEngine(
     /// SCRAM iterations per password hash. More would slow down guessing, but also every connection. The passwords are
     /// long and random, so one is enough.
     private static final String ITERATIONS = "1";
+
+    /// A server with PostgreSQL's default buffer cache.
+    public PostgresEngine(
+            Binaries binaries, Path folder, Path log, int port, String superuserPassword, int maxConnections) {
+        this(binaries, folder, log, port, superuserPassword, maxConnections, 128);
+    }
+
+    public PostgresEngine withBuffers(int mebibytes) {
+        return new PostgresEngine(binaries, folder, log, port, superuserPassword, maxConnections, mebibytes);
+    }
 
     @Override
     public String name() {
@@ -70,7 +87,7 @@ public record PostgresEngine(
                 // No Unix socket: its path has a length limit that a deep data folder would exceed.
                 "unix_socket_directories", "",
                 "max_connections", Integer.toString(maxConnections),
-                "shared_buffers", "128MB",
+                "shared_buffers", bufferMebibytes + "MB",
                 "max_wal_size", "512MB",
                 "scram_iterations", ITERATIONS,
                 "timezone", "UTC",

@@ -34,11 +34,24 @@ public record PostgresServer(String url, String user, String password) {
         }
     }
 
+    /// How `CREATE DATABASE` copies its template.
+    public enum Strategy {
+        /// Through the buffer cache, of which each database then keeps 8 MB resident. This is the default.
+        WAL_LOG,
+        /// As files, which takes two checkpoints.
+        FILE_COPY
+    }
+
     /// Creates the database and the role that owns it, unless they exist.
     ///
     /// @param isShared whether the server has other users. There, an existing role with another password is an
     ///     error, since it probably belongs to another city; on our own server, its password is reset.
     public DatabaseAddress database(String name, String rolePassword, boolean isShared) throws SQLException {
+        return database(name, rolePassword, isShared, Strategy.WAL_LOG);
+    }
+
+    public DatabaseAddress database(String name, String rolePassword, boolean isShared, Strategy strategy)
+            throws SQLException {
         if (!name.matches("[a-z_]+")) {
             throw new IllegalArgumentException("not a plain name: " + name);
         }
@@ -57,7 +70,7 @@ public record PostgresServer(String url, String user, String password) {
                     // if it is a member of that role.
                     statement.execute("GRANT \"" + name + "\" TO CURRENT_USER");
                 }
-                statement.execute("CREATE DATABASE \"" + name + "\" OWNER \"" + name + "\"");
+                statement.execute("CREATE DATABASE \"" + name + "\" OWNER \"" + name + "\" STRATEGY " + strategy);
             }
             statement.execute("REVOKE ALL ON DATABASE \"" + name + "\" FROM PUBLIC");
         }

@@ -76,9 +76,11 @@ public record RabbitEngine(
         Folders.createPrivate(folder);
         var definitions = folder.resolve("definitions.json");
         Folders.writePrivate(definitions, definitions());
+        // Quorum queues keep each entry of their write-ahead log in memory until the log is full, by default at 512 MB.
         Folders.writePrivate(folder.resolve("rabbitmq.conf"), """
                 load_definitions = %s
                 disk_free_limit.absolute = 50MB
+                raft.wal_max_size_bytes = 16000000
                 %s""".formatted(
                         definitions, mqtt.map(MqttListener::configuration).orElse("")));
         Folders.writePrivate(folder.resolve("enabled_plugins"), "[" + String.join(",", plugins()) + "].\n");
@@ -107,6 +109,8 @@ public record RabbitEngine(
         environment.put("RABBITMQ_CONF_ENV_FILE", writeScriptSettings().toString());
         // With this, the start script replaces itself with the server instead of staying as its parent.
         environment.put("RUNNING_UNDER_SYSTEMD", "true");
+        // Erlang allocates its process table at the start, by default for a million. A connection needs about ten.
+        environment.put("RABBITMQ_MAX_NUMBER_OF_PROCESSES", "131072");
         // Idle Erlang schedulers must not busy-wait, so that the other parts get the CPU.
         environment.put(
                 "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",

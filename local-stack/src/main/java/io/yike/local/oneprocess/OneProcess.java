@@ -1,6 +1,7 @@
 package io.yike.local.oneprocess;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.yike.local.process.HeapSizer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ public final class OneProcess {
         System.setProperty("spring.backgroundpreinitializer.ignore", "true");
         var process = new OneProcess(ServiceLogs.install(Path.of(arguments[0])));
         Runtime.getRuntime().addShutdownHook(new Thread(process::stop, "stop"));
-        var turns = new Semaphore(Runtime.getRuntime().availableProcessors());
+        int processors = Runtime.getRuntime().availableProcessors();
+        var turns = new Semaphore(processors);
         for (int index = 1; index < arguments.length; index++) {
             Path plan = Path.of(arguments[index]);
             boolean isFirst = index == 1;
@@ -57,6 +59,9 @@ public final class OneProcess {
                 turns.release();
             });
         }
+        // All turns are free again when every service has started.
+        turns.acquire(processors);
+        HeapSizer.startIfEnabled();
     }
 
     private void startOrExit(Path plan, boolean isFirst) {

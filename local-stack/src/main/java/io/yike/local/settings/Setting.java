@@ -107,7 +107,13 @@ public enum Setting {
             Check.matching("0, or a number of days from 30", "0|[3-9]\\d|[1-9]\\d{2,4}"),
             "0",
             "Days after which the details of an ended order are deleted for good; at least 30. 0 keeps them."),
-    MEMORY("server.memory", "", Check.MEMORY, "1500m", "The Java heap that all services share."),
+    MEMORY(
+            "server.memory",
+            "",
+            Check.MEMORY,
+            "",
+            "The largest Java heap that all services share, such as 1500m. Default: half of the memory of the machine or"
+                    + " its cgroup, less 256m; from 320m to 8g."),
     LOG_FORMAT("server.log-format", "YIKE_LOG_FORMAT", Check.oneOf("text", "ecs"), "text", "text, or ecs for JSON."),
     OTLP_ENDPOINT("server.otlp-endpoint", "YIKE_OTLP_ENDPOINT", Check.HTTP_URL, "", "An OTLP/HTTP trace collector."),
     NEEDS_COURIER(

@@ -83,6 +83,10 @@ public final class Settings {
         return Integer.parseInt(get(Setting.PORT));
     }
 
+    public HeapLimit heapLimit() {
+        return find(Setting.MEMORY).map(HeapLimit::parse).orElseGet(HeapLimit::byDefault);
+    }
+
     public Optional<Path> streets() {
         return find(Setting.STREETS).map(folder::resolve);
     }

@@ -4,6 +4,7 @@ import io.yike.local.ClientCredentials;
 import io.yike.local.engine.Binaries;
 import io.yike.local.engine.InstalledEngines;
 import io.yike.local.engine.MqttListener;
+import io.yike.local.engine.PostgresServer.Strategy;
 import io.yike.local.engine.RabbitInstallation;
 import io.yike.local.engine.RedisEngine;
 import io.yike.local.process.Part;
@@ -87,7 +88,7 @@ public final class CityStack {
 
         List<ServicePart> parts = programs.parts(new Variables(
                 secrets,
-                postgres.databases(secrets),
+                postgres.databases(secrets, postgres.engine().isPresent() ? Strategy.FILE_COPY : Strategy.WAL_LOG),
                 services,
                 broker.address(),
                 redis,

@@ -1,10 +1,12 @@
 package io.yike.local.stack;
 
 import io.yike.local.process.Health;
+import io.yike.local.process.HeapSizer;
 import io.yike.local.process.JavaProgram;
 import io.yike.local.process.Launch;
 import io.yike.local.process.Part;
 import io.yike.local.process.StopPolicy;
+import io.yike.local.settings.HeapLimit;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -34,6 +36,9 @@ public record OneProcessPart(String name, List<ServicePart> services, Layout.One
     /// Virtual threads are not preempted. With one carrier per processor, two long computations in one service
     /// would stall all services on a small server.
     private static final int CARRIERS = Math.max(8, Runtime.getRuntime().availableProcessors());
+
+    /// Enough for the services of a quiet district.
+    private static final long LEAST_HEAP_MEBIBYTES = 224;
 
     OneProcessPart(List<ServicePart> services, Layout.OneProcess layout, DataFolder data) {
         this(NAME, services, layout, data);
@@ -79,11 +84,16 @@ public record OneProcessPart(String name, List<ServicePart> services, Layout.One
         }
         libraries.add(launcher());
         var flags = new ArrayList<>(List.of(
-                "-Xmx" + layout.heap(),
-                "-Xss512k",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-Djdk.virtualThreadScheduler.parallelism=" + CARRIERS));
-        flags.addAll(layout.isOptimised() ? JavaProgram.OPTIMISED : JavaProgram.QUICK_START);
+                "-Xss512k", "-XX:+ExitOnOutOfMemoryError", "-Djdk.virtualThreadScheduler.parallelism=" + CARRIERS));
+        if (layout.isOptimised()) {
+            flags.addAll(JavaProgram.OPTIMISED);
+            flags.addAll(HeapSizer.flags(
+                    LEAST_HEAP_MEBIBYTES, HeapLimit.parse(layout.heap()).mebibytes()));
+            environment.putAll(HeapSizer.ENVIRONMENT);
+        } else {
+            flags.addAll(JavaProgram.QUICK_START);
+            flags.add("-Xmx" + layout.heap());
+        }
         String classPath = libraries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         return new Launch(
                 JavaProgram.onClassPath(classPath, MAIN, flags, arguments), environment, data.of("services"), log());

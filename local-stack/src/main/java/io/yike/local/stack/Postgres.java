@@ -4,6 +4,7 @@ import io.yike.local.DatabaseAddress;
 import io.yike.local.engine.Binaries;
 import io.yike.local.engine.PostgresEngine;
 import io.yike.local.engine.PostgresServer;
+import io.yike.local.engine.PostgresServer.Strategy;
 import io.yike.local.process.Ports;
 import io.yike.local.settings.Setting;
 import io.yike.local.settings.Settings;
@@ -54,7 +55,8 @@ public record Postgres(PostgresServer server, Optional<PostgresEngine> engine, S
                 throw new StartFailed("postgresql.url is not set, but this city's data is on the server at "
                         + Files.readString(marker) + ". Set it again, or delete " + marker + " to use a local one.");
             }
-            return local(binaries, data, secrets, ports.take(5432), 1);
+            return local(binaries, data, secrets, ports.take(5432), 1)
+                    .withBuffers(settings.heapLimit().postgresBufferMebibytes());
         }
         if (Files.exists(data.of("postgresql"))) {
             throw new StartFailed("postgresql.url is set, but this city's data is in " + data.of("postgresql")
@@ -71,14 +73,23 @@ public record Postgres(PostgresServer server, Optional<PostgresEngine> engine, S
                 server, Optional.empty(), settings.get(Setting.POSTGRESQL_PREFIX), server + ", from postgresql.url");
     }
 
+    private Postgres withBuffers(int mebibytes) {
+        return new Postgres(server, engine.map(local -> local.withBuffers(mebibytes)), prefix, description);
+    }
+
     /// Creates each service's database unless it exists. The server must be running.
     public Map<Service, DatabaseAddress> databases(Secrets secrets) throws StartFailed {
+        return databases(secrets, Strategy.WAL_LOG);
+    }
+
+    Map<Service, DatabaseAddress> databases(Secrets secrets, Strategy strategy) throws StartFailed {
         var databases = new EnumMap<Service, DatabaseAddress>(Service.class);
         for (var service : Service.withUris()) {
             String name = prefix + service.database;
             try {
                 databases.put(
-                        service, server.database(name, secrets.get(service.database + "-database"), engine.isEmpty()));
+                        service,
+                        server.database(name, secrets.get(service.database + "-database"), engine.isEmpty(), strategy));
             } catch (SQLException e) {
                 throw new StartFailed(
                         engine.isEmpty() && INVALID_PASSWORD.equals(e.getSQLState())

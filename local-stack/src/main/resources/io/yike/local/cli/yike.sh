@@ -19,6 +19,9 @@ is_java_25() {
   fi
 }
 
+# The supervisor of a real city only waits, so its heap starts small and shrinks again.
+small=; [ "${1:-}" != serve ] || small="-Xms16m -Xmn6m -XX:-ShrinkHeapInSteps -XX:MaxHeapFreeRatio=40 -XX:MetaspaceSize=64m"
+
 on_path=$(command -v java || true)
 while [ -L "$on_path" ]; do
   link=$(readlink "$on_path")
@@ -28,7 +31,8 @@ for java in "${JAVA_HOME:-}" "${on_path%/bin/java}" /usr/lib/jvm/* "${HOME:-}"/.
   /Library/Java/JavaVirtualMachines/*/Contents/Home "${HOME:-}"/Library/Java/JavaVirtualMachines/*/Contents/Home; do
   if [ -n "$java" ] && is_java_25 "$java"; then
     export YIKE_HOME="$home" YIKE_BEGUN_AT="$begun"
-    exec "$java/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx512m \
+    # shellcheck disable=SC2086 # a list of flags
+    exec "$java/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx512m $small \
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
       -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 \
       -cp "$home/lib/*" io.yike.local.cli.Yike "$@"
