@@ -24,6 +24,8 @@ NOT_IN_THE_CHART = {
     'YIKE_PAGES_CARD_TOKEN', 'YIKE_DOCS_DEMO', 'YIKE_PAGES_DEMO_URL', 'YIKE_PAGES_DIR', 'YIKE_WECHAT_AUTHORIZE_URL',
     # For another OpenID issuer. Their defaults follow the public URL.
     'YIKE_PAGES_ISSUER_URL', 'YIKE_PAGES_TOKEN_URI', 'YIKE_PAGES_REDIRECT_URIS',
+    # For one machine. A rollout always overlaps two pods, and a database's address can move.
+    'YIKE_SINGLE_INSTANCE', 'YIKE_DB_WATCH_PRIMARY',
     # The older name of YIKE_STREETS.
     'YIKE_CITY_STREETS',
 }

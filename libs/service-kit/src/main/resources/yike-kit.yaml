@@ -180,6 +180,8 @@ yike:
     bounds: ${YIKE_BOUNDS:}
     datum: ${YIKE_DATUM:}
     language-folder: ${YIKE_LANGUAGE_DIR:}
+  single-instance: ${YIKE_SINGLE_INSTANCE:false}
+  watch-primary: ${YIKE_DB_WATCH_PRIMARY:true}
   statement-timeout: ${YIKE_DB_STATEMENT_TIMEOUT:8s}
   retention:
     details-days: ${YIKE_KEEP_DETAILS_DAYS:0}

@@ -39,7 +39,8 @@ class PublishFacilityListings {
 
     @Bean
     static Recurring publishDueListings(PublishFacilityListings publisher) {
-        return Deadlines.every(Duration.ofSeconds(10), "list-facilities", _ -> publisher.publishDue());
+        return Deadlines.every(Duration.ofSeconds(10), "list-facilities", _ -> publisher.publishDue())
+                .onlyAfterChanges();
     }
 
     /// A facility whose listing is due, with the event's sequence number and its current numbers of rooms and items.

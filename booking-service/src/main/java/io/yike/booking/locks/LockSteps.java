@@ -1,5 +1,6 @@
 package io.yike.booking.locks;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import java.time.Clock;
 import org.springframework.context.annotation.Bean;
@@ -11,12 +12,13 @@ class LockSteps {
 
     @Bean
     LeasedSteps<LockCode> dueLockSteps(
-            LockCodes lockCodes, TakeLockStep takeLockStep, LockSettings settings, Clock clock) {
-        return new LeasedSteps<>(
-                "lock-steps",
-                new LeasedSteps.Pace(settings.atOnce(), settings.pollEvery(), settings.lease()),
-                limit -> lockCodes.lease(clock.instant(), settings.lease(), settings.doubt(), limit),
-                takeLockStep::take,
-                LockCode::bookingId);
+            LockCodes lockCodes, TakeLockStep takeLockStep, LockSettings settings, Clock clock, Activity activity) {
+        return new LeasedSteps<LockCode>(
+                        "lock-steps",
+                        new LeasedSteps.Pace(settings.atOnce(), settings.pollEvery(), settings.lease()),
+                        limit -> lockCodes.lease(clock.instant(), settings.lease(), settings.doubt(), limit),
+                        takeLockStep::take,
+                        LockCode::bookingId)
+                .idling(activity.untilChangeOr("select min(step_due_at) from lock_code"));
     }
 }

@@ -1,6 +1,7 @@
 package io.yike.booking.payments;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
@@ -99,8 +100,9 @@ class PaymentProviders {
             Payments<Payment> payments,
             TakePaymentStep<Payment> takePaymentStep,
             PaymentSettings settings,
-            Clock clock) {
-        return settings.steps(payments::lease, takePaymentStep::take, Payment::bookingId, clock);
+            Clock clock,
+            Activity activity) {
+        return settings.steps(payments::lease, takePaymentStep::take, Payment::bookingId, clock, activity);
     }
 
     private static Payment payment(Row row, PaymentState state) throws SQLException {

@@ -59,7 +59,8 @@ class GradeCircles {
 
     @Bean
     static Recurring gradeChangedCircles(GradeCircles grade) {
-        return Deadlines.every(Duration.ofSeconds(5), "grade-circles", _ -> grade.gradeIfChanged());
+        return Deadlines.every(Duration.ofSeconds(5), "grade-circles", _ -> grade.gradeIfChanged())
+                .onlyAfterChanges();
     }
 
     void gradeIfChanged() {

@@ -61,11 +61,12 @@ public class ApplyListing {
     @Bean
     static Recurring reclassifyListingsJob(ApplyListing applyListing) {
         return Deadlines.every(Duration.ofSeconds(5), "read-listings-anew", _ -> {
-            boolean hasMore = true;
-            while (hasMore) {
-                hasMore = applyListing.reclassifyBatch();
-            }
-        });
+                    boolean hasMore = true;
+                    while (hasMore) {
+                        hasMore = applyListing.reclassifyBatch();
+                    }
+                })
+                .onlyAfterChanges();
     }
 
     /// Applies a listing. Returns false if a newer one is stored, or if a new listing matches no category.

@@ -64,7 +64,8 @@ public class RunProject implements DeadlineHandler {
     /// Checks for projects whose outlet has opened. The query is cheap, so it runs every few seconds.
     @Bean
     static Recurring openProjects(RunProject run) {
-        return Deadlines.every(Duration.ofSeconds(5), "open-projects", _ -> run.openFulfilled());
+        return Deadlines.every(Duration.ofSeconds(5), "open-projects", _ -> run.openFulfilled())
+                .onlyAfterChanges();
     }
 
     /// Creates a need in the caller's transaction.

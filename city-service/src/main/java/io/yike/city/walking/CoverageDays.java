@@ -49,7 +49,8 @@ class CoverageDays {
 
     @Bean
     static Recurring recordCoverage(CoverageDays days) {
-        return Deadlines.every(Duration.ofSeconds(30), "record-coverage", days::record);
+        return Deadlines.every(Duration.ofSeconds(30), "record-coverage", days::record)
+                .onlyAfterChanges();
     }
 
     /// The coverage of a district on one day.

@@ -3,6 +3,7 @@ package io.yike.dispatch.earnings;
 import io.yike.dispatch.DispatchSettings;
 import io.yike.dispatch.DispatchSettings.Pay;
 import io.yike.kit.id.Ids;
+import io.yike.kit.loop.Activity;
 import io.yike.payments.tariff.EditableTariff;
 import io.yike.payments.tariff.TariffChanges;
 import java.time.Clock;
@@ -14,11 +15,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class CourierTariffConfiguration {
 
     @Bean
-    EditableTariff<Pay> courierTariff(DispatchSettings settings, JdbcClient jdbc, Ids ids, Clock clock) {
+    EditableTariff<Pay> courierTariff(
+            DispatchSettings settings, JdbcClient jdbc, Ids ids, Clock clock, Activity activity) {
         return new EditableTariff<>(
                 new EditableTariff.Settings<>("yike.dispatch.pay", settings.currency(), settings.pay()),
                 new TariffChanges<>(jdbc, Pay.class),
                 ids,
-                clock);
+                clock,
+                activity);
     }
 }

@@ -1,6 +1,7 @@
 package io.yike.dispatch.offering;
 
 import io.yike.dispatch.couriers.Couriers;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import io.yike.kit.signal.Signals;
 import java.time.Duration;
@@ -39,9 +40,10 @@ class IdleCouriers extends Loop {
     /// adding one meanwhile wakes the loop.
     private volatile boolean mayBeAsleep = true;
 
-    IdleCouriers(Couriers couriers) {
+    IdleCouriers(Couriers couriers, Activity activity) {
         super("idle-couriers");
         this.couriers = couriers;
+        skipIdleRounds(activity.untilChange());
     }
 
     /// Returns the courier's change count. Read it before querying for a task, so that no offer is missed in between.

@@ -6,6 +6,7 @@ import io.yike.dispatch.couriers.FreshPositions;
 import io.yike.dispatch.couriers.NearbyCouriers;
 import io.yike.dispatch.couriers.domain.Courier;
 import io.yike.dispatch.couriers.domain.Position;
+import io.yike.kit.loop.Activity;
 import io.yike.travel.Mode;
 import io.yike.travel.StraightLineTravelTimes;
 import io.yike.travel.TravelTimes;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -43,6 +45,7 @@ public class SupplyFeed {
     public record Snapshot(Instant at, List<AreaSupply> areas, int couriersOnShift) {}
 
     private final Couriers couriers;
+    private final Supplier<List<Courier>> couriersOnShift;
     private final FreshPositions positions;
     private final NearbyCouriers nearby;
     private final DispatchSettings settings;
@@ -56,8 +59,10 @@ public class SupplyFeed {
             FreshPositions positions,
             NearbyCouriers nearby,
             DispatchSettings settings,
-            Clock clock) {
+            Clock clock,
+            Activity activity) {
         this.couriers = couriers;
+        this.couriersOnShift = activity.cacheUntilChange(couriers::listOnShift);
         this.positions = positions;
         this.nearby = nearby;
         this.settings = settings;
@@ -70,13 +75,15 @@ public class SupplyFeed {
         if (now.isBefore(last.at().plus(settings.supply().keptFor()))) {
             return last;
         }
-        Snapshot next = new Snapshot(now, count(now), couriers.countOnDuty(now));
+        List<Courier> onShift = couriersOnShift.get();
+        Snapshot next = onShift.isEmpty()
+                ? new Snapshot(now, List.of(), 0)
+                : new Snapshot(now, count(onShift, now), couriers.countOnDuty(now));
         cached.set(next);
         return next;
     }
 
-    private List<AreaSupply> count(Instant now) {
-        List<Courier> onShift = couriers.listOnShift();
+    private List<AreaSupply> count(List<Courier> onShift, Instant now) {
         List<UUID> ids = onShift.stream().map(Courier::id).toList();
         Map<UUID, Position> freshPositions = positions.of(ids);
         Set<UUID> freeCourierIds = freeCourierIds(onShift, freshPositions.keySet());

@@ -1,5 +1,6 @@
 package io.yike.identity.contact;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.messages.SendResult;
 import java.time.Duration;
@@ -25,7 +26,7 @@ public class SendCode implements SmartLifecycle {
     private final SmsReports reports;
     private final LeasedSteps<Codes.Message> steps;
 
-    SendCode(Codes codes, Contacts contacts, MessageChannels channels, SmsReports reports) {
+    SendCode(Codes codes, Contacts contacts, MessageChannels channels, SmsReports reports, Activity activity) {
         this.codes = codes;
         this.contacts = contacts;
         this.channels = channels;
@@ -36,6 +37,7 @@ public class SendCode implements SmartLifecycle {
                 freeSlots -> codes.lease(freeSlots, LEASE),
                 this::deliver,
                 Codes.Message::id);
+        steps.skipIdleRounds(activity.untilChangeOr("SELECT min(due_at) FROM sent_code WHERE expires_at > :now"));
     }
 
     /// Sends a code to a person who claims to own the contact. A password reset sends nothing unless a user logs in

@@ -2,12 +2,14 @@ package io.yike.identity.revocation;
 
 import io.yike.identity.IdentityProperties;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.loop.Activity;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -22,11 +24,15 @@ public class EndedTokens {
     private final JdbcClient jdbc;
     private final IdentityProperties properties;
     private final Clock clock;
+    private final Activity activity;
+    private final Supplier<List<Revocation>> revocations;
 
-    EndedTokens(JdbcClient jdbc, IdentityProperties properties, Clock clock) {
+    EndedTokens(JdbcClient jdbc, IdentityProperties properties, Clock clock, Activity activity) {
         this.jdbc = jdbc;
         this.properties = properties;
         this.clock = clock;
+        this.activity = activity;
+        this.revocations = activity.cacheUntilChange(this::read);
     }
 
     /// Revokes the tokens with this `sub` or `sid` that were issued up to `at`.
@@ -43,6 +49,8 @@ public class EndedTokens {
                 .param("subject", subject)
                 .param("now", Row.utc(clock.instant()))
                 .update();
+        // A logout can be a GET request, and needs no transaction.
+        activity.recordChange();
     }
 
     /// Returns a later issue time for a new token, if the subject's tokens were revoked in the current second. The
@@ -58,6 +66,10 @@ public class EndedTokens {
     }
 
     public List<Revocation> list() {
+        return revocations.get();
+    }
+
+    private List<Revocation> read() {
         return jdbc.sql("SELECT subject, ended_at FROM ended_token WHERE ended_at > :after ORDER BY ended_at DESC")
                 .param("after", Row.utc(retentionCutoff()))
                 .query(Row.to(row -> new Revocation(row.text("subject"), row.instant("ended_at"))))

@@ -30,6 +30,10 @@ record CityVariables(Settings settings, Secrets secrets, Map<String, String> env
         variables.keySet().removeIf(name -> name.matches("YIKE_(PORT|BROKER|AMQP_.*|REDIS_URL)"));
         variables.keySet().removeIf(name -> !isReadBy(service, name));
         variables.put("YIKE_PROFILE", "production");
+        if (settings.find(Setting.POSTGRESQL).isEmpty()) {
+            // The city's own PostgreSQL has no standby that could take its place.
+            variables.put("YIKE_DB_WATCH_PRIMARY", "false");
+        }
         variables.put("YIKE_ISSUER_URI", settings.publicUrl().toString());
         settings.streets().ifPresent(file -> variables.put("YIKE_CITY_STREETS", file.toString()));
         if (service == Service.GATEWAY) {

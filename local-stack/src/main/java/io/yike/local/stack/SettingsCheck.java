@@ -25,7 +25,7 @@ final class SettingsCheck {
     private static final String SET_BY_SERVE = "YIKE_(PROFILE|DB_(URL|USER|PASSWORD)|\\w+_SERVICE_URIS|ISSUER_URI"
             + "|JWK_SET_URI|TOKEN_URI|(PAGES_|SERVICE_)?CLIENT_SECRET|BOOTSTRAP_OPERATOR_SECRET|BOOKING_CODE_KEY"
             + "|RECYCLING_DEVICE_SECRET|PAYMENT_PROVIDER|LOCK_PROVIDER|CITY_STREETS|LANGUAGE_DIR)|SERVER_(ADDRESS|PORT)"
-            + "|SPRING_APPLICATION_JSON";
+            + "|YIKE_SINGLE_INSTANCE|SPRING_APPLICATION_JSON";
 
     /// Matches the demo's own properties, in the normalised form of [ServiceCatalog#plain].
     private static final String DEMO_PROPERTIES =

@@ -67,6 +67,8 @@ public record Variables(
         var database = databases.get(service);
         if (database != null) {
             variables.put("YIKE_DB_URL", jdbcUrl(instance, database));
+            variables.put(
+                    "YIKE_SINGLE_INSTANCE", Boolean.toString(addresses(service).size() == 1));
             variables.put("YIKE_DB_USER", database.user());
             variables.put("YIKE_DB_PASSWORD", database.password());
         }

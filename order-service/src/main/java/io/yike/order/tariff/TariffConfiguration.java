@@ -1,6 +1,7 @@
 package io.yike.order.tariff;
 
 import io.yike.kit.id.Ids;
+import io.yike.kit.loop.Activity;
 import io.yike.order.OrderSettings;
 import io.yike.order.OrderSettings.Terms;
 import io.yike.order.quoting.BuyerTerms;
@@ -15,12 +16,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class TariffConfiguration {
 
     @Bean
-    EditableTariff<Terms> orderTariff(OrderSettings settings, JdbcClient jdbc, Ids ids, Clock clock) {
+    EditableTariff<Terms> orderTariff(
+            OrderSettings settings, JdbcClient jdbc, Ids ids, Clock clock, Activity activity) {
         return new EditableTariff<>(
                 new EditableTariff.Settings<>("yike.order.terms", settings.currency(), settings.terms()),
                 new TariffChanges<>(jdbc, Terms.class),
                 ids,
-                clock);
+                clock,
+                activity);
     }
 
     @Bean

@@ -38,6 +38,8 @@ final class PropertyMeanings {
             yike.gateway.pages.streets: Streets for the maps, as `.osm.pbf` or GeoJSON. Defaults to `YIKE_CITY_STREETS`.
             yike.log-format: Log format, `text` or `ecs` (JSON).
             yike.profile: With `production`, missing or weak secrets stop the start. `local` is for one machine.
+            yike.single-instance: Whether this is the service's only instance, which skips its polls while it is idle. `yike serve` sets it.
+            yike.watch-primary: Whether a single PostgreSQL host is polled for a failover in production. `yike serve` turns it off for its own PostgreSQL.
             yike.store.supply-poll: Poll interval for courier supply data from dispatch-service.
             """);
 

@@ -55,6 +55,8 @@ record CityDeadlines(Map<String, DatabaseAddress> databases) {
                 var statement = connection.createStatement()) {
             statement.execute(
                     updates + "update deadline set due = due - %s where id = '%s'".formatted(interval(time), id));
+            // Acts as another instance, so that an idle service polls again at its next heartbeat.
+            statement.execute("update database_status set heartbeat = heartbeat + 1");
         }
         awaitValue(
                 service,

@@ -127,8 +127,11 @@ class BuildRoutingProblem {
             Map<UUID, Stop> live) {}
 
     Today today() {
-        Instant now = clock.instant();
-        return new Today(now, CityDay.of(now, settings.zone()));
+        return dayAt(clock.instant());
+    }
+
+    Today dayAt(Instant time) {
+        return new Today(time, CityDay.of(time, settings.zone()));
     }
 
     /// Requests the travel times between all of today's places. The routing engine may be slow, so the caller must hold

@@ -84,6 +84,18 @@ public class CreateCollectionJobs {
         routeChanges.publish(changedCrews, now);
     }
 
+    /// Whether the passing of time alone gives [#run] a bin to handle between now and then.
+    public boolean hasWorkBy(Instant then) {
+        var collecting = settings.collecting();
+        return !jobs.listFilling(
+                                clock.instant(),
+                                then.minus(collecting.forecastEvery()),
+                                then.plus(collecting.lookAhead()))
+                        .isEmpty()
+                || !jobs.listSilent(then.minus(collecting.visitSilentAfter()), then)
+                        .isEmpty();
+    }
+
     private void addBin(Jobs.FillingBin bin, Cause cause, int urgency, Instant now) {
         jobs.addBin(ids.next(), bin.pointId(), bin.state().binId(), cause, urgency, now);
     }

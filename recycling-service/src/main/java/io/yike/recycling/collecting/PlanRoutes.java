@@ -102,15 +102,20 @@ public class PlanRoutes {
     ///
     /// @param isStopping ends the search early, with the best plan so far
     public void planIfNeeded(BooleanSupplier isStopping) {
-        Today today = buildProblem.today();
-        if (jobs.hasUnplanned(
-                today.now(),
+        if (isNeededAt(clock.instant())) {
+            plan(new Request(false, MAX_SEARCH_TIMES, isStopping));
+        }
+    }
+
+    /// Whether a job is unplanned at that time, if nothing changes before.
+    public boolean isNeededAt(Instant at) {
+        Today today = buildProblem.dayAt(at);
+        return jobs.hasUnplanned(
+                at,
                 today.city().ends(),
                 today.day(),
                 today.second(),
-                today.now().minus(settings.collecting().reconsiderAfter()))) {
-            plan(new Request(false, MAX_SEARCH_TIMES, isStopping));
-        }
+                at.minus(settings.collecting().reconsiderAfter()));
     }
 
     /// Plans the routes. Travel times are requested before any lock is taken, and again if a crew has since reached a

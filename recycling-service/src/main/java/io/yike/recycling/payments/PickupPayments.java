@@ -1,6 +1,7 @@
 package io.yike.recycling.payments;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.payments.Money;
 import io.yike.payments.PaymentState;
@@ -64,8 +65,9 @@ class PickupPayments {
             Payments<ProviderPayment> payments,
             TakePaymentStep<ProviderPayment> takePaymentStep,
             PaymentSettings settings,
-            Clock clock) {
-        return settings.steps(payments::lease, takePaymentStep::take, ProviderPayment::pickupId, clock);
+            Clock clock,
+            Activity activity) {
+        return settings.steps(payments::lease, takePaymentStep::take, ProviderPayment::pickupId, clock, activity);
     }
 
     private static ProviderPayment payment(Row row, PaymentState state) throws SQLException {

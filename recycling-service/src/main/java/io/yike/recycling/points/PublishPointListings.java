@@ -38,12 +38,20 @@ class PublishPointListings {
 
     @Bean
     static Recurring pointListingsJob(PublishPointListings publisher) {
-        return Deadlines.every(Duration.ofSeconds(10), "list-points", _ -> publisher.publishPending());
+        return Deadlines.every(Duration.ofSeconds(10), "list-points", _ -> publisher.publishPending())
+                .onlyAfterChanges();
     }
 
     private record Unpublished(UUID id, long listings) {}
 
     private void publishPending() {
+        // An empty transaction would count as a change, and this job and the collecting loop would keep each other
+        // busy.
+        if (!jdbc.sql("SELECT EXISTS (SELECT FROM recycling_point WHERE NOT listed)")
+                .query(Boolean.class)
+                .single()) {
+            return;
+        }
         int published = BATCH_SIZE;
         while (published == BATCH_SIZE) {
             Integer count = transactions.execute(_ -> {

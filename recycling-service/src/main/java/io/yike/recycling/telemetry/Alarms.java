@@ -27,6 +27,14 @@ import org.springframework.transaction.annotation.Transactional;
 @Repository
 public class Alarms {
 
+    /// SQL for the bins whose fill level is unknown at `:now`.
+    private static final String SILENT_BINS = """
+            SELECT d.bin_id FROM device d
+                LEFT JOIN bin_state s USING (bin_id) LEFT JOIN sensor_network n USING (network_id)
+            WHERE d.retired_at IS NULL
+              AND coalesce(s.filled_at, CASE WHEN d.network_id IS NOT NULL THEN d.registered_at END)
+                  + make_interval(secs => coalesce(60 * n.stale_after_minutes, :staleAfter)) < :now""";
+
     private final JdbcClient jdbc;
     private final Outbox outbox;
     private final Points points;
@@ -81,12 +89,7 @@ public class Alarms {
                 .query((_, _) -> true)
                 .list();
         jdbc.sql("""
-                WITH silent AS (
-                    SELECT d.bin_id FROM device d
-                        LEFT JOIN bin_state s USING (bin_id) LEFT JOIN sensor_network n USING (network_id)
-                    WHERE d.retired_at IS NULL
-                      AND coalesce(s.filled_at, CASE WHEN d.network_id IS NOT NULL THEN d.registered_at END)
-                          + make_interval(secs => coalesce(60 * n.stale_after_minutes, :staleAfter)) < :now),
+                WITH silent AS (%s),
                 raised AS (
                     INSERT INTO silent_alarm (alarm_id, bin_id, raised_at)
                     SELECT gen_random_uuid(), bin_id, :now FROM silent
@@ -97,7 +100,7 @@ public class Alarms {
                     WHERE cleared_at IS NULL AND NOT EXISTS (SELECT FROM silent WHERE silent.bin_id = a.bin_id)
                     RETURNING *)
                 SELECT *, 'silent' AS kind FROM raised UNION ALL SELECT *, 'silent' FROM cleared
-                """)
+                """.formatted(SILENT_BINS))
                 .param("now", Row.utc(now))
                 .param("staleAfter", staleAfter.toSeconds())
                 .query(Row.to(Alarms::alarm))
@@ -110,6 +113,19 @@ public class Alarms {
                         publishCleared(alarm, clearedAt);
                     }
                 });
+    }
+
+    /// Whether [#updateSilent] would raise an alarm at that time, if no reading arrives before.
+    public boolean hasNewlySilentAt(Instant at, Duration staleAfter) {
+        return jdbc.sql("""
+                SELECT EXISTS (
+                    SELECT FROM (%s) AS silent
+                    WHERE NOT EXISTS (SELECT FROM silent_alarm a WHERE a.bin_id = silent.bin_id AND cleared_at IS NULL))
+                """.formatted(SILENT_BINS))
+                .param("now", Row.utc(at))
+                .param("staleAfter", staleAfter.toSeconds())
+                .query(Boolean.class)
+                .single();
     }
 
     private void publishCleared(Alarm alarm, Instant at) {

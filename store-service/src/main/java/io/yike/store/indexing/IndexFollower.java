@@ -1,5 +1,6 @@
 package io.yike.store.indexing;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import io.yike.store.StoreChanges;
 import java.time.Duration;
@@ -17,10 +18,14 @@ class IndexFollower extends Loop {
     private final StoreChanges changes;
 
     IndexFollower(
-            StoreIndex index, StoreChanges changes, @Value("${yike.events.gather-for:200ms}") Duration gatherFor) {
+            StoreIndex index,
+            StoreChanges changes,
+            Activity activity,
+            @Value("${yike.events.gather-for:200ms}") Duration gatherFor) {
         super("index", gatherFor);
         this.index = index;
         this.changes = changes;
+        skipIdleRounds(activity.untilChange());
     }
 
     /// Blocks until the index is loaded.

@@ -2,6 +2,7 @@ package io.yike.webhook.delivering;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import io.yike.webhook.delivering.Deliveries.GaugeValues;
 import java.time.Clock;
@@ -20,10 +21,11 @@ class DeliveryGauges extends Loop {
     private final Clock clock;
     private volatile GaugeValues values = new GaugeValues(null, 0);
 
-    DeliveryGauges(Deliveries deliveries, MeterRegistry meters, Clock clock) {
+    DeliveryGauges(Deliveries deliveries, MeterRegistry meters, Clock clock, Activity activity) {
         super("delivery-gauges");
         this.deliveries = deliveries;
         this.clock = clock;
+        skipIdleRounds(activity.untilChangeOr(DeliverySteps.NEXT_DUE));
         Gauge.builder("yike.webhook.due.age", this, DeliveryGauges::secondsLate)
                 .description("Age of the oldest due delivery")
                 .baseUnit("seconds")

@@ -3,6 +3,7 @@ package io.yike.webhook.delivering;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.kit.wire.WireValues;
 import io.yike.webhook.WebhookSettings;
@@ -18,6 +19,9 @@ import org.springframework.context.annotation.Configuration;
 /// Sends due deliveries concurrently, and records their metrics.
 @Configuration(proxyBeanMethods = false)
 class DeliverySteps {
+
+    /// SQL for the time at which the next delivery is due.
+    static final String NEXT_DUE = "select min(due_at) from lane";
 
     private static final String TO_BE_RETRIED = "to_be_retried";
     private static final String DELIVERED = "delivered";
@@ -38,17 +42,22 @@ class DeliverySteps {
     /// Leases and sends due deliveries. A shutdown waits for running requests, which end within their timeout.
     @Bean
     LeasedSteps<Leased> dueDeliveries(
-            Deliveries deliveries, SendDelivery sendDelivery, WebhookSettings settings, Clock clock) {
+            Deliveries deliveries,
+            SendDelivery sendDelivery,
+            WebhookSettings settings,
+            Clock clock,
+            Activity activity) {
         WebhookSettings.Sending sending = settings.sending();
-        return new LeasedSteps<>(
-                "deliveries",
-                new LeasedSteps.Pace(
-                        sending.atOnce(),
-                        sending.pollEvery(),
-                        sending.allWithin().plusSeconds(2)),
-                freeSlots -> deliveries.lease(clock.instant(), freeSlots),
-                leased -> sendDelivery.send(leased).ifPresent(this::count),
-                Leased::endpointId);
+        return new LeasedSteps<Leased>(
+                        "deliveries",
+                        new LeasedSteps.Pace(
+                                sending.atOnce(),
+                                sending.pollEvery(),
+                                sending.allWithin().plusSeconds(2)),
+                        freeSlots -> deliveries.lease(clock.instant(), freeSlots),
+                        leased -> sendDelivery.send(leased).ifPresent(this::count),
+                        Leased::endpointId)
+                .idling(activity.untilChangeOr(NEXT_DUE));
     }
 
     private void count(Sent sent) {

@@ -1,5 +1,6 @@
 package io.yike.webhook.notifications;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.webhook.notifications.domain.Message;
 import java.time.Clock;
@@ -25,7 +26,12 @@ public class MessageSteps implements SmartLifecycle {
     private final boolean isConfigured;
 
     MessageSteps(
-            Messages messages, SendMessage sendMessage, Senders senders, NotificationSettings settings, Clock clock) {
+            Messages messages,
+            SendMessage sendMessage,
+            Senders senders,
+            NotificationSettings settings,
+            Clock clock,
+            Activity activity) {
         this.isConfigured = !senders.channels().isEmpty();
         this.steps = new LeasedSteps<>(
                 "messages",
@@ -36,6 +42,7 @@ public class MessageSteps implements SmartLifecycle {
                 },
                 sendMessage::send,
                 Message::id);
+        steps.skipIdleRounds(activity.untilChangeOr("select min(due_at) from message"));
     }
 
     /// Looks for due messages after the current transaction commits, or immediately if there is none.

@@ -1,8 +1,11 @@
 package io.yike.webhook.publishing;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import io.yike.webhook.WebhookSettings;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /// Assigns feed positions to the events that any instance has consumed, and wakes the long polls for events that any
@@ -16,12 +19,18 @@ class SequencingLoop extends Loop {
     private final Duration pollInterval;
     private boolean hasUnsequenced;
 
-    SequencingLoop(SequenceEvents sequenceEvents, EventLog events, LongPolls longPolls, WebhookSettings settings) {
+    SequencingLoop(
+            SequenceEvents sequenceEvents,
+            EventLog events,
+            LongPolls longPolls,
+            WebhookSettings settings,
+            Activity activity) {
         super("placing");
         this.sequenceEvents = sequenceEvents;
         this.events = events;
         this.longPolls = longPolls;
         this.pollInterval = settings.placeEvery();
+        skipIdleRounds(activity.untilChangeOr(() -> hasUnsequenced ? Optional.of(Instant.EPOCH) : Optional.empty()));
     }
 
     @Override

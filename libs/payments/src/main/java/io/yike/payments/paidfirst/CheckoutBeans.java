@@ -1,6 +1,7 @@
 package io.yike.payments.paidfirst;
 
 import io.yike.kit.id.Ids;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.payments.checkout.CheckoutProvider;
 import io.yike.payments.ledger.JournalController;
@@ -92,12 +93,13 @@ public class CheckoutBeans {
     }
 
     @Bean
-    LeasedSteps<CheckoutSteps.Step> checkoutLoop(CheckoutSteps steps) {
-        return new LeasedSteps<>(
-                "checkout-steps",
-                new LeasedSteps.Pace(STEPS_AT_ONCE, POLL_EVERY, CheckoutSteps.LEASE),
-                steps::lease,
-                step -> step.work().run(),
-                CheckoutSteps.Step::subject);
+    LeasedSteps<CheckoutSteps.Step> checkoutLoop(CheckoutSteps steps, Activity activity) {
+        return new LeasedSteps<CheckoutSteps.Step>(
+                        "checkout-steps",
+                        new LeasedSteps.Pace(STEPS_AT_ONCE, POLL_EVERY, CheckoutSteps.LEASE),
+                        steps::lease,
+                        step -> step.work().run(),
+                        CheckoutSteps.Step::subject)
+                .idling(activity.untilChangeOr(CheckoutSteps.NEXT_DUE));
     }
 }

@@ -14,6 +14,13 @@ final class CheckoutSteps {
     /// The lease exceeds the longest step, which is four calls to a provider.
     static final Duration LEASE = Duration.ofSeconds(45);
 
+    /// SQL for the time of the next step, in every table that [#lease] reads.
+    static final String NEXT_DUE = """
+            select least(
+                (select min(step_due_at) from checkout), (select min(step_due_at) from checkout_hold),
+                (select min(step_due_at) from checkout_refund), (select min(step_due_at) from deduction_transfer),
+                (select min(step_due_at) from checkout_dispute), (select min(step_due_at) from checkout_bill))""";
+
     /// @param subject shown in the step's log lines
     record Step(Object subject, Runnable work) {}
 

@@ -2,6 +2,7 @@ package io.yike.payments.tariff;
 
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.id.Ids;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -11,6 +12,7 @@ import io.yike.kit.problem.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,12 +38,13 @@ public final class EditableTariff<T> extends Loop {
     public record Settings<T>(String key, String currency, T terms) {}
 
     /// Reads the tariff, and logs a warning if the settings or a saved tariff have no effect.
-    public EditableTariff(Settings<T> settings, TariffChanges<T> changes, Ids ids, Clock clock) {
+    public EditableTariff(Settings<T> settings, TariffChanges<T> changes, Ids ids, Clock clock, Activity activity) {
         super("tariff");
         this.settings = settings;
         this.changes = changes;
         this.ids = ids;
         this.clock = clock;
+        skipIdleRounds(activity.ignoringLocalChanges(Optional::empty));
         Tariff<T> first = tariffOf(changes.findLatest().orElse(null), settings);
         this.cached = first;
         if (first.settingsChanged()) {

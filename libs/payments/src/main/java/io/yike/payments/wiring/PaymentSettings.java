@@ -1,5 +1,6 @@
 package io.yike.payments.wiring;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
@@ -71,12 +72,14 @@ public record PaymentSettings(
     ///
     /// @param step runs one step, outside any transaction
     /// @param subject returns the id of the order, booking or pickup that is paid for
-    public <P> LeasedSteps<P> steps(Lease<P> due, Consumer<P> step, Function<P, ?> subject, Clock clock) {
-        return new LeasedSteps<>(
-                "payment-steps",
-                new LeasedSteps.Pace(atOnce, pollEvery, lease),
-                limit -> due.take(clock.instant(), lease, limit),
-                step,
-                subject);
+    public <P> LeasedSteps<P> steps(
+            Lease<P> due, Consumer<P> step, Function<P, ?> subject, Clock clock, Activity activity) {
+        return new LeasedSteps<P>(
+                        "payment-steps",
+                        new LeasedSteps.Pace(atOnce, pollEvery, lease),
+                        limit -> due.take(clock.instant(), lease, limit),
+                        step,
+                        subject)
+                .idling(activity.untilChangeOr("select min(step_due_at) from payment"));
     }
 }

@@ -3,6 +3,7 @@ package io.yike.payments.tariff;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.migration.Migrations;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.ProblemException;
@@ -177,6 +178,7 @@ class EditableTariffTest {
                 new EditableTariff.Settings<>("yike.fee", currency, new Fee(configured)),
                 new TariffChanges<>(jdbc, Fee.class),
                 UUID::randomUUID,
-                Clock.fixed(NOON, ZoneOffset.UTC));
+                Clock.fixed(NOON, ZoneOffset.UTC),
+                new Activity(false, jdbc, Clock.systemUTC()));
     }
 }

@@ -10,6 +10,9 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
 import io.yike.kit.SampleTest;
+import io.yike.kit.jdbc.Row;
+import io.yike.kit.loop.Activity;
+import io.yike.kit.loop.IdleCheck;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.trace.TraceContexts;
 import java.sql.Connection;
@@ -25,10 +28,13 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Tests deadlines on a real database, with a clock that the tests advance.
@@ -48,6 +54,12 @@ class DeadlinesTest {
     private MutableClock clock;
 
     @Autowired
+    private DataSource dataSource;
+
+    @Autowired
+    private JdbcTransactionManager transactionManager;
+
+    @Autowired
     private Tracer tracer;
 
     @Autowired
@@ -61,6 +73,9 @@ class DeadlinesTest {
 
     @Autowired
     private TraceContexts traces;
+
+    @Autowired
+    private Activity activity;
 
     @Test
     void endsTheStepWhenItIsDueAndNotBefore() {
@@ -169,7 +184,7 @@ class DeadlinesTest {
     void handlesEachDeadlineOnceWithSeveralInstances() {
         List<String> many =
                 Stream.generate(() -> step(Duration.ofMinutes(5))).limit(200).toList();
-        DeadlineSweep other = new DeadlineSweep(runner(), List::of, clock, Duration.ofMillis(100));
+        DeadlineSweep other = new DeadlineSweep(runner(), List::of, clock, Duration.ofMillis(100), activity);
         other.start();
         try {
             clock.advance(Duration.ofMinutes(6));
@@ -221,8 +236,8 @@ class DeadlinesTest {
         AtomicInteger runs = new AtomicInteger();
         Recurring hourly =
                 Deadlines.every(Duration.ofHours(1), "hourly-" + UUID.randomUUID(), _ -> runs.incrementAndGet());
-        List<DeadlineSweep> instances = Stream.generate(
-                        () -> new DeadlineSweep(runner(), () -> List.of(hourly), clock, Duration.ofMillis(100)))
+        List<DeadlineSweep> instances = Stream.generate(() ->
+                        new DeadlineSweep(runner(), () -> List.of(hourly), clock, Duration.ofMillis(100), activity))
                 .limit(2)
                 .toList();
         instances.forEach(DeadlineSweep::start);
@@ -246,7 +261,8 @@ class DeadlinesTest {
                 throw new IllegalStateException("the first run fails");
             }
         });
-        DeadlineSweep instance = new DeadlineSweep(runner(), () -> List.of(daily), clock, Duration.ofMillis(100));
+        DeadlineSweep instance =
+                new DeadlineSweep(runner(), () -> List.of(daily), clock, Duration.ofMillis(100), activity);
         instance.start();
         try {
             await().untilAsserted(() -> assertThat(runs).hasValue(1));
@@ -258,6 +274,51 @@ class DeadlinesTest {
         } finally {
             instance.stop();
         }
+    }
+
+    @Test
+    void postponesAJobWhileIdleAndRunsItAgainAfterAChange() {
+        var alone = new Activity(true, jdbc, clock);
+        AtomicInteger runs = new AtomicInteger();
+        String kind = "follower-" + UUID.randomUUID();
+        Recurring job = Deadlines.every(Duration.ofMillis(20), kind, _ -> runs.incrementAndGet())
+                .onlyAfterChanges();
+        DeadlineSweep instance = new DeadlineSweep(runner(), () -> List.of(job), clock, Duration.ofMillis(50), alone);
+        instance.start();
+        try {
+            await().until(() -> jdbc.sql("SELECT due FROM deadline WHERE kind = ?")
+                    .param(kind)
+                    .query(Row.to(row -> row.instant("due")))
+                    .optional()
+                    .filter(clock.instant().plusSeconds(30)::isBefore)
+                    .isPresent());
+            assertThat(runs).hasValue(1);
+
+            alone.recordChange();
+
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertThat(runs).hasValue(2));
+        } finally {
+            instance.stop();
+        }
+    }
+
+    @Test
+    void countsACommitButNoRollbackAsAChange() {
+        var alone = new Activity(true, jdbc, clock);
+        var manager = new JdbcTransactionManager(dataSource);
+        manager.addListener(alone);
+        var own = new TransactionTemplate(manager);
+        IdleCheck check = alone.untilChange();
+        check.beginPoll();
+        check.endPoll();
+
+        own.executeWithoutResult(TransactionStatus::setRollbackOnly);
+        assertThat(check.isChanged()).isFalse();
+        own.executeWithoutResult(_ -> {});
+
+        assertThat(check.isChanged()).isTrue();
+        assertThat(transactionManager.getTransactionExecutionListeners()).contains(activity);
     }
 
     @Test

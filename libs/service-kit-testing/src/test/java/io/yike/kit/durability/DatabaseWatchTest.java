@@ -1,11 +1,17 @@
 package io.yike.kit.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.yike.kit.SampleTest;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.loop.Activity;
+import io.yike.kit.loop.IdleCheck;
+import io.yike.kit.loop.Outage;
+import io.yike.kit.testing.MutableClock;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +40,12 @@ class DatabaseWatchTest {
     @Autowired
     private TransactionTemplate transactions;
 
+    @Autowired
+    private Activity activity;
+
+    @Autowired
+    private MutableClock clock;
+
     @BeforeEach
     void stopTheServicesOwnWatch() {
         inBackground.stop();
@@ -49,7 +61,7 @@ class DatabaseWatchTest {
 
     @Test
     void reportsAMissingCommitOnEveryInstanceUntilTheRepair() {
-        var watch = new DatabaseWatch(jdbc, transactions, meters);
+        var watch = new DatabaseWatch(jdbc, transactions, meters, activity);
         watch.round();
         watch.round();
         assertThat(meters.get(LOST).gauge().value()).isZero();
@@ -91,9 +103,44 @@ class DatabaseWatchTest {
                 .isEqualTo("fsync is off");
     }
 
+    @Test
+    void stopsTheSkippingOfPollsWhileAnotherInstanceBeats() {
+        var alone = new Activity(true, jdbc, clock);
+        IdleCheck check = alone.untilChange();
+        var watch = new DatabaseWatch(jdbc, transactions, meters, alone);
+        watch.round();
+        check.beginPoll();
+        check.endPoll();
+        watch.round();
+        assertThat(check.isChanged()).isFalse();
+
+        afterAStart(LOST);
+        watch.round();
+        check.beginPoll();
+        check.endPoll();
+
+        assertThat(check.isChanged()).isTrue();
+        assertThat(meters.get(LOST).gauge().value()).isZero();
+    }
+
+    @Test
+    void stopsTheSkippingOfPollsAfterAFailedHeartbeat() {
+        var alone = new Activity(true, jdbc, clock);
+        IdleCheck check = alone.untilChange();
+        check.beginPoll();
+        check.endPoll();
+        var closed = new HikariDataSource();
+        closed.close();
+
+        assertThatThrownBy(new DatabaseWatch(JdbcClient.create(closed), transactions, meters, alone)::round)
+                .matches(Outage::is);
+
+        assertThat(check.isChanged()).isTrue();
+    }
+
     private double afterAStart(String gauge) {
         var ofNewInstance = new SimpleMeterRegistry();
-        new DatabaseWatch(jdbc, transactions, ofNewInstance).round();
+        new DatabaseWatch(jdbc, transactions, ofNewInstance, activity).round();
         return ofNewInstance.get(gauge).gauge().value();
     }
 }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toUnmodifiableMap;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.DeferredWrites;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.trace.TraceContexts;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,13 +50,15 @@ class DeadlineAutoConfiguration {
             Clock clock,
             MeterRegistry meters,
             TraceContexts traces,
+            Activity activity,
             @Value("${yike.deadlines.poll:5s}") Duration poll) {
         SingletonSupplier<Map<String, DeadlineHandler>> byKind = byKind(handlers);
         return new DeadlineSweep(
                 new DeadlineRunner(jdbc, transactions, byKind::obtain, clock, meters, traces),
                 () -> recurring.stream().toList(),
                 clock,
-                poll);
+                poll,
+                activity);
     }
 
     private static SingletonSupplier<Map<String, DeadlineHandler>> byKind(ObjectProvider<DeadlineHandler> handlers) {

@@ -113,7 +113,9 @@ final class DeadlineRunner {
 
     /// Runs a recurring job, unless another instance has claimed this run. The job is rescheduled before it
     /// starts, so a crash during the run does not need to be detected.
-    void run(UUID token, Recurring recurring) {
+    ///
+    /// @param pauseAfterSuccess returns the time from the end of a successful run to the next run
+    void run(UUID token, Recurring recurring, Supplier<Duration> pauseAfterSuccess) {
         UUID claimedToken = UUID.randomUUID();
         if (!reschedule(token, claimedToken, recurring.every())) {
             return;
@@ -122,6 +124,7 @@ final class DeadlineRunner {
         try {
             Instant now = clock.instant();
             traces.continueFrom(null, "yike.deadline", recurring.kind(), "", () -> recurring.run(now));
+            pause = pauseAfterSuccess.get();
         } catch (RuntimeException failure) {
             log.warn("Recurring job {} failed and will be retried", recurring.kind(), failure);
             pause = pause.compareTo(RETRY_DELAY_AFTER_FAILURE) < 0 ? pause : RETRY_DELAY_AFTER_FAILURE;
@@ -129,6 +132,14 @@ final class DeadlineRunner {
         if (!reschedule(claimedToken, claimedToken, pause)) {
             log.debug("Recurring job {} took longer than its interval", recurring.kind());
         }
+    }
+
+    /// Moves the next run of a recurring job to this time, unless it is earlier.
+    void bringForward(String kind, Instant due) {
+        jdbc.sql("UPDATE deadline SET due = least(due, :due) WHERE kind = :kind AND id = ''")
+                .param("due", Row.utc(due))
+                .param("kind", kind)
+                .update();
     }
 
     private boolean reschedule(UUID from, UUID to, Duration pause) {

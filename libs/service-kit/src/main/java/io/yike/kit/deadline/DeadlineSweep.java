@@ -1,5 +1,6 @@
 package io.yike.kit.deadline;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import java.time.Clock;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,6 +43,8 @@ final class DeadlineSweep extends Loop {
     private final Supplier<List<Recurring>> declaredJobs;
     private final Clock clock;
     private final Duration poll;
+    private final Activity activity;
+    private final RecurringJobs jobs;
     private final Set<UUID> running = ConcurrentHashMap.newKeySet();
     private final Semaphore freeSlots = new Semaphore(MAX_CONCURRENT_DEADLINES);
     private @Nullable Map<String, Recurring> recurring;
@@ -48,14 +52,21 @@ final class DeadlineSweep extends Loop {
     /// When the next poll is due. During a poll it is `Instant.MAX`, so that any new deadline wakes the loop.
     private volatile Instant nextPoll = Instant.MAX;
 
+    /// When the first deadline of the last poll is due.
+    private @Nullable Instant firstDue;
+
     /// @param poll the longest sleep, which bounds the delay of deadlines set by an instance that then
     ///     crashed
-    DeadlineSweep(DeadlineRunner runner, Supplier<List<Recurring>> recurring, Clock clock, Duration poll) {
+    DeadlineSweep(
+            DeadlineRunner runner, Supplier<List<Recurring>> recurring, Clock clock, Duration poll, Activity activity) {
         super("deadlines");
         this.runner = runner;
         this.declaredJobs = recurring;
         this.clock = clock;
         this.poll = poll;
+        this.activity = activity;
+        this.jobs = new RecurringJobs(runner, activity, clock, this::wake);
+        skipIdleRounds(activity.untilChangeOr(() -> Optional.ofNullable(firstDue)));
     }
 
     @Override
@@ -66,7 +77,10 @@ final class DeadlineSweep extends Loop {
 
     /// Called after a new deadline is committed.
     void onDeadlineSet(Instant due) {
-        if (due.isBefore(nextPoll)) {
+        // Record the change first: a poll that is still ahead is then not skipped.
+        activity.recordChange();
+        Instant planned = nextPoll;
+        if (due.isBefore(planned) || !clock.instant().isBefore(planned)) {
             wake();
         }
     }
@@ -90,7 +104,9 @@ final class DeadlineSweep extends Loop {
     protected Duration round() throws InterruptedException {
         nextPoll = Instant.MAX;
         Map<String, Recurring> jobsByKind = recurring();
+        jobs.resumeAfterChanges();
         List<DeadlineRunner.Next> next = runner.next(jobsByKind.values(), POLL_BATCH_SIZE + 1);
+        firstDue = next.isEmpty() ? null : next.getFirst().at();
         Instant now = clock.instant();
         List<DeadlineRunner.Next> due =
                 next.stream().filter(deadline -> !deadline.at().isAfter(now)).toList();
@@ -138,7 +154,7 @@ final class DeadlineSweep extends Loop {
             if (recurringWork == null) {
                 runner.run(token);
             } else {
-                runner.run(token, recurringWork);
+                jobs.run(token, recurringWork);
             }
         } catch (RuntimeException failure) {
             // The database is unavailable. The row remains, so the deadline is retried.

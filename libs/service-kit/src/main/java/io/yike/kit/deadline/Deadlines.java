@@ -110,7 +110,7 @@ public final class Deadlines {
     /// @param kind the stable name stored in the job's row
     /// @param work receives the start time of the run
     public static Recurring every(Duration every, String kind, Consumer<Instant> work) {
-        return new Recurring(kind, every, work);
+        return new Recurring(kind, every, work, false);
     }
 
     private static void requireTransaction(String kind) {

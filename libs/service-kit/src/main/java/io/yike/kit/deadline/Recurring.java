@@ -10,14 +10,26 @@ public final class Recurring {
     private final String kind;
     private final Duration every;
     private final Consumer<Instant> work;
+    private final boolean followsChanges;
 
-    Recurring(String kind, Duration every, Consumer<Instant> work) {
+    Recurring(String kind, Duration every, Consumer<Instant> work, boolean followsChanges) {
         if (!every.isPositive()) {
             throw new IllegalArgumentException("The interval must be positive for recurring job " + kind);
         }
         this.kind = kind;
         this.every = every;
         this.work = work;
+        this.followsChanges = followsChanges;
+    }
+
+    /// Marks a job that finds work only after the database has changed. While the service is idle, it runs once a
+    /// minute.
+    public Recurring onlyAfterChanges() {
+        return new Recurring(kind, every, work, true);
+    }
+
+    boolean followsChanges() {
+        return followsChanges;
     }
 
     String kind() {

@@ -3,6 +3,7 @@ package io.yike.kit.durability;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,11 +19,32 @@ import org.springframework.transaction.support.TransactionTemplate;
 ///
 /// A loss is stored in `database_gap`, so every instance reports it until `after_restore()` has run. The
 /// service keeps serving: the repair needs all services stopped, and the operator chooses that moment.
+///
+/// A heartbeat that fails, or that does not follow this instance's last one, makes [Activity] stop skipping polls.
 final class DatabaseWatch extends Loop {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseWatch.class);
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private static final String CURRENT_SYSTEM_ID = "(SELECT system_identifier FROM pg_control_system())";
+    private static final String CURRENT_TIMELINE = "substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)";
+    private static final String CURRENT_SYNCHRONOUS = """
+            (current_setting('synchronous_standby_names') <> ''
+                AND current_setting('synchronous_commit') NOT IN ('off', 'local'))""";
+
+    private static final String RETURNING_STATUS = """
+            RETURNING heartbeat, backed_up_at, commit_risk() AS risk,
+                (SELECT cause || '; commits since ' || date_trunc('second', lost_from) || ' may be lost'
+                 FROM database_gap WHERE handled_at IS NULL) AS loss
+            """;
+
+    /// SQL for the whole heartbeat if the last one is this instance's own, and the server is the same.
+    private static final String CONTINUE =
+            """
+            UPDATE database_status SET heartbeat = heartbeat + 1, seen_at = now()
+            WHERE heartbeat = :acknowledged AND system_id = %s AND timeline = %s AND synchronous = %s
+            """.formatted(CURRENT_SYSTEM_ID, CURRENT_TIMELINE, CURRENT_SYNCHRONOUS) + RETURNING_STATUS;
 
     /// SQL that reads the last heartbeat and the current server's identity. Its no-op update locks the row, so
     /// that instances take turns.
@@ -30,21 +52,15 @@ final class DatabaseWatch extends Loop {
             INSERT INTO database_status DEFAULT VALUES
             ON CONFLICT (only_row) DO UPDATE SET only_row = true
             RETURNING heartbeat, system_id, timeline, synchronous,
-                (SELECT system_identifier FROM pg_control_system()) AS current_system_id,
-                substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) AS current_timeline,
-                current_setting('synchronous_standby_names') <> ''
-                    AND current_setting('synchronous_commit') NOT IN ('off', 'local') AS current_synchronous,
+                %s AS current_system_id, %s AS current_timeline, %s AS current_synchronous,
                 coalesce(pg_last_xact_replay_timestamp() > pg_postmaster_start_time(), false) AS was_standby
-            """;
+            """.formatted(CURRENT_SYSTEM_ID, CURRENT_TIMELINE, CURRENT_SYNCHRONOUS);
 
     private static final String WRITE = """
             UPDATE database_status
             SET heartbeat = greatest(heartbeat, :acknowledged) + 1, seen_at = now(),
                 system_id = :systemId, timeline = :timeline, synchronous = :synchronous
-            RETURNING heartbeat, backed_up_at, commit_risk() AS risk,
-                (SELECT cause || '; commits since ' || date_trunc('second', lost_from) || ' may be lost'
-                 FROM database_gap WHERE handled_at IS NULL) AS loss
-            """;
+            """ + RETURNING_STATUS;
 
     private record Reading(Optional<Heartbeat> last, Heartbeat.Server server, boolean wasStandby) {}
 
@@ -52,12 +68,18 @@ final class DatabaseWatch extends Loop {
 
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
+    private final Activity activity;
+
+    /// Whether another instance wrote the previous heartbeat, so that `CONTINUE` is not worth trying.
+    private boolean isShared;
+
     private volatile Status status = new Status(0, Optional.empty(), Optional.empty(), Instant.EPOCH);
 
-    DatabaseWatch(JdbcClient jdbc, TransactionTemplate transactions, MeterRegistry meters) {
+    DatabaseWatch(JdbcClient jdbc, TransactionTemplate transactions, MeterRegistry meters, Activity activity) {
         super("database-watch");
         this.jdbc = jdbc;
         this.transactions = transactions;
+        this.activity = activity;
         Gauge.builder("yike.database.commits.at.risk", () -> status.risk().isPresent() ? 1 : 0)
                 .register(meters);
         Gauge.builder("yike.database.lost.commits", () -> status.loss().isPresent() ? 1 : 0)
@@ -72,7 +94,7 @@ final class DatabaseWatch extends Loop {
     @Override
     protected Duration round() {
         Status before = status;
-        Status after = Objects.requireNonNull(transactions.execute(_ -> beat(before.heartbeat())));
+        Status after = beat(before.heartbeat());
         status = after;
         if (!after.risk().equals(before.risk())) {
             after.risk()
@@ -89,6 +111,29 @@ final class DatabaseWatch extends Loop {
     }
 
     private Status beat(long acknowledged) {
+        try {
+            Optional<Status> continued = isShared
+                    ? Optional.empty()
+                    : jdbc.sql(CONTINUE)
+                            .param("acknowledged", acknowledged)
+                            .query(Row.to(DatabaseWatch::status))
+                            .optional();
+            if (continued.isPresent()) {
+                return continued.get();
+            }
+            Status compared = Objects.requireNonNull(transactions.execute(_ -> compareAndBeat(acknowledged)));
+            if (acknowledged > 0) {
+                isShared = compared.heartbeat() > acknowledged + 1;
+                activity.suspectUnseenWrites();
+            }
+            return compared;
+        } catch (RuntimeException failure) {
+            activity.suspectUnseenWrites();
+            throw failure;
+        }
+    }
+
+    private Status compareAndBeat(long acknowledged) {
         Reading reading = read();
         reading.last()
                 .flatMap(last -> last.lossOn(reading.server(), acknowledged, reading.wasStandby()))
@@ -101,12 +146,16 @@ final class DatabaseWatch extends Loop {
                 .param("systemId", reading.server().systemId())
                 .param("timeline", reading.server().timeline())
                 .param("synchronous", reading.server().isSynchronous())
-                .query(Row.to(row -> new Status(
-                        row.number("heartbeat"),
-                        row.findText("risk"),
-                        row.findText("loss"),
-                        row.findInstant("backed_up_at").orElse(Instant.EPOCH))))
+                .query(Row.to(DatabaseWatch::status))
                 .single();
+    }
+
+    private static Status status(Row row) throws SQLException {
+        return new Status(
+                row.number("heartbeat"),
+                row.findText("risk"),
+                row.findText("loss"),
+                row.findInstant("backed_up_at").orElse(Instant.EPOCH));
     }
 
     private Reading read() {

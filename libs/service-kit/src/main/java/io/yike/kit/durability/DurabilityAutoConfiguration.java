@@ -1,6 +1,7 @@
 package io.yike.kit.durability;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.yike.kit.loop.Activity;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -15,7 +16,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 class DurabilityAutoConfiguration {
 
     @Bean
-    DatabaseWatch databaseWatch(JdbcClient jdbc, TransactionTemplate transactions, MeterRegistry meters) {
-        return new DatabaseWatch(jdbc, transactions, meters);
+    DatabaseWatch databaseWatch(
+            JdbcClient jdbc, TransactionTemplate transactions, MeterRegistry meters, Activity activity) {
+        return new DatabaseWatch(jdbc, transactions, meters, activity);
     }
 }

@@ -6,6 +6,7 @@ import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.deadline.Recurring;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.DeferredWrites;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.setup.BuiltInTexts;
@@ -153,8 +154,8 @@ class EventAutoConfiguration {
 
     @Bean
     @ConditionalOnProperty(name = "yike.events.relay", matchIfMissing = true)
-    OutboxRelayLoop outboxRelayLoop(OutboxRelay relay, EventProperties properties) {
-        return new OutboxRelayLoop(relay, properties.poll(), properties.gatherFor());
+    OutboxRelayLoop outboxRelayLoop(OutboxRelay relay, EventProperties properties, Activity activity) {
+        return new OutboxRelayLoop(relay, properties.poll(), properties.gatherFor(), activity);
     }
 
     /// Fails startup if handlers and subscriptions differ: a handler of an unsubscribed type would never
@@ -233,8 +234,13 @@ class EventAutoConfiguration {
 
         @Bean
         ParkedEventsLoop parkedEventsLoop(
-                EventInbox inbox, ParkedEvents rows, Clock clock, EventProperties properties, MeterRegistry meters) {
-            return new ParkedEventsLoop(inbox, rows, clock, properties.poll(), meters);
+                EventInbox inbox,
+                ParkedEvents rows,
+                Clock clock,
+                EventProperties properties,
+                MeterRegistry meters,
+                Activity activity) {
+            return new ParkedEventsLoop(inbox, rows, clock, properties.poll(), meters, activity);
         }
 
         @Bean

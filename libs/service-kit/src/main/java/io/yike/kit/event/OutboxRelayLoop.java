@@ -1,8 +1,11 @@
 package io.yike.kit.event;
 
 import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the relay. A local commit that appends an event wakes the loop. Periodic polling finds events that
@@ -19,10 +22,14 @@ final class OutboxRelayLoop extends Loop {
     private long lastObservedNanos = System.nanoTime() - OBSERVE_EVERY.toNanos();
     private boolean mayHaveMoreEvents;
 
-    OutboxRelayLoop(OutboxRelay relay, Duration poll, Duration gatherFor) {
+    /// Whether the last round counted no pending event.
+    private boolean isEmpty;
+
+    OutboxRelayLoop(OutboxRelay relay, Duration poll, Duration gatherFor, Activity activity) {
         super("outbox-relay", gatherFor);
         this.relay = relay;
         this.poll = poll;
+        skipIdleRounds(activity.ignoringLocalChanges(() -> isEmpty ? Optional.empty() : Optional.of(Instant.EPOCH)));
     }
 
     /// Stops after the web server and before the consumers' containers, so that the last requests' events
@@ -34,11 +41,13 @@ final class OutboxRelayLoop extends Loop {
 
     @Override
     protected Duration round() {
+        isEmpty = false;
         // On a periodic poll, count the pending events first. There are usually none, and counting needs no
         // transaction.
         if (!isWoken() && !mayHaveMoreEvents) {
             observe(null);
             if (relay.status().pending() == 0) {
+                isEmpty = true;
                 return poll;
             }
         }

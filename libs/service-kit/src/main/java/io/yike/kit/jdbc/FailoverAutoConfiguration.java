@@ -18,25 +18,26 @@ class FailoverAutoConfiguration {
 
     @Bean
     static FollowPrimary followPrimary(Environment environment) {
-        return new FollowPrimary("production".equals(environment.getProperty("yike.profile")));
+        return new FollowPrimary("production".equals(environment.getProperty("yike.profile"))
+                && environment.getProperty("yike.watch-primary", Boolean.class, true));
     }
 
     /// Connects a pool through a [PrimaryWatch] if its JDBC URL has several hosts. In production it also does so
-    /// for a single host, whose address may move to a new primary.
+    /// for a single host, whose address may move to a new primary, unless `yike.watch-primary` is false.
     static final class FollowPrimary implements BeanPostProcessor, DisposableBean {
 
-        private final boolean isProduction;
+        private final boolean watchesSingleHost;
         private final List<PrimaryWatch> watches = new CopyOnWriteArrayList<>();
 
-        FollowPrimary(boolean isProduction) {
-            this.isProduction = isProduction;
+        FollowPrimary(boolean watchesSingleHost) {
+            this.watchesSingleHost = watchesSingleHost;
         }
 
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
             if (bean instanceof HikariDataSource pool && pool.getJdbcUrl() != null && pool.getDataSource() == null) {
                 int hosts = PrimaryWatch.hostUrls(pool.getJdbcUrl()).size();
-                if (hosts > 1 || (hosts == 1 && isProduction)) {
+                if (hosts > 1 || (hosts == 1 && watchesSingleHost)) {
                     follow(pool);
                 }
             }

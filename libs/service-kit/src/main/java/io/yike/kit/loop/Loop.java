@@ -38,6 +38,7 @@ public abstract class Loop implements SmartLifecycle {
     };
     private CountDownLatch stopped = new CountDownLatch(0);
     private @Nullable Thread thread;
+    private volatile @Nullable IdleCheck idleCheck;
     private boolean woken;
     private long gathersUntil = System.nanoTime();
 
@@ -61,6 +62,12 @@ public abstract class Loop implements SmartLifecycle {
 
     /// Runs once at shutdown, after the last round, unless that round failed.
     protected void finish() {}
+
+    /// Skips the rounds that would find nothing. The loop keeps its interval, and consults the check instead of
+    /// the database. A woken round, and a round after a failure or a zero delay, always runs.
+    public final void skipIdleRounds(IdleCheck check) {
+        idleCheck = check;
+    }
 
     /// Whether a wake-up, rather than a timeout, started the current round.
     protected final boolean isWoken() {
@@ -120,7 +127,12 @@ public abstract class Loop implements SmartLifecycle {
             while (stop.getCount() > 0) {
                 Duration pause = Duration.ZERO;
                 try {
-                    sleep(round(), stop);
+                    Duration interval = checkedRound();
+                    Duration delay = interval;
+                    do {
+                        sleep(delay, stop);
+                        delay = idleDelay(interval);
+                    } while (delay.isPositive() && stop.getCount() > 0);
                     failures = 0;
                 } catch (RuntimeException failure) {
                     failures++;
@@ -142,6 +154,29 @@ public abstract class Loop implements SmartLifecycle {
         }
     }
 
+    private Duration checkedRound() throws InterruptedException {
+        IdleCheck check = idleCheck;
+        if (check == null) {
+            return round();
+        }
+        check.beginPoll();
+        try {
+            return round();
+        } finally {
+            check.endPoll();
+        }
+    }
+
+    /// How long to sleep instead of running the next round; zero or negative to run it.
+    private Duration idleDelay(Duration interval) {
+        IdleCheck check = idleCheck;
+        if (check == null || woken || !interval.isPositive()) {
+            return Duration.ZERO;
+        }
+        Duration idleFor = check.idleFor();
+        return idleFor.compareTo(interval) < 0 ? idleFor : interval;
+    }
+
     private void sleep(Duration atMost, CountDownLatch stop) throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
         woken = wakeUps.tryAcquire(atMost.toNanos(), TimeUnit.NANOSECONDS);
@@ -151,7 +186,8 @@ public abstract class Loop implements SmartLifecycle {
                 gathersUntil = System.nanoTime() + gatherFor.toNanos();
             }
         }
-        wakeUps.drainPermits();
+        // A wake-up just after the timeout counts too, or its round could be skipped.
+        woken |= wakeUps.drainPermits() > 0;
     }
 
     /// Logs an outage occasionally, in one line. Any other failure is a bug and is logged with its stack

@@ -1,6 +1,7 @@
 package io.yike.kit.step;
 
 import io.yike.kit.loop.Backoff;
+import io.yike.kit.loop.IdleCheck;
 import io.yike.kit.loop.Loop;
 import java.time.Duration;
 import java.util.Collection;
@@ -60,6 +61,14 @@ public final class LeasedSteps<S> extends Loop {
         this.step = step;
         this.subject = subject;
         this.freeSlots = new Semaphore(pace.atOnce());
+    }
+
+    /// Skips polls while the service is idle, and returns this.
+    ///
+    /// @param check knows when the next step is due
+    public LeasedSteps<S> idling(IdleCheck check) {
+        skipIdleRounds(check);
+        return this;
     }
 
     @Override

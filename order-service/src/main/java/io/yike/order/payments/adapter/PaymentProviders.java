@@ -1,5 +1,6 @@
 package io.yike.order.payments.adapter;
 
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.order.payments.Payments;
 import io.yike.order.payments.SandboxPayments;
@@ -60,7 +61,11 @@ class PaymentProviders {
 
     @Bean
     LeasedSteps<Payment> paymentSteps(
-            Payments payments, TakePaymentStep<Payment> takePaymentStep, PaymentSettings settings, Clock clock) {
-        return settings.steps(payments::lease, takePaymentStep::take, Payment::orderId, clock);
+            Payments payments,
+            TakePaymentStep<Payment> takePaymentStep,
+            PaymentSettings settings,
+            Clock clock,
+            Activity activity) {
+        return settings.steps(payments::lease, takePaymentStep::take, Payment::orderId, clock, activity);
     }
 }

@@ -3,6 +3,7 @@ package io.yike.recycling.pickups.adapter;
 import io.yike.contracts.order.client.RecipientsApi;
 import io.yike.contracts.order.model.OrderRecipientJson;
 import io.yike.kit.http.ServiceClients;
+import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.recycling.pickups.AmendPickup;
 import io.yike.recycling.pickups.PickupAnswer;
@@ -34,28 +35,31 @@ class TakeBackAddresses {
 
     @Bean
     LeasedSteps<TakeBack> takeBackAddressSteps(
-            TakeBacks takeBacks, AmendPickup amendPickup, ServiceClients clients, Clock clock) {
+            TakeBacks takeBacks, AmendPickup amendPickup, ServiceClients clients, Clock clock, Activity activity) {
         RecipientsApi orders = clients.create(RecipientsApi.class, "order-service");
-        return new LeasedSteps<>(
-                "take-back-addresses",
-                PACE,
-                most -> takeBacks.leaseWithoutAddress(most, clock.instant(), LEASE),
-                takeBack -> {
-                    UUID pickupId = takeBack.pickupId();
-                    Optional<OrderRecipientJson> recipient = recipient(orders, takeBack.orderId());
-                    if (pickupId != null && recipient.isPresent()) {
-                        AddressDetails addressDetails = new AddressDetails(
-                                recipient.get().getAddress(),
-                                recipient.get().getName(),
-                                recipient.get().getPhone(),
-                                List.of());
-                        PickupAnswer answer = amendPickup.amend(
-                                pickupId, new AmendPickup.Amendment(null, null, null, addressDetails, null));
-                        log.debug("Address added to the take-back pickup: {}", answer instanceof PickupAnswer.Granted);
-                    }
-                    takeBacks.endAddressLookup(takeBack.id());
-                },
-                TakeBack::id);
+        return new LeasedSteps<TakeBack>(
+                        "take-back-addresses",
+                        PACE,
+                        most -> takeBacks.leaseWithoutAddress(most, clock.instant(), LEASE),
+                        takeBack -> {
+                            UUID pickupId = takeBack.pickupId();
+                            Optional<OrderRecipientJson> recipient = recipient(orders, takeBack.orderId());
+                            if (pickupId != null && recipient.isPresent()) {
+                                AddressDetails addressDetails = new AddressDetails(
+                                        recipient.get().getAddress(),
+                                        recipient.get().getName(),
+                                        recipient.get().getPhone(),
+                                        List.of());
+                                PickupAnswer answer = amendPickup.amend(
+                                        pickupId, new AmendPickup.Amendment(null, null, null, addressDetails, null));
+                                log.debug(
+                                        "Address added to the take-back pickup: {}",
+                                        answer instanceof PickupAnswer.Granted);
+                            }
+                            takeBacks.endAddressLookup(takeBack.id());
+                        },
+                        TakeBack::id)
+                .idling(activity.untilChangeOr("SELECT min(address_due_at) FROM take_back"));
     }
 
     private static Optional<OrderRecipientJson> recipient(RecipientsApi orders, UUID orderId) {
