@@ -25,6 +25,13 @@ class DeferredWritesTest {
             .column("id", "text", id -> id)
             .writtenBy("added_thing AS (INSERT INTO thing (id) SELECT id FROM new_thing)");
 
+    private static final DeferredWrite<String> READABLE_THINGS = DeferredWrite.<String>of("new_readable_thing")
+            .column("id", "text", id -> id)
+            .flushedBeforeUseOf("thing")
+            .writtenBy("added_readable_thing AS (INSERT INTO thing (id) SELECT id FROM new_readable_thing)");
+
+    private static final LockedRows<String, String> LOCKED = new LockedRows<>(String.class, "thing");
+
     private final String prefix = UUID.randomUUID().toString();
 
     @Autowired
@@ -78,6 +85,51 @@ class DeferredWritesTest {
         });
 
         assertThat(written()).containsExactly("kept");
+    }
+
+    @Test
+    void flushesOnlyTheKindsWhoseTableAStatementNamesAndAgainAfterARollback() {
+        transactions.executeWithoutResult(transaction -> {
+            add("at the commit");
+            writes.add(READABLE_THINGS, prefix + "first");
+            assertThat(written()).containsExactly("first");
+            writes.add(READABLE_THINGS, prefix + "second");
+            Object savepoint = transaction.createSavepoint();
+            assertThat(written()).containsExactlyInAnyOrder("first", "second");
+            transaction.rollbackToSavepoint(savepoint);
+            assertThat(written()).containsExactlyInAnyOrder("first", "second");
+        });
+
+        assertThat(written()).containsExactlyInAnyOrder("at the commit", "first", "second");
+    }
+
+    @Test
+    void cachesALockedRowUntilItsTableIsChangedOrTheLockMayHaveEnded() {
+        LOCKED.put("a", "outside a transaction");
+        transactions.executeWithoutResult(transaction -> {
+            assertThat(LOCKED.find("a")).isEmpty();
+
+            LOCKED.put("a", "locked");
+            assertThat(written()).isEmpty();
+            assertThat(LOCKED.find("a")).contains("locked");
+
+            for (String change : List.of(
+                    "UPDATE thing SET id = id WHERE false",
+                    "WITH gone AS (delete\nfrom thing WHERE false) DELETE FROM deadline WHERE false",
+                    "INSERT INTO thing (id) SELECT '' WHERE false ON CONFLICT (id) DO UPDATE SET id = ''")) {
+                LOCKED.put("a", "locked");
+                jdbc.sql(change).update();
+                assertThat(LOCKED.find("a")).as(change).isEmpty();
+            }
+
+            Object savepoint = transaction.createSavepoint();
+            LOCKED.put("a", "locked");
+            transaction.rollbackToSavepoint(savepoint);
+            assertThat(LOCKED.find("a")).isEmpty();
+            LOCKED.put("a", "locked");
+        });
+
+        assertThat(LOCKED.find("a")).isEmpty();
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.yike.kit.event;
 
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -16,6 +19,13 @@ public interface BatchPreparation {
     ///
     /// @param data the data of each event, not yet validated
     void prepare(List<JsonNode> data);
+
+    /// Reads the ids in this field of the events that have one.
+    static Set<UUID> ids(List<JsonNode> batch, String field) {
+        return batch.stream()
+                .flatMap(data -> Stream.ofNullable(id(data, field)))
+                .collect(Collectors.toSet());
+    }
 
     /// Reads an id from an event's data. Null if it is missing or malformed, which the handler reports.
     static @Nullable UUID id(JsonNode data, String field) {

@@ -1,6 +1,8 @@
 package io.yike.kit.idempotency;
 
 import io.yike.kit.jdbc.BatchedDelete;
+import io.yike.kit.jdbc.DeferredWrite;
+import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.json.StoredJson;
 import io.yike.kit.problem.FieldProblem;
@@ -11,6 +13,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -47,15 +50,46 @@ public final class Idempotency {
 
     private record Scope(String client, String operation, String key) {}
 
+    private record NewResponse(Scope scope, StoredResponse response, Instant at) {}
+
+    /// Overwrites any row with the key, because an expired response may not have been deleted yet.
+    private static final DeferredWrite<NewResponse> RESPONSES = DeferredWrite.<NewResponse>of("new_response")
+            .column("client", "text", row -> row.scope.client())
+            .column("operation", "text", row -> row.scope.operation())
+            .column("key", "text", row -> row.scope.key())
+            .column("request_hash", "text", row -> row.response.requestHash())
+            .column("status", "integer", row -> row.response.status())
+            .column("headers", "text", row -> row.response.headers())
+            .column("body", "text", row -> row.response.body())
+            .time("created_at", NewResponse::at)
+            .flushedBeforeUseOf("idempotency_key")
+            .writtenBy("""
+                    stored_response AS (
+                        INSERT INTO idempotency_key
+                            (client, operation, key, request_hash, status, headers, body, created_at)
+                        SELECT client, operation, key, request_hash, status, headers, body, created_at FROM new_response
+                        ON CONFLICT (client, operation, key) DO UPDATE SET
+                            request_hash = EXCLUDED.request_hash, status = EXCLUDED.status,
+                            headers = EXCLUDED.headers, body = EXCLUDED.body, created_at = EXCLUDED.created_at
+                    )""");
+
     private final JdbcClient jdbc;
+    private final DeferredWrites writes;
     private final TransactionTemplate transactions;
     private final CurrentCaller caller;
     private final JsonMapper json;
     private final JsonMapper canonical;
     private final Clock clock;
 
-    Idempotency(JdbcClient jdbc, TransactionTemplate transactions, CurrentCaller caller, JsonMapper json, Clock clock) {
+    Idempotency(
+            JdbcClient jdbc,
+            DeferredWrites writes,
+            TransactionTemplate transactions,
+            CurrentCaller caller,
+            JsonMapper json,
+            Clock clock) {
         this.jdbc = jdbc;
+        this.writes = writes;
         this.transactions = transactions;
         this.caller = caller;
         this.json = json;
@@ -168,34 +202,12 @@ public final class Idempotency {
             }
         }
         Object body = response.getBody();
-        insert(
-                scope,
-                new StoredResponse(
-                        hash,
-                        response.getStatusCode().value(),
-                        json.writeValueAsString(headers),
-                        body == null ? null : json.writeValueAsString(body)));
-    }
-
-    private void insert(Scope scope, StoredResponse storedResponse) {
-        // Overwrite any row with this key, because an expired response may not have been deleted yet.
-        jdbc.sql("""
-                        INSERT INTO idempotency_key
-                            (client, operation, key, request_hash, status, headers, body, created_at)
-                        VALUES (:client, :operation, :key, :hash, :status, :headers, :body, :now)
-                        ON CONFLICT (client, operation, key) DO UPDATE SET
-                            request_hash = EXCLUDED.request_hash, status = EXCLUDED.status,
-                            headers = EXCLUDED.headers, body = EXCLUDED.body, created_at = EXCLUDED.created_at
-                        """)
-                .param("client", scope.client())
-                .param("operation", scope.operation())
-                .param("key", scope.key())
-                .param("hash", storedResponse.requestHash())
-                .param("status", storedResponse.status())
-                .param("headers", storedResponse.headers())
-                .param("body", storedResponse.body())
-                .param("now", Row.utc(clock.instant()))
-                .update();
+        StoredResponse stored = new StoredResponse(
+                hash,
+                response.getStatusCode().value(),
+                json.writeValueAsString(headers),
+                body == null ? null : json.writeValueAsString(body));
+        writes.add(RESPONSES, new NewResponse(scope, stored, clock.instant()));
     }
 
     private String hash(Object request) {

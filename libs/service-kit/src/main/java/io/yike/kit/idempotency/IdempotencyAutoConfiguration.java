@@ -2,6 +2,7 @@ package io.yike.kit.idempotency;
 
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.deadline.Recurring;
+import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.security.CurrentCaller;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,8 +25,13 @@ class IdempotencyAutoConfiguration {
 
     @Bean
     Idempotency idempotency(
-            JdbcClient jdbc, TransactionTemplate transactions, CurrentCaller caller, JsonMapper json, Clock clock) {
-        return new Idempotency(jdbc, transactions, caller, json, clock);
+            JdbcClient jdbc,
+            DeferredWrites writes,
+            TransactionTemplate transactions,
+            CurrentCaller caller,
+            JsonMapper json,
+            Clock clock) {
+        return new Idempotency(jdbc, writes, transactions, caller, json, clock);
     }
 
     @Bean

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +31,14 @@ public final class DeferredWrite<R> {
     private final String sql;
     private final String result;
     private final Consumer<String> onResult;
+    private final @Nullable Pattern table;
 
     private DeferredWrite(Builder<R> builder, String queries) {
         this.name = builder.name;
         this.columns = List.copyOf(builder.columns);
         this.result = builder.result;
         this.onResult = builder.onResult;
+        this.table = builder.table;
         // Each array is a subquery, which hides its length from the planner. PostgreSQL would otherwise plan the
         // statement again for every call.
         this.sql = "%s AS (SELECT %s, number FROM unnest(%s) WITH ORDINALITY AS given (%s, number)),\n%s"
@@ -64,6 +67,11 @@ public final class DeferredWrite<R> {
 
     String result() {
         return result;
+    }
+
+    /// Whether pending rows of this kind must be written before the statement.
+    boolean precedes(String statement) {
+        return table != null && table.matcher(statement).find();
     }
 
     void accept(String value) {
@@ -96,6 +104,7 @@ public final class DeferredWrite<R> {
         private final List<Column<R>> columns = new ArrayList<>();
         private String result = "NULL";
         private Consumer<String> onResult = _ -> {};
+        private @Nullable Pattern table;
 
         private Builder(String name) {
             this.name = name;
@@ -121,6 +130,13 @@ public final class DeferredWrite<R> {
         public Builder<R> returning(String expression, Consumer<String> consumer) {
             this.result = expression;
             this.onResult = consumer;
+            return this;
+        }
+
+        /// Writes pending rows of this kind before any statement that names the table, so that the transaction reads
+        /// its own writes. That does not cover a view or function that reads the table.
+        public Builder<R> flushedBeforeUseOf(String tableName) {
+            this.table = Pattern.compile("\\b" + tableName + "\\b", Pattern.CASE_INSENSITIVE);
             return this;
         }
 

@@ -2,19 +2,21 @@ package io.yike.kit.jdbc;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.ConfigurableTransactionManager;
 
-/// Provides [DeferredWrites] for the service's transactions.
-@AutoConfiguration(
-        afterName = {
-            "org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration",
-            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
-        })
+/// Provides [DeferredWrites] for the service's transactions, and the `JdbcClient` that flushes them.
+@AutoConfiguration(beforeName = "org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration")
 class DeferredWritesAutoConfiguration {
 
     @Bean
-    DeferredWrites deferredWrites(JdbcClient jdbc, ConfigurableTransactionManager transactions) {
-        return new DeferredWrites(jdbc, transactions);
+    JdbcClient flushingJdbcClient(NamedParameterJdbcTemplate template) {
+        return new FlushingJdbcClient(JdbcClient.create(template));
+    }
+
+    @Bean
+    DeferredWrites deferredWrites(NamedParameterJdbcTemplate template, ConfigurableTransactionManager transactions) {
+        return new DeferredWrites(JdbcClient.create(template), transactions);
     }
 }

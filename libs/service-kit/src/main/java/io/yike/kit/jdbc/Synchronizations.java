@@ -1,5 +1,6 @@
 package io.yike.kit.jdbc;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -11,13 +12,22 @@ public final class Synchronizations {
 
     /// Returns the current transaction's synchronization of this type, and registers one if there is none.
     public static <S extends TransactionSynchronization> S current(Class<S> type, Supplier<S> create) {
-        for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
-            if (type.isInstance(registered)) {
-                return type.cast(registered);
+        return find(type).orElseGet(() -> {
+            S created = create.get();
+            TransactionSynchronizationManager.registerSynchronization(created);
+            return created;
+        });
+    }
+
+    /// Returns the current transaction's synchronization of this type; empty outside a transaction.
+    static <S extends TransactionSynchronization> Optional<S> find(Class<S> type) {
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
+                if (type.isInstance(registered)) {
+                    return Optional.of(type.cast(registered));
+                }
             }
         }
-        S created = create.get();
-        TransactionSynchronizationManager.registerSynchronization(created);
-        return created;
+        return Optional.empty();
     }
 }
