@@ -6,18 +6,24 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.yike.order.ordering.Orders;
+import io.yike.order.ordering.domain.Order;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
-/// Counts the SQL statements of placing an order, because every order pays for each additional one.
+/// Counts the SQL statements of placing and changing an order, because every order pays for each additional one.
 class OrderCostIT extends Journey {
 
     private static final String STATEMENT = "Executing prepared SQL statement";
 
     @Test
-    void placesAnOrderInSixStatements() {
+    void placesAnOrderInFiveStatements() {
         List<ILoggingEvent> statements = statementsOf(() -> place(delivery()));
 
         String placing = statements.stream()
@@ -27,7 +33,29 @@ class OrderCostIT extends Journey {
                 .getThreadName();
         assertThat(statements.stream()
                         .filter(statement -> statement.getThreadName().equals(placing)))
-                .hasSize(6);
+                .hasSize(5);
+    }
+
+    @Test
+    void readsAndWritesAnOrderOnceHoweverOftenATransactionChangesIt(
+            @Autowired Orders orders, @Autowired TransactionTemplate transaction) {
+        UUID orderId = place(delivery());
+        AtomicLong lastSequence = new AtomicLong();
+
+        List<ILoggingEvent> statements = statementsOf(() -> transaction.executeWithoutResult(_ -> {
+            lastSequence.set(orders.findLocked(orderId).orElseThrow().sequence() + 300);
+            for (int change = 0; change < 3; change++) {
+                Order order = orders.findLocked(orderId).orElseThrow();
+                orders.save(order.withSequence(order.sequence() + 100), List.of());
+            }
+        }));
+
+        assertThat(statements)
+                .filteredOn(statement ->
+                        statement.getThreadName().equals(Thread.currentThread().getName()))
+                .hasSize(2);
+        // The payment's authorisation may have published one more event since.
+        assertThat(orders.find(orderId).orElseThrow().sequence()).isBetween(lastSequence.get(), lastSequence.get() + 1);
     }
 
     private static List<ILoggingEvent> statementsOf(Runnable work) {

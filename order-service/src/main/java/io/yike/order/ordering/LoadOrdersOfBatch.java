@@ -1,7 +1,6 @@
 package io.yike.order.ordering;
 
 import io.yike.kit.event.BatchPreparation;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -20,16 +19,7 @@ class LoadOrdersOfBatch implements BatchPreparation {
 
     @Override
     public void prepare(List<JsonNode> batch) {
-        Set<UUID> ids = new HashSet<>();
-        for (JsonNode data : batch) {
-            UUID orderId = BatchPreparation.id(data, "orderId");
-            if (orderId == null) {
-                // Skip preloading: an event without an order id, such as an erasure, may change the
-                // orders and make the loaded copies stale.
-                return;
-            }
-            ids.add(orderId);
-        }
+        Set<UUID> ids = BatchPreparation.ids(batch, "orderId");
         if (ids.size() > 1) {
             orders.lockAhead(ids);
         }

@@ -1,5 +1,6 @@
 package io.yike.order.ordering;
 
+import io.yike.kit.jdbc.DeferredWrite;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Agreement;
@@ -9,7 +10,6 @@ import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.IfUnreachable;
 import io.yike.order.ordering.domain.Line;
 import io.yike.order.ordering.domain.Order;
-import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.quoting.domain.BasketLine;
@@ -19,7 +19,6 @@ import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.Listing;
 import io.yike.order.quoting.domain.Substitution;
 import io.yike.order.quoting.domain.Window;
-import io.yike.order.tracking.Timeline;
 import io.yike.order.wire.Rows;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
@@ -27,13 +26,32 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Converts between orders and their rows.
 final class OrderRows {
+
+    /// Updates the columns of [#mutableColumns]. If a transaction saves an order several times, the last save wins.
+    static final DeferredWrite<Order> CHANGED = DeferredWrite.<Order>of("changed_order")
+            .column("id", "uuid", Order::id)
+            .column("sequence", "bigint", Order::sequence)
+            .column("state", "text", order -> WireValues.wireValue(State.of(order.state())))
+            .column("detail", "jsonb", order -> Rows.json(order.state()))
+            .column("store_id", "uuid", order -> order.state().findStoreId().orElse(null))
+            .column("delivery", "jsonb", OrderRows::delivery)
+            .time("updated_at", Order::updatedAt)
+            .time("ended_at", order -> order.state().findEndedAt().orElse(null))
+            .flushedBeforeUseOf("orders")
+            .writtenBy("""
+                    saved_order as (
+                        update orders
+                        set updated_at = latest.updated_at, sequence = latest.sequence, state = latest.state,
+                            detail = latest.detail, store_id = latest.store_id, delivery = latest.delivery,
+                            ended_at = latest.ended_at
+                        from (select distinct on (id) * from changed_order order by id, number desc) latest
+                        where orders.id = latest.id)""");
 
     private OrderRows() {}
 
@@ -180,20 +198,21 @@ final class OrderRows {
     }
 
     /// Returns the values of the columns that change during an order's lifecycle.
-    static Map<String, @Nullable Object> mutableColumns(Order order, List<OrderEvent> events) {
+    static Map<String, @Nullable Object> mutableColumns(Order order) {
         Map<String, @Nullable Object> columns = new HashMap<>();
         columns.put("orderId", order.id());
-        columns.put(
-                "entries",
-                Timeline.json(events.stream().map(TimelineEntries::of).toList()));
         columns.put("updatedAt", Row.utc(order.updatedAt()));
         columns.put("sequence", order.sequence());
         columns.put("state", WireValues.wireValue(State.of(order.state())));
         columns.put("detail", Rows.json(order.state()));
         columns.put("storeId", order.state().findStoreId().orElse(null));
-        columns.put("delivery", order.delivery() instanceof Delivery.Begun begun ? Rows.json(begun) : null);
+        columns.put("delivery", delivery(order));
         columns.put("endedAt", WireValues.timeOrNull(order.state().findEndedAt().orElse(null)));
         return columns;
+    }
+
+    private static @Nullable String delivery(Order order) {
+        return order.delivery() instanceof Delivery.Begun begun ? Rows.json(begun) : null;
     }
 
     /// Returns the values of the columns that are set when the order is placed. Only an amendment changes some.

@@ -2,8 +2,9 @@ package io.yike.order.ordering;
 
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.jdbc.DeferredWrites;
+import io.yike.kit.jdbc.LockedRows;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.jdbc.Synchronizations;
 import io.yike.kit.page.Cursor;
 import io.yike.order.ordering.domain.Agreement;
 import io.yike.order.ordering.domain.Contacts;
@@ -11,7 +12,6 @@ import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.tracking.Timeline;
 import io.yike.order.wire.Rows;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +22,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Stores orders with their timeline and outbox events in one transaction.
 @Repository
@@ -41,8 +39,8 @@ public class Orders {
             from orders o
             """;
 
-    private static final String ADD = "with timeline as (" + Timeline.APPEND + """
-            ), lines as (
+    private static final String ADD = """
+            with lines as (
                 insert into order_line
                     (order_id, line, sku, name, quantity, unit_price, substitution, for_all, store_price_at_most,
                         weight_grams, listing)
@@ -64,14 +62,6 @@ public class Orders {
                 :delivery::jsonb, :endedAt)
             """;
 
-    private static final String SAVE = "with timeline as (" + Timeline.APPEND + """
-            )
-            update orders
-            set updated_at = :updatedAt, sequence = :sequence, state = :state, detail = :detail::jsonb,
-                store_id = :storeId, delivery = :delivery::jsonb, ended_at = :endedAt
-            where id = :orderId
-            """;
-
     private static final String AMEND = """
             update orders
             set fulfilment = :fulfilment, delivery_fee = :deliveryFee, window_start = :windowStart,
@@ -79,12 +69,19 @@ public class Orders {
             where id = :orderId
             """;
 
+    /// The lines, and whether an order has a locker or a take-back, never change after placing.
+    private static final LockedRows<UUID, Order> LOCKED = new LockedRows<>(Order.class, "orders");
+
     private final JdbcClient jdbc;
+    private final DeferredWrites writes;
+    private final Timeline timeline;
     private final Outbox outbox;
     private final OrderMeters meters;
 
-    Orders(JdbcClient jdbc, Outbox outbox, OrderMeters meters) {
+    Orders(JdbcClient jdbc, DeferredWrites writes, Timeline timeline, Outbox outbox, OrderMeters meters) {
         this.jdbc = jdbc;
+        this.writes = writes;
+        this.timeline = timeline;
         this.outbox = outbox;
         this.meters = meters;
     }
@@ -95,13 +92,13 @@ public class Orders {
                 order,
                 events,
                 sequenced -> jdbc.sql(ADD)
-                        .params(OrderRows.mutableColumns(sequenced, events))
+                        .params(OrderRows.mutableColumns(sequenced))
                         .params(OrderRows.fixedColumns(sequenced))
                         .params(OrderRows.contactColumns(contacts))
                         .update());
     }
 
-    /// Saves the order, its timeline and its outbox events, all in the current transaction.
+    /// Saves a locked order, its timeline and its outbox events, all in the current transaction.
     public Order save(Order order, List<OrderEvent> events) {
         if (events.stream().anyMatch(OrderEvent::amendsTerms)) {
             jdbc.sql(AMEND)
@@ -109,18 +106,14 @@ public class Orders {
                     .param("orderId", order.id())
                     .update();
         }
-        return write(
-                order,
-                events,
-                sequenced -> jdbc.sql(SAVE)
-                        .params(OrderRows.mutableColumns(sequenced, events))
-                        .update());
+        return write(order, events, sequenced -> writes.add(OrderRows.CHANGED, LOCKED.put(sequenced.id(), sequenced)));
     }
 
     private Order write(Order order, List<OrderEvent> events, Consumer<Order> statement) {
         List<OutgoingEvent> outgoingEvents = Announcements.of(order, events);
         Order sequenced = order.withSequence(order.sequence() + outgoingEvents.size());
         statement.accept(sequenced);
+        events.forEach(event -> timeline.append(order.id(), TimelineEntries.of(event)));
         if (sequenced.isTest()) {
             outgoingEvents.forEach(event -> outbox.append(TestEvents.wrap(sequenced.id(), "/order-service", event)));
         } else {
@@ -150,43 +143,26 @@ public class Orders {
 
     /// Loads the order and locks it until the transaction ends.
     public Optional<Order> findLocked(UUID id) {
-        if (TransactionSynchronizationManager.isSynchronizationActive()) {
-            Order loaded = lockedAhead().orders.remove(id);
-            if (loaded != null) {
-                return Optional.of(loaded);
-            }
-        }
-        return jdbc.sql(SELECT + "where o.id = :id for update of o")
-                .param("id", id)
-                .query(Row.to(OrderRows::order))
-                .optional();
+        return LOCKED.find(id)
+                .or(() -> jdbc.sql(SELECT + "where o.id = :id for update of o")
+                        .param("id", id)
+                        .query(Row.to(OrderRows::order))
+                        .optional()
+                        .map(order -> LOCKED.put(id, order)));
     }
 
-    /// Locks and loads these orders with one query, except those that another transaction holds. Only the first
-    /// [#findLocked] of each order uses the loaded copy, so the copy is never stale.
+    /// Locks and loads these orders with one query for [#findLocked], except those that another transaction holds.
     void lockAhead(Set<UUID> ids) {
-        Map<UUID, Order> loaded = lockedAhead().orders;
         jdbc.sql(SELECT + "where o.id = any(:ids) for update of o skip locked")
                 .param("ids", ids.toArray(UUID[]::new))
                 .query(Row.to(OrderRows::order))
                 .list()
-                .forEach(order -> loaded.put(order.id(), order));
+                .forEach(order -> LOCKED.put(order.id(), order));
     }
 
-    private static final class LockedAhead implements TransactionSynchronization {
-        private final Map<UUID, Order> orders = new HashMap<>();
-    }
-
-    private static LockedAhead lockedAhead() {
-        return Synchronizations.current(LockedAhead.class, LockedAhead::new);
-    }
-
-    /// Locks the order until the transaction ends, without loading it.
+    /// Locks an existing order until the transaction ends. A later [#findLocked] needs no query.
     public void lock(UUID id) {
-        jdbc.sql("select id from orders where id = :id for update")
-                .param("id", id)
-                .query(UUID.class)
-                .single();
+        var _ = findLocked(id).orElseThrow();
     }
 
     void replaceAgreement(UUID id, Agreement agreement) {

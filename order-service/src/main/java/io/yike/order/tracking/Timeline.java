@@ -1,5 +1,7 @@
 package io.yike.order.tracking;
 
+import io.yike.kit.jdbc.DeferredWrite;
+import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.jdbc.Row;
 import io.yike.order.wire.Rows;
 import java.time.Instant;
@@ -18,31 +20,32 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class Timeline {
 
-    /// Appends `:entries`, in the format of [#json], to the timeline of `:orderId`. It can be part of the statement
-    /// that changes the order.
-    public static final String APPEND = """
-            insert into timeline_entry (order_id, sequence, type, at, entry)
-            select :orderId, known.sequence + e.number, e.entry ->> 'type', (e.entry ->> 'at')::timestamptz, e.entry
-            from (select coalesce(max(sequence), 0) as sequence from timeline_entry where order_id = :orderId) known,
-                jsonb_array_elements(:entries::jsonb) with ordinality e (entry, number)
-            """;
+    private record Appended(UUID orderId, String entry) {}
+
+    private static final DeferredWrite<Appended> APPENDED = DeferredWrite.<Appended>of("new_timeline_entry")
+            .column("order_id", "uuid", Appended::orderId)
+            .column("entry", "jsonb", Appended::entry)
+            .flushedBeforeUseOf("timeline_entry")
+            .writtenBy("""
+                    appended_entry as (
+                        insert into timeline_entry (order_id, sequence, type, at, entry)
+                        select order_id,
+                            (select coalesce(max(sequence), 0) from timeline_entry where order_id = added.order_id)
+                                + row_number() over (partition by order_id order by number),
+                            entry ->> 'type', (entry ->> 'at')::timestamptz, entry
+                        from new_timeline_entry added)""");
 
     private final JdbcClient jdbc;
+    private final DeferredWrites writes;
 
-    Timeline(JdbcClient jdbc) {
+    Timeline(JdbcClient jdbc, DeferredWrites writes) {
         this.jdbc = jdbc;
-    }
-
-    public static String json(List<TimelineEntry> entries) {
-        return Rows.json(entries.stream().map(TimelineEntry::fields).toList());
+        this.writes = writes;
     }
 
     /// Appends an entry. The caller must hold the lock on the order, so that no sequence is repeated or skipped.
     public void append(UUID orderId, TimelineEntry entry) {
-        jdbc.sql(APPEND)
-                .param("orderId", orderId)
-                .param("entries", json(List.of(entry)))
-                .update();
+        writes.add(APPENDED, new Appended(orderId, Rows.json(entry.fields())));
     }
 
     /// Lists at most `limit` entries after `sequence`, oldest first.
