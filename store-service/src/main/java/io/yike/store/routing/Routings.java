@@ -7,6 +7,8 @@ import static io.yike.kit.wire.WireValues.wireValueOrNull;
 
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.jdbc.DeferredWrites;
+import io.yike.kit.jdbc.LockedRows;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.json.StoredJson;
 import io.yike.kit.page.Cursor;
@@ -18,6 +20,8 @@ import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Window;
 import io.yike.store.ranking.UnmetReason;
 import io.yike.store.routing.RoutingEvents.PendingEvent;
+import io.yike.store.routing.RoutingWrites.ChangedOffer;
+import io.yike.store.routing.RoutingWrites.ChangedRouting;
 import io.yike.store.routing.domain.AnswerOutcome;
 import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.OfferedLine;
@@ -34,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -52,32 +57,13 @@ public class Routings {
             routing.round_id, routing.programme_id, routing.paid_at_hand_over, routing.to_locker, routing.substitute_skus
             """;
 
-    private static final String UPDATE_ROUTING = """
-            UPDATE routing
-               SET state = :state, store_id = :store, offer_id = :offer, offer_at = :offerAt,
-                   route_until = coalesce(:routeUntil, route_until), reason = :reason, attempts = :attempts,
-                   candidates = coalesce(CAST(:candidates AS json), candidates), sequence = :sequence, changed_at = :now
-             WHERE order_id = :order""";
-
-    private static final String WITH_OFFER_UPDATE = """
-            WITH answered AS (
-                UPDATE offer
-                   SET state = :offerState, accepted_lines = CAST(:packed AS jsonb), reason = :offerReason,
-                       answered_at = :answeredAt, ready_at = :readyAt, promise_at = :promiseAt,
-                       number_day = CAST(:numberDay AS date), number = :number
-                 WHERE id = :id)
-            """;
-
-    private static final String WITH_OFFER_INSERT = """
-            WITH offered AS (
-                INSERT INTO offer (id, order_id, store_id, attempt, state, automatic, lines, accepted_lines, reason,
-                                   travel_seconds, courier_seconds, offered_at, expires_at, answered_at, ready_at,
-                                   promise_at, age_restricted, number_day, number, round_id, last_store)
-                VALUES (:id, :order, :offerStore, :attempt, :offerState, :automatic, CAST(:lines AS jsonb),
-                        CAST(:packed AS jsonb), :offerReason, :travel, :courier, :offeredAt, :expiresAt, :answeredAt,
-                        :readyAt, :promiseAt, :ageRestricted, CAST(:numberDay AS date), :number, :round,
-                        :lastStore))
-            """;
+    private static final String INSERT_OFFER = """
+            INSERT INTO offer (id, order_id, store_id, attempt, state, automatic, lines, accepted_lines, reason,
+                               travel_seconds, courier_seconds, offered_at, expires_at, answered_at, ready_at,
+                               promise_at, age_restricted, number_day, number, round_id, last_store)
+            VALUES (:id, :order, :store, :attempt, :state, :automatic, CAST(:lines AS jsonb),
+                    CAST(:packed AS jsonb), :reason, :travel, :courier, :offeredAt, :expiresAt, :answeredAt,
+                    :readyAt, :promiseAt, :ageRestricted, CAST(:numberDay AS date), :number, :round, :lastStore)""";
 
     /// A CTE that shadows the `offer` table with the store's active offers. Without it, PostgreSQL may scan this
     /// store's whole history when other stores have many active offers.
@@ -92,14 +78,18 @@ public class Routings {
               FROM offer JOIN routing USING (order_id)
             """;
 
+    private static final LockedRows<UUID, Routing> LOCKED = new LockedRows<>(Routing.class, "routing");
+
     private final JdbcClient jdbc;
+    private final DeferredWrites writes;
     private final Outbox outbox;
     private final JsonMapper json;
     private final StoreChanges changes;
     private final OfferRows offers;
 
-    Routings(JdbcClient jdbc, Outbox outbox, JsonMapper json, StoreChanges changes) {
+    Routings(JdbcClient jdbc, DeferredWrites writes, Outbox outbox, JsonMapper json, StoreChanges changes) {
         this.jdbc = jdbc;
+        this.writes = writes;
         this.outbox = outbox;
         this.json = json;
         this.changes = changes;
@@ -118,7 +108,7 @@ public class Routings {
     public boolean add(RoutedOrder order, Instant now) {
         Coordinate destination = order.destination();
         Window window = order.window();
-        return jdbc.sql("""
+        boolean isNew = writes.sqlWithoutFlush("""
                         INSERT INTO routing (order_id, kind, fulfilment, counter_store_id, lines, at_store_prices, destination_latitude,
                                              destination_longitude, window_start, window_end, placed_at, state, attempts,
                                              sequence, changed_at, quoted_store_id, only_store_id, round_id, programme_id,
@@ -155,6 +145,10 @@ public class Routings {
                         .param("now", Row.utc(now))
                         .update()
                 == 1;
+        if (isNew) {
+            LOCKED.put(order.id(), Routing.of(order));
+        }
+        return isNew;
     }
 
     public Optional<Routing> find(UUID orderId) {
@@ -167,10 +161,21 @@ public class Routings {
     /// Locks the routing until the transaction ends. Every change to a routing, its offers or its reservation needs
     /// this lock.
     public Optional<Routing> lock(UUID orderId) {
-        return jdbc.sql("SELECT " + ROUTING + "FROM routing WHERE order_id = :order FOR NO KEY UPDATE")
-                .param("order", orderId)
+        return LOCKED.find(orderId)
+                .or(() -> jdbc.sql("SELECT " + ROUTING + "FROM routing WHERE order_id = :order FOR NO KEY UPDATE")
+                        .param("order", orderId)
+                        .query(Row.to(this::routing))
+                        .optional()
+                        .map(routing -> LOCKED.put(orderId, routing)));
+    }
+
+    /// Locks and loads these routings with one query for [#lock], except those that another transaction holds.
+    void lockAhead(Set<UUID> orderIds) {
+        jdbc.sql("SELECT " + ROUTING + "FROM routing WHERE order_id = ANY (:orders) FOR NO KEY UPDATE SKIP LOCKED")
+                .param("orders", orderIds.toArray(UUID[]::new))
                 .query(Row.to(this::routing))
-                .optional();
+                .list()
+                .forEach(routing -> LOCKED.put(routing.order().id(), routing));
     }
 
     /// Locks the routing of the offer's order and then the offer, so that both are read in their latest committed
@@ -194,76 +199,56 @@ public class Routings {
     ///
     /// @param candidates the new candidates; an empty list keeps the stored ones
     void save(Routing routing, List<Candidate> candidates, List<PendingEvent> events, Instant now) {
-        write(jdbc.sql(UPDATE_ROUTING), routing, candidates, events, now);
+        UUID orderId = routing.order().id();
+        Routing saved =
+                new Routing(routing.order(), routing.state(), routing.attempts(), routing.sequence() + events.size());
+        String candidatesJson =
+                candidates.isEmpty() ? null : json.writeValueAsString(RoutingEvents.candidates(candidates));
+        writes.add(RoutingWrites.ROUTINGS, new ChangedRouting(LOCKED.put(orderId, saved), candidatesJson, now));
+        for (int i = 0; i < events.size(); i++) {
+            PendingEvent event = events.get(i);
+            outbox.append(
+                    new OutgoingEvent(event.type(), orderId.toString(), routing.sequence() + i + 1, event.data()));
+        }
     }
 
     /// Saves a routing together with its changed offer.
     void save(Routing routing, Offer answered, List<PendingEvent> events, Instant now) {
-        write(bindOffer(jdbc.sql(WITH_OFFER_UPDATE + UPDATE_ROUTING), answered), routing, List.of(), events, now);
+        changes.markChanged();
+        writes.add(RoutingWrites.OFFERS, new ChangedOffer(answered, offers.packed(answered)));
+        save(routing, List.of(), events, now);
     }
 
     /// Saves a routing together with a new offer.
     ///
     /// @param candidates the new candidates; an empty list keeps the stored ones
     void offer(Routing routing, Offer newOffer, List<Candidate> candidates, List<PendingEvent> events, Instant now) {
-        JdbcClient.StatementSpec statement = bindOffer(jdbc.sql(WITH_OFFER_INSERT + UPDATE_ROUTING), newOffer)
-                .param("offerStore", newOffer.storeId())
+        changes.markChanged();
+        OrderNumber number = newOffer.number();
+        jdbc.sql(INSERT_OFFER)
+                .param("id", newOffer.id())
+                .param("order", routing.order().id())
+                .param("store", newOffer.storeId())
                 .param("round", routing.order().roundId())
                 .param("lastStore", newOffer.lastStore())
                 .param("attempt", newOffer.attempt())
+                .param("state", wireValue(newOffer.state()))
                 .param("automatic", newOffer.automatic())
                 .param("ageRestricted", newOffer.ageRestricted())
                 .param("lines", offers.lines(newOffer))
+                .param("packed", offers.packed(newOffer))
+                .param("reason", newOffer.reason())
+                .param("numberDay", number == null ? null : number.day())
+                .param("number", number == null ? null : number.value())
                 .param("travel", newOffer.travelSeconds())
                 .param("courier", newOffer.courierSeconds())
                 .param("offeredAt", Row.utc(newOffer.offeredAt()))
-                .param("expiresAt", timeOrNull(newOffer.expiresAt()));
-        write(statement, routing, candidates, events, now);
-    }
-
-    private JdbcClient.StatementSpec bindOffer(JdbcClient.StatementSpec statement, Offer offer) {
-        changes.markChanged();
-        OrderNumber number = offer.number();
-        return statement
-                .param("numberDay", number == null ? null : number.day())
-                .param("number", number == null ? null : number.value())
-                .param("id", offer.id())
-                .param("offerState", wireValue(offer.state()))
-                .param("packed", offers.packed(offer))
-                .param("offerReason", offer.reason())
-                .param("answeredAt", timeOrNull(offer.answeredAt()))
-                .param("readyAt", timeOrNull(offer.readyAt()))
-                .param("promiseAt", Row.utc(offer.promiseAt()));
-    }
-
-    private void write(
-            JdbcClient.StatementSpec statement,
-            Routing routing,
-            List<Candidate> candidates,
-            List<PendingEvent> events,
-            Instant now) {
-        UUID orderId = routing.order().id();
-        StateRow row = StateRow.of(routing.state());
-        statement
-                .param("order", orderId)
-                .param("state", routing.state().code())
-                .param("store", row.storeId())
-                .param("offer", row.offerId())
-                .param("offerAt", timeOrNull(row.offerAt()))
-                .param("routeUntil", timeOrNull(row.routeUntil()))
-                .param("reason", row.reason())
-                .param("attempts", routing.attempts())
-                .param(
-                        "candidates",
-                        candidates.isEmpty() ? null : json.writeValueAsString(RoutingEvents.candidates(candidates)))
-                .param("sequence", routing.sequence() + events.size())
-                .param("now", Row.utc(now))
+                .param("expiresAt", timeOrNull(newOffer.expiresAt()))
+                .param("answeredAt", timeOrNull(newOffer.answeredAt()))
+                .param("readyAt", timeOrNull(newOffer.readyAt()))
+                .param("promiseAt", Row.utc(newOffer.promiseAt()))
                 .update();
-        for (int i = 0; i < events.size(); i++) {
-            PendingEvent event = events.get(i);
-            outbox.append(
-                    new OutgoingEvent(event.type(), orderId.toString(), routing.sequence() + i + 1, event.data()));
-        }
+        save(routing, candidates, events, now);
     }
 
     /// Returns the stores whose offer for the order was declined, expired or withdrawn, each with that reason.
@@ -477,32 +462,6 @@ public class Routings {
             case "released" -> new RoutingState.Released(row.text("reason"));
             default -> throw new IllegalStateException("Unknown routing state " + state);
         };
-    }
-
-    private record StateRow(
-            @Nullable UUID storeId,
-            @Nullable UUID offerId,
-            @Nullable Instant offerAt,
-            @Nullable Instant routeUntil,
-            @Nullable String reason) {
-
-        static StateRow of(RoutingState state) {
-            return switch (state) {
-                case RoutingState.AwaitingPayment _ -> new StateRow(null, null, null, null, null);
-                case RoutingState.Seeking(Instant until) -> new StateRow(null, null, null, until, null);
-                case RoutingState.Scheduled(Instant until, UUID storeId, Instant offerAt) ->
-                    new StateRow(storeId, null, offerAt, until, null);
-                case RoutingState.Offering(Instant until, UUID storeId, UUID offerId) ->
-                    new StateRow(storeId, offerId, null, until, null);
-                case RoutingState.Accepted(UUID storeId, UUID offerId) ->
-                    new StateRow(storeId, offerId, null, null, null);
-                case RoutingState.Ready(UUID storeId, UUID offerId) -> new StateRow(storeId, offerId, null, null, null);
-                case RoutingState.Completed(UUID storeId, UUID offerId) ->
-                    new StateRow(storeId, offerId, null, null, null);
-                case RoutingState.Failed(UnmetReason reason) -> new StateRow(null, null, null, null, wireValue(reason));
-                case RoutingState.Released(String reason) -> new StateRow(null, null, null, null, reason);
-            };
-        }
     }
 
     private record OrderLineRow(
