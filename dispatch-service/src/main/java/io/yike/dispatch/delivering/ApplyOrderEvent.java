@@ -66,17 +66,17 @@ public class ApplyOrderEvent {
     ///
     /// @param changedAt when the store changed the bag; null for the acceptance itself
     public EventOutcome accepted(DeliveryOrder order, Instant readyAt, @Nullable Instant changedAt) {
-        if (deliveries.existsForOrder(order.orderId())) {
-            return recordChange(order, changedAt)
-                    ? change(order.orderId(), (delivery, _) -> delivery.changeAmountDue(order.collect()))
-                    : EventOutcome.ignored("the amount due is unchanged");
-        }
-        if (retention.covers(order.orderId())) {
+        boolean mayBePurged = retention.covers(order.orderId());
+        if (mayBePurged && !deliveries.existsForOrder(order.orderId())) {
             return EventOutcome.ignored(PURGED);
         }
         Instant now = clock.instant();
         Decision.Changed created = Delivery.created(ids.next(), order, readyAt, codes.next(), codes.next(), now);
-        deliveries.add(created.delivery(), created.events(), ACTOR, now);
+        if (mayBePurged || !deliveries.add(created.delivery(), created.events(), ACTOR, now)) {
+            return recordChange(order, changedAt)
+                    ? change(order.orderId(), (delivery, _) -> delivery.changeAmountDue(order.collect()))
+                    : EventOutcome.ignored("the amount due is unchanged");
+        }
         followUp.afterChange(created.delivery(), created.events(), now);
         recordChange(order, changedAt);
         if (order.ownDelivery() == OwnDelivery.ALWAYS) {

@@ -45,11 +45,12 @@ public class Deliveries {
         this.earnings = earnings;
     }
 
-    public void add(Delivery delivery, List<DeliveryEvent> events, String actor, Instant now) {
+    /// Adds the delivery. Returns false if its order already has one.
+    public boolean add(Delivery delivery, List<DeliveryEvent> events, String actor, Instant now) {
         DeliveryOrder order = delivery.order();
         Collection collect = order.collect();
         Money tariff = order.tariff();
-        jdbc.sql("""
+        int changes = jdbc.sql("""
                 WITH added AS (
                     INSERT INTO delivery (delivery_id, order_id, store_id, platform_id, resident_id, pickup_latitude,
                         pickup_longitude, dropoff_latitude, dropoff_longitude, promise_at, not_before, collect_method,
@@ -64,6 +65,7 @@ public class Deliveries {
                         :ownDelivery::text,
                         :readyAt, :ready, :bagCode, 0,
                         :recipientCode, 0, :state, 0, :eventCount, :createdAt, :createdAt)
+                    ON CONFLICT (order_id) DO NOTHING
                     RETURNING delivery_id, state
                 )
                 INSERT INTO delivery_change (delivery_id, sequence, state, at, actor, reason)
@@ -112,7 +114,10 @@ public class Deliveries {
                 .param("actor", actor)
                 .param("reasons", reasons(events))
                 .update();
-        publish(delivery, 0, events, now);
+        if (changes > 0) {
+            publish(delivery, 0, events, now);
+        }
+        return changes > 0;
     }
 
     /// Saves a change with its history, and frees the courier's slot if the delivery no longer has a courier.
@@ -243,6 +248,17 @@ public class Deliveries {
                 .param("id", deliveryId)
                 .query(Row.to(DeliveryRows::delivery))
                 .optional();
+    }
+
+    /// Locks the deliveries until the transaction ends, and returns them by id.
+    public Map<UUID, Delivery> findLocked(Set<UUID> deliveryIds) {
+        return jdbc
+                .sql("SELECT * FROM delivery WHERE delivery_id = ANY (:ids) ORDER BY delivery_id FOR UPDATE")
+                .param("ids", deliveryIds.toArray(UUID[]::new))
+                .query(Row.to(DeliveryRows::delivery))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Delivery::id, Function.identity()));
     }
 
     /// Updates the expected times after another delivery was added to the trip. Does nothing unless this courier still

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -129,12 +130,19 @@ public class CourierOffers {
                 .optional();
     }
 
-    /// Counts the offers that were made for the delivery.
-    public int countFor(UUID deliveryId) {
-        return jdbc.sql("SELECT count(*) FROM courier_offer WHERE delivery_id = :deliveryId")
-                .param("deliveryId", deliveryId)
-                .query(Integer.class)
-                .single();
+    /// Counts the offers that were made for each delivery. A delivery without any is absent.
+    public Map<UUID, Integer> countFor(Set<UUID> deliveryIds) {
+        return jdbc
+                .sql("""
+                SELECT delivery_id, count(*)::integer AS offers FROM courier_offer
+                WHERE delivery_id = ANY (:ids)
+                GROUP BY delivery_id
+                """)
+                .param("ids", deliveryIds.toArray(UUID[]::new))
+                .query(Row.to(row -> Map.entry(row.uuid("delivery_id"), row.integer("offers"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /// Returns one page of the matching rows, newest first.

@@ -19,11 +19,16 @@ import io.yike.kit.id.Ids;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -75,9 +80,37 @@ public class MakeOffer {
         return offer.isPresent();
     }
 
+    /// Makes the planned offers in one transaction, and returns those that were made. Each delivery may occur once.
+    @Transactional
+    public List<CourierOffer> makeAll(List<Match> matches) {
+        List<CourierOffer> made = storeAll(matches, false);
+        made.forEach(this::announce);
+        return made;
+    }
+
     /// Stores an offer in the caller's transaction, without an event or a deadline.
     Optional<CourierOffer> store(Match match, boolean keptOpen) {
-        Delivery delivery = deliveries.findLocked(match.deliveryId()).orElse(null);
+        return storeAll(List.of(match), keptOpen).stream().findFirst();
+    }
+
+    /// Locks all deliveries and then the couriers, both in the order of their ids, so that two planners cannot
+    /// deadlock.
+    private List<CourierOffer> storeAll(List<Match> matches, boolean keptOpen) {
+        Set<UUID> deliveryIds = matches.stream().map(Match::deliveryId).collect(Collectors.toSet());
+        Map<UUID, Delivery> locked = deliveries.findLocked(deliveryIds);
+        Map<UUID, Integer> earlierOffers = offers.countFor(deliveryIds);
+        List<CourierOffer> stored = new ArrayList<>();
+        for (Match match :
+                matches.stream().sorted(Comparator.comparing(Match::courierId)).toList()) {
+            int attempt = earlierOffers.getOrDefault(match.deliveryId(), 0) + 1;
+            storeLocked(match, locked.get(match.deliveryId()), attempt, keptOpen)
+                    .ifPresent(stored::add);
+        }
+        return stored;
+    }
+
+    private Optional<CourierOffer> storeLocked(
+            Match match, @Nullable Delivery delivery, int attempt, boolean keptOpen) {
         // The claim also fails if the delivery is already offered, because it then occupies a slot.
         if (delivery == null
                 || !(delivery.state() instanceof DeliveryState.Pending)
@@ -97,7 +130,7 @@ public class MakeOffer {
                 delivery.id(),
                 match.courierId(),
                 CourierOffer.State.OPEN,
-                offers.countFor(delivery.id()) + 1,
+                attempt,
                 match.pickupEta(),
                 match.dropoffEta(),
                 pay.offered(delivery.order(), fleetId, rule),

@@ -14,6 +14,7 @@ import io.yike.dispatch.delivering.Deliveries;
 import io.yike.dispatch.delivering.Deliveries.Origin;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.Load;
+import io.yike.dispatch.offering.domain.CourierOffer;
 import io.yike.dispatch.trips.TripStep;
 import io.yike.travel.TravelTimes;
 import java.time.Clock;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Plans the waiting deliveries in batches: loads deliveries and couriers, runs the assignment policy, and makes the
-/// planned offers, each in its own transaction.
+/// planned offers.
 ///
 /// Every round plans the most urgent batch. It then pages through the other deliveries, with the couriers that are
 /// left, so that deliveries without a courier do not hold up other districts.
@@ -42,6 +43,9 @@ import org.springframework.stereotype.Component;
 public class PlanBatch {
 
     private static final int LEASE_ROUNDS = 4;
+
+    /// A small number, because the couriers' own requests wait for the locks of that transaction.
+    private static final int OFFERS_PER_TRANSACTION = 10;
     private static final int MAX_TRIPS_LOOKED_UP = 20;
 
     /// The stores of this period's orders, up to `MAX_RECENT_ORDERS` of them, predict where the next orders will come
@@ -190,15 +194,14 @@ public class PlanBatch {
             Set<UUID> plannedCourierIds =
                     plan.routes().stream().map(Plan.Route::courierId).collect(Collectors.toSet());
             candidates.removeIf(candidate -> plannedCourierIds.contains(candidate.id()));
-            int made = 0;
-            for (Match match : plan.matches()) {
-                if (makeOffer.make(match, false)) {
-                    idleCouriers.wake(match.courierId());
-                    made++;
-                }
+            List<Match> matches = plan.matches();
+            for (int from = 0; from < matches.size(); from += OFFERS_PER_TRANSACTION) {
+                List<CourierOffer> made = makeOffer.makeAll(
+                        matches.subList(from, Math.min(matches.size(), from + OFFERS_PER_TRANSACTION)));
+                made.forEach(offer -> idleCouriers.wake(offer.courierId()));
+                meters.counter("yike.dispatch.offers").increment(made.size());
+                offersMade += made.size();
             }
-            meters.counter("yike.dispatch.offers").increment(made);
-            offersMade += made;
         }
     }
 
