@@ -47,7 +47,7 @@ public class EventLog {
     /// @param subject the id of the order, delivery or other entity that the event is about
     /// @param event parses the whole event, which few listeners need
     public record SequencedEvent(
-            UUID eventId, String type, UUID subject, List<Party> parties, Supplier<PublicEvent> event) {}
+            long position, UUID eventId, String type, UUID subject, List<Party> parties, Supplier<PublicEvent> event) {}
 
     /// The extent of the feed.
     ///
@@ -175,13 +175,14 @@ public class EventLog {
                         counted as (
                             update feed set head = :head + many.events
                             from (select count(*) as events from placed) as many where many.events > 0)
-                        select id, type, source, subject, sequence, occurred_at, data, test,
+                        select position, id, type, source, subject, sequence, occurred_at, data, test,
                             array_to_string(parties, ' ') as parties
                         from placed order by position
                         """)
                 .param("head", head.get())
                 .param("limit", limit)
                 .query(Row.to(row -> new SequencedEvent(
+                        row.number("position"),
                         row.uuid("id"),
                         row.text("type"),
                         row.uuid("subject"),

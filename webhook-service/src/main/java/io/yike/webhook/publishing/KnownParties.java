@@ -10,6 +10,7 @@ import io.yike.webhook.publishing.domain.KnownOrder;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,40 @@ public class KnownParties {
                             sequence = excluded.sequence, courier_id = excluded.courier_id,
                             fleet_id = excluded.fleet_id, changed_at = excluded.changed_at)""");
 
+    private record Merged(KnownOrder order, Instant at) {}
+
+    /// Merges the parties that events name into their orders. The first value of each column stays.
+    private static final DeferredWrite<Merged> MERGED = DeferredWrite.<Merged>of("changed_order")
+            .column("order_id", "uuid", row -> row.order.orderId())
+            .column("platform_id", "uuid", row -> row.order.platformId())
+            .column("resident_id", "uuid", row -> row.order.residentId())
+            .column("taken_at", "uuid", row -> row.order.counterStoreId())
+            .column("store_id", "uuid", row -> row.order.storeId())
+            .column("reference", "text", row -> row.order.reference())
+            .column("subsidised", "boolean", row -> row.order.isSubsidised())
+            .time("changed_at", Merged::at)
+            .flushedBeforeUseOf("known_order")
+            .writtenBy("""
+                    merged_order as (
+                        insert into known_order as known
+                            (order_id, platform_id, resident_id, taken_at, store_id, reference, subsidised, changed_at)
+                        select order_id,
+                            (array_remove(array_agg(platform_id order by number), null))[1],
+                            (array_remove(array_agg(resident_id order by number), null))[1],
+                            (array_remove(array_agg(taken_at order by number), null))[1],
+                            (array_remove(array_agg(store_id order by number), null))[1],
+                            (array_remove(array_agg(reference order by number), null))[1],
+                            bool_or(subsidised), max(changed_at)
+                        from changed_order group by order_id order by order_id
+                        on conflict (order_id) do update set
+                            platform_id = coalesce(known.platform_id, excluded.platform_id),
+                            resident_id = coalesce(known.resident_id, excluded.resident_id),
+                            taken_at = coalesce(known.taken_at, excluded.taken_at),
+                            store_id = coalesce(known.store_id, excluded.store_id),
+                            reference = coalesce(known.reference, excluded.reference),
+                            subsidised = known.subsidised or excluded.subsidised,
+                            changed_at = excluded.changed_at)""");
+
     /// Caches the orders and deliveries that the current transaction has read or written. The deliveries' rows, if
     /// they exist, are locked.
     private static final class Loaded implements TransactionSynchronization {
@@ -49,10 +84,18 @@ public class KnownParties {
         private final Map<UUID, KnownOrder> orders = new HashMap<>();
         private final Map<UUID, KnownDelivery> deliveries = new HashMap<>();
 
+        /// The orders that were looked up, whether or not they are known.
+        private final Set<UUID> soughtOrderIds = new HashSet<>();
+
         @Override
         public void savepointRollback(Object savepoint) {
-            orders.clear();
+            clearOrders();
             deliveries.clear();
+        }
+
+        void clearOrders() {
+            orders.clear();
+            soughtOrderIds.clear();
         }
     }
 
@@ -69,7 +112,7 @@ public class KnownParties {
 
     public Optional<KnownOrder> findOrder(UUID orderId) {
         Loaded loaded = loaded();
-        if (!loaded.orders.containsKey(orderId)) {
+        if (!loaded.soughtOrderIds.contains(orderId)) {
             load(Set.of(new LoadKey(orderId, null)));
         }
         return Optional.ofNullable(loaded.orders.get(orderId));
@@ -78,6 +121,7 @@ public class KnownParties {
     /// Reads the orders that are known and locks their deliveries, for the rest of the transaction.
     void load(Set<LoadKey> keys) {
         Loaded loaded = loaded();
+        keys.forEach(key -> loaded.soughtOrderIds.add(key.orderId()));
         jdbc.sql("""
                         with wanted as (
                             select * from unnest((select :orderIds::uuid[]), (select :deliveryIds::uuid[]))
@@ -119,7 +163,7 @@ public class KnownParties {
         jdbc.sql("update known_order set resident_id = null where resident_id = :id")
                 .param("id", residentId)
                 .update();
-        loaded().orders.clear();
+        loaded().clearOrders();
     }
 
     private static Loaded loaded() {
@@ -130,30 +174,11 @@ public class KnownParties {
     ///
     /// @return the merged order
     public KnownOrder merge(KnownOrder order, Instant now) {
-        KnownOrder mergedOrder = jdbc.sql("""
-                        insert into known_order as known
-                            (order_id, platform_id, resident_id, taken_at, store_id, reference, subsidised, changed_at)
-                        values (:orderId, :platformId, :residentId, :takenAt, :storeId, :reference, :subsidised, :now)
-                        on conflict (order_id) do update set
-                            platform_id = coalesce(known.platform_id, excluded.platform_id),
-                            resident_id = coalesce(known.resident_id, excluded.resident_id),
-                            taken_at = coalesce(known.taken_at, excluded.taken_at),
-                            store_id = coalesce(known.store_id, excluded.store_id),
-                            reference = coalesce(known.reference, excluded.reference),
-                            subsidised = known.subsidised or excluded.subsidised,
-                            changed_at = excluded.changed_at
-                        returning *
-                        """)
-                .param("orderId", order.orderId())
-                .param("platformId", order.platformId())
-                .param("residentId", order.residentId())
-                .param("takenAt", order.counterStoreId())
-                .param("storeId", order.storeId())
-                .param("reference", order.reference())
-                .param("subsidised", order.isSubsidised())
-                .param("now", Row.utc(now))
-                .query(Row.to(KnownParties::order))
-                .single();
+        KnownOrder mergedOrder = findOrder(order.orderId())
+                .map(known -> known.completedBy(order))
+                .orElse(order);
+        // Only the event's own parties are written, because a resident who was only read may have been erased since.
+        writes.add(MERGED, new Merged(order, now));
         loaded().orders.put(mergedOrder.orderId(), mergedOrder);
         return mergedOrder;
     }

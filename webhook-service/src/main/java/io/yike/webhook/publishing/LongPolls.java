@@ -2,16 +2,21 @@ package io.yike.webhook.publishing;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.signal.Signals;
+import io.yike.webhook.publishing.EventLog.SequencedEvent;
 import io.yike.webhook.publishing.domain.Party;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Wakes the long polls of the parties that new events concern, whichever instance published them.
 @Component
-public class LongPolls {
+public class LongPolls implements SequenceEvents.Listener {
 
     /// After more new events than this, all long polls are woken instead of listing the parties.
     private static final int MAX_EVENTS = 10_000;
@@ -39,8 +44,29 @@ public class LongPolls {
         return signals.await(party, seen, timeout);
     }
 
-    /// Wakes the parties of the events up to this position, which is committed. One thread calls it.
-    void advanceTo(long position) {
+    @Override
+    public void onSequenced(List<SequencedEvent> events, Instant now) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                advanceOver(events);
+            }
+        });
+    }
+
+    /// Wakes the parties of this instance's events without a query, unless another instance's events lie before them.
+    private synchronized void advanceOver(List<SequencedEvent> events) {
+        if (events.getFirst().position() == head + 1) {
+            events.stream()
+                    .flatMap(event -> event.parties().stream())
+                    .distinct()
+                    .forEach(signals::changed);
+            head = events.getLast().position();
+        }
+    }
+
+    /// Wakes the parties of the events up to this position, which is committed.
+    synchronized void advanceTo(long position) {
         if (head < 0 || position < head || position - head > MAX_EVENTS) {
             signals.anyChanged();
         } else if (position > head) {

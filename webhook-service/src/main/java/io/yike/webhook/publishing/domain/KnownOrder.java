@@ -18,6 +18,18 @@ public record KnownOrder(
         @Nullable String reference,
         boolean isSubsidised) {
 
+    /// Adds the parties that only a later event names.
+    public KnownOrder completedBy(KnownOrder later) {
+        return new KnownOrder(
+                orderId,
+                platformId == null ? later.platformId : platformId,
+                residentId == null ? later.residentId : residentId,
+                counterStoreId == null ? later.counterStoreId : counterStoreId,
+                storeId == null ? later.storeId : storeId,
+                reference == null ? later.reference : reference,
+                isSubsidised || later.isSubsidised);
+    }
+
     public KnownOrder fulfilledBy(UUID store) {
         return new KnownOrder(orderId, platformId, residentId, counterStoreId, store, reference, isSubsidised);
     }
