@@ -3,6 +3,8 @@ package io.yike.city.demand;
 import io.yike.city.CitySettings;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.rules.Rules;
+import io.yike.kit.jdbc.DeferredWrite;
+import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.jdbc.Row;
 import io.yike.travel.Coordinate;
 import java.time.Clock;
@@ -24,31 +26,42 @@ public class Demands {
     /// The need that is recorded for an order that requires no special store capability.
     static final String GOODS = "goods";
 
+    private record Cases(LocalDate day, Cell cell, String need, String reason, int count) {}
+
+    /// Adds up the cases of a batch, so that each counter is written once.
+    private static final DeferredWrite<Cases> COUNTED = DeferredWrite.<Cases>of("new_demand")
+            .column("day", "date", Cases::day)
+            .column("cell_row", "integer", row -> row.cell.row())
+            .column("cell_column", "integer", row -> row.cell.column())
+            .column("need", "text", Cases::need)
+            .column("reason", "text", Cases::reason)
+            .column("cases", "integer", Cases::count)
+            .flushedBeforeUseOf("demand")
+            .writtenBy("""
+                    counted_demand AS (
+                        INSERT INTO demand (day, cell_row, cell_column, need, reason, cases)
+                        SELECT day, cell_row, cell_column, need, reason, sum(cases) FROM new_demand
+                         GROUP BY day, cell_row, cell_column, need, reason
+                         ORDER BY day, cell_row, cell_column, need, reason
+                        ON CONFLICT (day, cell_row, cell_column, need, reason)
+                        DO UPDATE SET cases = demand.cases + excluded.cases)""");
+
     private final JdbcClient jdbc;
+    private final DeferredWrites writes;
     private final Rulebooks rulebooks;
     private final CitySettings settings;
     private final Clock clock;
 
-    Demands(JdbcClient jdbc, Rulebooks rulebooks, CitySettings settings, Clock clock) {
+    Demands(JdbcClient jdbc, DeferredWrites writes, Rulebooks rulebooks, CitySettings settings, Clock clock) {
         this.jdbc = jdbc;
+        this.writes = writes;
         this.rulebooks = rulebooks;
         this.settings = settings;
         this.clock = clock;
     }
 
     void add(Instant hour, Cell cell, String need, String reason, int cases) {
-        jdbc.sql("""
-                        INSERT INTO demand (day, cell_row, cell_column, need, reason, cases)
-                        VALUES (:day, :row, :column, :need, :reason, :cases)
-                        ON CONFLICT (day, cell_row, cell_column, need, reason)
-                        DO UPDATE SET cases = demand.cases + excluded.cases""")
-                .param("day", hour.atZone(settings.zone()).toLocalDate())
-                .param("row", cell.row())
-                .param("column", cell.column())
-                .param("need", need)
-                .param("reason", reason)
-                .param("cases", cases)
-                .update();
+        writes.add(COUNTED, new Cases(hour.atZone(settings.zone()).toLocalDate(), cell, need, reason, cases));
     }
 
     /// Returns the location of the outlet that the facility's listing belongs to.

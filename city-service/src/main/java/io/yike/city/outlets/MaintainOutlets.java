@@ -193,10 +193,7 @@ public class MaintainOutlets {
 
     /// Records that the outlet served a customer.
     public void recordService(Source source, UUID key, Evidence.Kind kind, Instant at) {
-        SourceEntry sourceEntry = sources.find(source, key.toString()).orElse(null);
-        Outlet outlet = sourceEntry == null
-                ? null
-                : outlets.find(sourceEntry.outletId()).orElse(null);
+        Outlet outlet = outlets.findBySource(source, key.toString()).orElse(null);
         // Refreshes the outlet's last activity about once a day, to avoid writing the row for every order.
         if (outlet != null && needsUpdate(outlet, at)) {
             Outlet locked = outlets.lock(outlet.id()).orElseThrow();

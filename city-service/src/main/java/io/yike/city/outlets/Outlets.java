@@ -9,6 +9,7 @@ import io.yike.city.outlets.Outlet.Closing;
 import io.yike.city.outlets.Outlet.Profile;
 import io.yike.city.outlets.Outlet.State;
 import io.yike.city.outlets.Outlet.Stop;
+import io.yike.city.outlets.Sources.Source;
 import io.yike.city.rules.Rules.Liveness;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.json.StoredJson;
@@ -142,6 +143,16 @@ public class Outlets {
     public Optional<Outlet> find(UUID outletId) {
         return jdbc.sql(COLUMNS + "WHERE outlet_id = :id")
                 .param("id", outletId)
+                .query(Row.to(this::outlet))
+                .optional();
+    }
+
+    /// Returns the outlet that the source's entry belongs to.
+    Optional<Outlet> findBySource(Source source, String key) {
+        return jdbc.sql(COLUMNS + """
+                        WHERE outlet_id = (SELECT outlet_id FROM outlet_source WHERE source = :source AND source_key = :key)""")
+                .param("source", wireValue(source))
+                .param("key", key)
                 .query(Row.to(this::outlet))
                 .optional();
     }
