@@ -55,7 +55,7 @@ export default {
     captureRetried:
       'The card is not charged yet, and the hold expires within a few days. Check that your Stripe key may write PaymentIntents, and that the account is still connected.',
     captureFailed:
-      'The hold expired, or was cancelled or charged in the provider’s dashboard. Look up what the payer has paid. If the payment was to you, a shortfall is booked as your cost.',
+      'The hold expired, was cancelled or charged in the provider’s dashboard, or its account was disconnected. Look up what the payer has paid. If the payment was to you, a shortfall is booked as your cost.',
     returnFailed:
       'The amount stays in the store’s balance. Check at the provider that it was not returned, then include it in the next payout.',
     payment: 'The provider’s id of the payment',

@@ -57,7 +57,7 @@ export default {
     captureRetried:
       'O cartão ainda não foi cobrado e a reserva expira dentro de poucos dias. Confirme que a sua chave da Stripe pode escrever PaymentIntents e que a conta continua ligada.',
     captureFailed:
-      'A reserva expirou, ou foi cancelada ou cobrada no painel do prestador. Verifique quanto o cliente pagou. Se o pagamento era para si, o valor em falta é lançado como custo seu.',
+      'A reserva expirou, foi cancelada ou cobrada no painel do prestador, ou a conta foi desassociada. Verifique quanto o cliente pagou. Se o pagamento era para si, o valor em falta é lançado como custo seu.',
     returnFailed:
       'O valor fica no saldo da loja. Confirme no prestador que não foi devolvido e inclua-o no próximo pagamento.',
     payment: 'Identificador do pagamento no prestador',

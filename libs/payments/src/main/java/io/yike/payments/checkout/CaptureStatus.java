@@ -14,5 +14,11 @@ public sealed interface CaptureStatus {
     /// The hold may still exist, so the call must be repeated.
     ///
     /// @param cause a description for the log
-    record Unknown(String cause) implements CaptureStatus {}
+    /// @param isDisconnected whether the payee has withdrawn the access to its account
+    record Unknown(String cause, boolean isDisconnected) implements CaptureStatus {
+
+        public Unknown(String cause) {
+            this(cause, false);
+        }
+    }
 }

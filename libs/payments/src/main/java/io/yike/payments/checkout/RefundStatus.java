@@ -18,6 +18,10 @@ public sealed interface RefundStatus {
         public static Later unverified(String code) {
             return new Later(Failed.UNVERIFIED + code);
         }
+
+        public boolean isUnverified() {
+            return reason.startsWith(Failed.UNVERIFIED);
+        }
     }
 
     /// The refund failed, and an operator must act.

@@ -77,7 +77,7 @@ final class Bills {
                     join checkout_refund r on r.done_at >= bill.starts_at and r.done_at < bill.ends_at
                     join checkout c on c.id = r.checkout_id
                 where r.state = 'done' and c.provider = bill.provider and coalesce(c.payee, '') = bill.payee
-                    -- A refund that is done but was never sent is the released rest of a hold.
+                    -- A refund that is done but was never sent is the released rest of a hold, or was charged back.
                     and r.sent_at is not null
                     and not exists (select from bill_line where reference = r.reference and kind = 'refund')
                 union all

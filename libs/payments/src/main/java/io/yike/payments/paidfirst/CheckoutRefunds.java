@@ -147,7 +147,7 @@ public final class CheckoutRefunds {
     }
 
     /// Schedules a status query of a refund for now. A refund that is not sent yet keeps its schedule, and one
-    /// that was repaid by hand is skipped.
+    /// that was finished without being paid by the provider is skipped.
     void prompt(String provider, String reference, Instant now) {
         int changed = jdbc.sql("""
                 update checkout_refund r
@@ -155,7 +155,7 @@ public final class CheckoutRefunds {
                     prompts = r.prompts + 1
                 from checkout c
                 where r.reference = :reference and r.state <> 'repaid' and c.id = r.checkout_id
-                    and c.provider = :provider
+                    and c.provider = :provider and (r.state <> 'done' or r.sent_at is not null)
                 """)
                 .param("provider", provider)
                 .param("reference", reference)
@@ -164,6 +164,48 @@ public final class CheckoutRefunds {
         if (changed > 0) {
             wake.run();
         }
+    }
+
+    /// Whether the provider has none of a checkout's money left, because a hold has expired or a dispute is lost.
+    ///
+    /// @param refused a refund that does not count, even if it was reported as done; null for none
+    boolean isChargedBack(UUID checkoutId, @Nullable UUID refused) {
+        return jdbc.sql("""
+                select (h.differs is true or d.checkout_id is not null)
+                    and coalesce(h.captured, c.paid_amount) <= coalesce(d.withdrawn, 0) + (
+                        select coalesce(sum(amount), 0) from checkout_refund
+                        where checkout_id = c.id and state = 'done' and sent_at is not null
+                            and id is distinct from :refused::uuid)
+                from checkout c
+                    left join checkout_hold h on h.checkout_id = c.id
+                    left join checkout_dispute d on d.checkout_id = c.id and d.stage = 'lost'
+                where c.id = :id
+                """)
+                .param("id", checkoutId)
+                .param("refused", refused)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// Schedules a step for now for each of a checkout's unfinished refunds.
+    void promptUnfinished(UUID checkoutId, Instant now) {
+        int changed = jdbc.sql("""
+                update checkout_refund set step_due_at = least(step_due_at, ?), prompts = prompts + 1
+                where checkout_id = ? and done_at is null
+                """).params(Row.utc(now), checkoutId).update();
+        if (changed > 0) {
+            wake.run();
+        }
+    }
+
+    /// Finishes a refund whose money the payer has from a chargeback. It counts as never sent, so no bill must list it.
+    void coveredByChargeback(UUID id, Instant now) {
+        jdbc.sql("""
+                update checkout_refund
+                set state = 'done', done_at = ?, sent_at = null, failure = null, needs_new_reference = false,
+                    step_due_at = null, leased_until = null
+                where id = ?
+                """).params(Row.utc(now), id).update();
     }
 
     /// Leases due steps. The refunds of one checkout are sent in order and a minute apart, as WeChat Pay

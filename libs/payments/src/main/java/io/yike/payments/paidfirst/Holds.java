@@ -21,7 +21,8 @@ final class Holds {
 
     /// @param requested the amount to capture, in minor units
     /// @param replaced the refunds that are not needed if only `requested` is captured
-    record Request(long requested, List<UUID> replaced) {}
+    /// @param at the time of the first attempt
+    record Request(long requested, List<UUID> replaced, Instant at) {}
 
     private final JdbcClient jdbc;
     private final Runnable wake;
@@ -93,15 +94,14 @@ final class Holds {
                     from checkout_refund where checkout_id = :id) r
                 where h.checkout_id = :id and c.id = :id and h.requested is null
                 """).param("id", checkoutId).param("now", Row.utc(now)).update();
-        return new Request(
-                jdbc.sql("select requested from checkout_hold where checkout_id = ?")
-                        .param(checkoutId)
-                        .query(Long.class)
-                        .single(),
-                jdbc.sql("select unnest(replaced) as id from checkout_hold where checkout_id = ?")
-                        .param(checkoutId)
-                        .query(Row.to(row -> row.uuid("id")))
-                        .list());
+        List<UUID> replaced = jdbc.sql("select unnest(replaced) as id from checkout_hold where checkout_id = ?")
+                .param(checkoutId)
+                .query(Row.to(row -> row.uuid("id")))
+                .list();
+        return jdbc.sql("select requested, requested_at from checkout_hold where checkout_id = ?")
+                .param(checkoutId)
+                .query(Row.to(row -> new Request(row.number("requested"), replaced, row.instant("requested_at"))))
+                .single();
     }
 
     /// Ends a hold.

@@ -4,6 +4,7 @@ import io.yike.payments.Money;
 import io.yike.payments.checkout.CaptureStatus;
 import io.yike.payments.checkout.Checkout;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -15,6 +16,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class TakeCaptureStep {
 
     private static final Logger log = LoggerFactory.getLogger(TakeCaptureStep.class);
+    private static final Duration HOLD_LASTS = Duration.ofDays(7);
 
     private final PaidSubjects<?> subjects;
     private final Checkouts checkouts;
@@ -60,8 +62,16 @@ final class TakeCaptureStep {
         switch (offer.provider(stored.way().provider()).capture(checkout, requested)) {
             case CaptureStatus.Captured(Money captured) ->
                 transaction.executeWithoutResult(_ -> record(stored, checkout.amount(), request, captured));
-            case CaptureStatus.Unknown(String cause) ->
-                log.warn("Capturing checkout {} failed, and is retried: {}", stored.reference(), cause);
+            case CaptureStatus.Unknown(String cause, boolean isDisconnected) -> {
+                Instant now = clock.instant();
+                if (isDisconnected && !now.isBefore(request.at().plus(HOLD_LASTS))) {
+                    // The payer may have been charged, so the refunds go ahead, and become stuck for an operator.
+                    log.error("Checkout {} cannot be queried, and its hold has ended: {}", stored.reference(), cause);
+                    transaction.executeWithoutResult(_ -> holds.captured(checkoutId, checkout.amount(), true, now));
+                } else {
+                    log.warn("Capturing checkout {} failed, and is retried: {}", stored.reference(), cause);
+                }
+            }
         }
     }
 

@@ -25,6 +25,7 @@ final class TakeDisputeStep {
     private final SubjectKind kind;
     private final Checkouts checkouts;
     private final Disputes disputes;
+    private final CheckoutRefunds refunds;
     private final CheckoutJournals journals;
     private final CheckoutOffer offer;
     private final TransactionTemplate transaction;
@@ -34,6 +35,7 @@ final class TakeDisputeStep {
             SubjectKind kind,
             Checkouts checkouts,
             Disputes disputes,
+            CheckoutRefunds refunds,
             CheckoutJournals journals,
             CheckoutOffer offer,
             TransactionTemplate transaction,
@@ -41,6 +43,7 @@ final class TakeDisputeStep {
         this.kind = kind;
         this.checkouts = checkouts;
         this.disputes = disputes;
+        this.refunds = refunds;
         this.journals = journals;
         this.offer = offer;
         this.transaction = transaction;
@@ -79,6 +82,9 @@ final class TakeDisputeStep {
                     Money withdrawn = dispute.withdrawn();
                     journals.chargedBack(
                             checkout.id(), withdrawn.minus(new Money(stored.withdrawn(), withdrawn.currency())), now);
+                }
+                if (refunds.isChargedBack(checkout.id(), null)) {
+                    refunds.promptUnfinished(checkout.id(), now);
                 }
                 yield dispute.stage().isOpen() ? now.plus(POLL) : null;
             }

@@ -26,6 +26,7 @@ final class TakeRefundStep {
     private final PaidSubjects<?> subjects;
     private final Checkouts checkouts;
     private final CheckoutRefunds refunds;
+    private final CheckoutJournals journals;
     private final CheckoutOffer offer;
     private final TransactionTemplate transaction;
     private final Clock clock;
@@ -34,12 +35,14 @@ final class TakeRefundStep {
             PaidSubjects<?> subjects,
             Checkouts checkouts,
             CheckoutRefunds refunds,
+            CheckoutJournals journals,
             CheckoutOffer offer,
             TransactionTemplate transaction,
             Clock clock) {
         this.subjects = subjects;
         this.checkouts = checkouts;
         this.refunds = refunds;
+        this.journals = journals;
         this.offer = offer;
         this.transaction = transaction;
         this.clock = clock;
@@ -61,11 +64,11 @@ final class TakeRefundStep {
                 log.info("The state of refund {} is unknown: {}", leased.reference(), cause);
             case RefundStatus.Accepted _, RefundStatus.Done _ -> {}
         }
-        transaction.executeWithoutResult(_ -> record(checkout.subjectId(), leased, result));
+        transaction.executeWithoutResult(_ -> record(checkout, leased, result));
     }
 
-    private void record(UUID subjectId, StoredRefund leased, RefundStatus result) {
-        subjects.lockWithPayments(subjectId);
+    private void record(StoredCheckout checkout, StoredRefund leased, RefundStatus result) {
+        subjects.lockWithPayments(checkout.subjectId());
         StoredRefund refund = refunds.lock(leased.id());
         if (refund.state() == StoredRefund.State.REPAID
                 || !Objects.equals(refund.leasedUntil(), leased.leasedUntil())) {
@@ -73,16 +76,36 @@ final class TakeRefundStep {
             return;
         }
         Instant now = clock.instant();
-        CheckoutRefunds.Progress progress = progress(refund, result, now);
-        if (refund.prompts() != leased.prompts() && progress.state() != StoredRefund.State.DUE) {
-            progress = new CheckoutRefunds.Progress(
-                    progress.state(), progress.failure(), progress.needsNewReference(), now);
+        boolean isFinished;
+        if (isRefused(refund, result) && refunds.isChargedBack(checkout.id(), refund.id())) {
+            log.warn("Refund {} is not needed, because the payer has the whole payment back", refund.reference());
+            refunds.coveredByChargeback(refund.id(), now);
+            // The chargeback was posted as the operator's cost, but this part was owed to the payer anyway.
+            if (checkout.payeeName() == null) {
+                journals.chargedBack(checkout.id(), refund.amount().negated(), now);
+            }
+            isFinished = true;
+        } else {
+            CheckoutRefunds.Progress progress = progress(refund, result, now);
+            if (refund.prompts() != leased.prompts() && progress.state() != StoredRefund.State.DUE) {
+                progress = new CheckoutRefunds.Progress(
+                        progress.state(), progress.failure(), progress.needsNewReference(), now);
+            }
+            refunds.save(refund.id(), progress, now);
+            isFinished = progress.state().isFinished();
         }
-        refunds.save(refund.id(), progress, now);
         UUID paymentId = refund.paymentId();
-        if (paymentId != null && progress.state().isFinished()) {
+        if (paymentId != null && isFinished) {
             subjects.refundFinished(paymentId, now);
         }
+    }
+
+    /// Whether the result proves that the provider has not paid the refund.
+    private static boolean isRefused(StoredRefund refund, RefundStatus result) {
+        return (result instanceof RefundStatus.Failed failed && !failed.isUnverified())
+                || (result instanceof RefundStatus.Later later
+                        && !later.isUnverified()
+                        && refund.state() != StoredRefund.State.DONE);
     }
 
     private static CheckoutRefunds.Progress progress(StoredRefund refund, RefundStatus result, Instant now) {

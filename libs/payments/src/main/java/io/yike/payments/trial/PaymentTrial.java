@@ -82,7 +82,7 @@ final class PaymentTrial {
         if (status instanceof CheckoutStatus.Paid(String transactionId, Money amount, boolean isHeld)) {
             out.println("Paid: " + text(amount) + ", transaction " + transactionId + ".");
             Checkout paid = with(open, amount, open.providerId(), transactionId);
-            if (isHeld && provider.capture(paid, amount) instanceof CaptureStatus.Unknown(String cause)) {
+            if (isHeld && provider.capture(paid, amount) instanceof CaptureStatus.Unknown(String cause, boolean _)) {
                 return fail("Capturing the held payment failed: " + cause + ". Cancel it in the provider's console.");
             }
             return refund(new Refund(newReference(), paid, amount));

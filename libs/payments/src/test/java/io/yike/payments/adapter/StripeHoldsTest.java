@@ -107,6 +107,14 @@ class StripeHoldsTest {
     }
 
     @Test
+    void reportsThatTheStoreHasDisconnectedItsAccount() {
+        STRIPE.stubFor(get(PAYMENT).willReturn(error(403, "account_invalid")));
+
+        assertThat(stripe.capture(checkout, yuan(500)))
+                .isEqualTo(new CaptureStatus.Unknown("HTTP 403 account_invalid", true));
+    }
+
+    @Test
     void billsTheCapturedPart() {
         Charge charge = charge(Map.of(REFERENCE, CHECKOUT));
         charge.setAmountCaptured(500L);

@@ -106,10 +106,10 @@ abstract class CheckoutFixture {
             checkouts,
             refunds,
             new TakeCheckoutStep(subjects, checkouts, refunds, deductions, holds, offer, transaction, clock),
-            new TakeRefundStep(subjects, checkouts, refunds, offer, transaction, clock),
+            new TakeRefundStep(subjects, checkouts, refunds, journals, offer, transaction, clock),
             new TakeCaptureStep(subjects, checkouts, holds, refunds, deductions, journals, offer, transaction, clock),
             new TakeDeductionStep(KIND, checkouts, deductions, journals, offer, transaction, clock),
-            new TakeDisputeStep(KIND, checkouts, disputes, journals, offer, transaction, clock),
+            new TakeDisputeStep(KIND, checkouts, disputes, refunds, journals, offer, transaction, clock),
             new ReconcileBill(
                     KIND, bills, checkouts, refunds, deductions, disputes, journals, offer, transaction, clock),
             clock);

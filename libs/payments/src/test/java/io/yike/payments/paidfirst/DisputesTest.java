@@ -6,6 +6,7 @@ import io.yike.payments.Money;
 import io.yike.payments.checkout.Bill;
 import io.yike.payments.checkout.DisputeStatus;
 import io.yike.payments.checkout.DisputeStatus.Stage;
+import io.yike.payments.checkout.RefundStatus;
 import io.yike.payments.ledger.Entry;
 import java.time.Duration;
 import java.util.List;
@@ -98,6 +99,53 @@ class DisputesTest extends CheckoutFixture {
 
         assertThat(openIssues()).isEmpty();
         assertThat(balance(checkout.id(), "yike")).isZero();
+    }
+
+    @Test
+    void finishesAStuckRefundOnceWhenThePayerWinsTheWholePayment() {
+        StoredCheckout checkout = disputedWithARefund(new RefundStatus.Failed("charge_disputed", false));
+        assertThat(onlyRefund().state()).isEqualTo(StoredRefund.State.STUCK);
+
+        report(checkout, Stage.LOST, TOTAL);
+        report(checkout, Stage.LOST, TOTAL);
+        notice(onlyRefund().reference());
+        bill(TODAY, new Bill.Line(Bill.Kind.PAYMENT, checkout.reference(), TOTAL, yuan(0)));
+        after(Duration.ofDays(1));
+
+        assertThat(refunds.totals(List.of(deposit))).containsEntry(deposit, new RefundTotals(5000, 0));
+        assertThat(balance(checkout.id(), "yike")).as("only the fee is lost").isEqualTo(-3000);
+        assertThat(provider.refunds).hasSize(2);
+        assertThat(differences(TODAY)).isEmpty();
+    }
+
+    @Test
+    void stillOwesARefundIfThePayerWinsOnlyAPart() {
+        StoredCheckout checkout = disputedWithARefund(new RefundStatus.Failed("charge_disputed", false));
+
+        report(checkout, Stage.LOST, FEE);
+
+        assertThat(onlyRefund().state()).isEqualTo(StoredRefund.State.STUCK);
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void reducesNoChargebackByARefundThatMayHaveBeenPaid() {
+        StoredCheckout checkout = disputedWithARefund(RefundStatus.Failed.unverified("account_invalid"));
+
+        report(checkout, Stage.LOST, TOTAL);
+
+        assertThat(onlyRefund().state()).isEqualTo(StoredRefund.State.STUCK);
+        assertThat(balance(checkout.id(), "yike")).isEqualTo(-8000);
+    }
+
+    /// Returns a checkout whose deposit goes back while the payer disputes it.
+    private StoredCheckout disputedWithARefund(RefundStatus result) {
+        StoredCheckout checkout = paid();
+        report(checkout, Stage.NEEDS_RESPONSE, TOTAL);
+        provider.refundStatus = result;
+        settle(deposit, yuan(0));
+        run();
+        return checkout;
     }
 
     private void report(StoredCheckout checkout, Stage stage, Money withdrawn) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.payments.checkout.Bill;
 import io.yike.payments.checkout.CaptureStatus;
 import io.yike.payments.checkout.Refund;
+import io.yike.payments.checkout.RefundStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,38 @@ class HoldsTest extends CheckoutFixture {
         assertThat(openIssues()).containsExactly("capture failed 3000");
         assertThat(issues.acknowledge(issues.list(null, 1).getFirst().id())).isTrue();
         assertThat(openIssues()).isEmpty();
+    }
+
+    @Test
+    void owesNoRefundOfAPaymentWhoseHoldHasExpired() {
+        provider.captureStatus = new CaptureStatus.Captured(yuan(0));
+        provider.refundStatus = new RefundStatus.Later("invalid_request_error");
+        StoredCheckout checkout = paid();
+        after(Duration.ofDays(4));
+        assertThat(balance(checkout.id(), "yike")).isEqualTo(-8000);
+
+        settle(deposit, yuan(0));
+        run();
+
+        assertThat(onlyRefund().state()).isEqualTo(StoredRefund.State.DONE);
+        assertThat(balance(checkout.id(), "yike")).isEqualTo(-3000);
+    }
+
+    @Test
+    void leavesTheRefundToAnOperatorWhenTheHoldOfADisconnectedAccountHasEnded() {
+        provider.captureStatus = new CaptureStatus.Unknown("HTTP 403 account_invalid", true);
+        provider.refundStatus = RefundStatus.Failed.unverified("account_invalid");
+        keepTheFee();
+        after(Duration.ofDays(6));
+        assertThat(onlyRefund().state()).isEqualTo(StoredRefund.State.DUE);
+
+        after(Duration.ofDays(1));
+        provider.captures.clear();
+        after(Duration.ofDays(1));
+
+        assertThat(onlyRefund().state()).isEqualTo(StoredRefund.State.STUCK);
+        assertThat(openIssues()).containsExactly("capture failed 3000");
+        assertThat(provider.captures).isEmpty();
     }
 
     @Test

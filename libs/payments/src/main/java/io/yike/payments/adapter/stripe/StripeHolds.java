@@ -57,7 +57,7 @@ final class StripeHolds {
                 default -> new CaptureStatus.Unknown("the payment's status is " + status);
             };
         } catch (UnusableResponse e) {
-            return new CaptureStatus.Unknown(e.reason());
+            return new CaptureStatus.Unknown(e.reason(), e.code().equals("account_invalid"));
         }
     }
 
