@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
 /// Orders subsidised lunches during a load run. Each household orders four lunches at once, although only two are
@@ -50,11 +51,10 @@ final class CanteenRush implements SideLoad {
     }
 
     @Override
-    public void repeatFor(Duration time) {
-        var until = town.clock().instant().plus(time).minus(HOUSEHOLD_INTERVAL);
+    public void repeatWhile(BooleanSupplier condition) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int next = FIRST_HOUSEHOLDS;
-                    town.clock().instant().isBefore(until) && town.waits().wait(HOUSEHOLD_INTERVAL);
+                    town.waits().wait(HOUSEHOLD_INTERVAL) && condition.getAsBoolean();
                     next++) {
                 int number = next;
                 threads.execute(() -> runIgnoringApiErrors(() -> serve(number)));

@@ -11,6 +11,7 @@ import io.yike.contracts.order.model.PlaceOrderRequestJson;
 import io.yike.demo.city.PlannedOrder.Fulfilment;
 import io.yike.demo.city.PlannedOrder.Payment;
 import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.ApiResult;
 import java.lang.System.Logger.Level;
 import java.util.Map;
@@ -103,6 +104,17 @@ final class Customers {
                             new CancelRequestJson(CancelReasonJson.CHANGED_MIND),
                             CancellationJson.class);
             LOG.log(Level.DEBUG, () -> planned.reference() + " cancels: " + cancelled);
+        }
+    }
+
+    /// Waits for the refund of an order that gets one after its delivery. Returns at once for other orders.
+    void refundLater(PlannedOrder planned, UUID orderId) {
+        try {
+            if (payers.isRefundedLater(planned)) {
+                DirectPayees.refundAfterDeduction(town, planned.reference(), orderId);
+            }
+        } catch (ApiException failure) {
+            LOG.log(Level.DEBUG, () -> planned.reference() + " could not be refunded", failure);
         }
     }
 

@@ -1,11 +1,14 @@
 package io.yike.demo.city;
 
 import io.yike.contracts.order.model.DestinationJson;
+import io.yike.contracts.order.model.OrderJson;
+import io.yike.contracts.order.model.OrderStateJson;
 import io.yike.contracts.order.model.PlaceOrderRequestJson;
 import io.yike.contracts.order.model.QuoteJson;
 import io.yike.contracts.order.model.QuoteRequestJson;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.ApiResult.Success;
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
@@ -13,11 +16,22 @@ import tools.jackson.databind.JsonNode;
 /// The steps that a city needs if its checkouts pay the stores.
 final class DirectPayees {
 
+    private static final int REGISTERED_AT_ONCE = 4;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+    private static final int MOST_POLLS = 24;
+
+    /// WeChat Pay is asked for the share a minute after the order ends, and reports it 15 s later. With the poll
+    /// interval, some refunds come before that report and some after it.
+    private static final Duration REFUND_AFTER = Duration.ofSeconds(70);
+
+    /// The time for the refund and the return of the share to reach the wallet.
+    private static final Duration SETTLES_WITHIN = Duration.ofSeconds(10);
+
     private DirectPayees() {}
 
     /// Gives every shop a confirmed account at both wallets. WeChat Pay deducts the city's share; Alipay cannot.
     static void register(Town town) {
-        for (UUID storeId : town.shops().keySet()) {
+        Parallel.map(town.shops().keySet(), REGISTERED_AT_ONCE, storeId -> {
             String subMerchant = "19%07d1".formatted(Math.floorMod(storeId.hashCode(), 10_000_000));
             register(
                     town,
@@ -25,7 +39,34 @@ final class DirectPayees {
                     "wechatpay",
                     Map.of("merchantId", subMerchant, "deducts", true, "ways", Map.of("wechat_h5", true)));
             register(town, storeId, "alipay", Map.of("merchantId", storeId.toString()));
+            return storeId;
+        });
+    }
+
+    /// Lets the operator refund a completed order after its deduction: in full, or 2.00 of its delivery fee. The store
+    /// then owes less, and the difference must go back to it.
+    static void refundAfterDeduction(Town town, String reference, UUID orderId) {
+        String order = "/v1/orders/" + orderId;
+        if (completes(town, order) && town.waits().wait(REFUND_AFTER)) {
+            Map<String, Object> refund = Math.floorMod(reference.hashCode(), 3) == 0
+                    ? Map.of("reason", "late", "fault", "nobody", "amount", Map.of("amount", 200, "currency", "CNY"))
+                    : Map.of("reason", "goodwill", "fault", "nobody");
+            town.operator()
+                    .post(order + "/refunds", reference + "-refund", refund, JsonNode.class)
+                    .get();
+            town.waits().wait(SETTLES_WITHIN);
         }
+    }
+
+    private static boolean completes(Town town, String order) {
+        for (int poll = 0; poll < MOST_POLLS && town.waits().wait(POLL_INTERVAL); poll++) {
+            OrderStateJson state =
+                    town.operator().get(order, OrderJson.class).get().getState();
+            if (!SimulatedDay.UNDER_WAY.contains(state)) {
+                return state == OrderStateJson.COMPLETED;
+            }
+        }
+        return false;
     }
 
     /// Ties an order to the store of a quote. Without such a store, the order is left to be refused.

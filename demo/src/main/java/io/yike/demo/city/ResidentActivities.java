@@ -53,6 +53,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoublePredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -121,17 +122,24 @@ final class ResidentActivities {
     }
 
     /// Returns when all activities are done. The residents act in parallel, each doing one thing at a time.
-    void run(int bookings, int dropOffs, int pickups) {
+    ///
+    /// @param awaitTurn waits for a resident's turn, given the share of residents who come first, and returns
+    ///     whether to continue. Pickups are booked before it, because their slot begins soon
+    void run(int bookings, int dropOffs, int pickups, DoublePredicate awaitTurn) {
         attempt(openSlot);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             int residents = facilities.residents().size();
             for (int at = 0; at < residents; at++) {
                 var resident = facilities.residents().get(at);
+                double shareBefore = (double) at / residents;
                 var ofBookings = taskNumbersOf(bookings, at, residents);
                 var ofDropOffs = taskNumbersOf(dropOffs, at, residents);
                 var ofPickups = taskNumbersOf(pickups, at, residents);
                 threads.execute(() -> {
                     ofPickups.forEach(number -> attempt(() -> bookPickup(resident, number)));
+                    if (!awaitTurn.test(shareBefore)) {
+                        return;
+                    }
                     ofBookings.forEach(number -> attempt(() -> book(resident, number)));
                     ofBookings.stream()
                             .filter(number -> number % PARCEL_EVERY == 0)

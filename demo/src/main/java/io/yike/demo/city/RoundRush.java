@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /// Runs short group-buying rounds during a load run. Some rounds have more buyers than places, some have too few, and
@@ -93,12 +94,11 @@ final class RoundRush implements SideLoad {
         }
     }
 
-    /// Opens further rounds at a fixed interval, but only those that close within the given time.
+    /// Opens further rounds at a fixed interval. The last ones close after this method has returned.
     @Override
-    public void repeatFor(Duration time) {
-        long rounds = time.minus(OPEN_FOR).minus(ROUND_INTERVAL).dividedBy(ROUND_INTERVAL);
+    public void repeatWhile(BooleanSupplier condition) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int next = 0; next < rounds && town.waits().wait(ROUND_INTERVAL); next++) {
+            for (int next = 0; town.waits().wait(ROUND_INTERVAL) && condition.getAsBoolean(); next++) {
                 int number = Plan.values().length + next;
                 threads.execute(() -> runIgnoringApiErrors(() -> openAndFillRound(number)));
             }

@@ -80,6 +80,7 @@ final class Rush {
                         people.execute(() -> follow(planned, order.getOrderId()));
                     }
                     people.execute(() -> afterPlacing(planned, order));
+                    people.execute(() -> customers.refundLater(planned, order.getOrderId()));
                 }
                 case Refused<OrderJson>(var _, var code, var detail) -> {
                     LOG.log(Level.DEBUG, () -> planned.reference() + " was refused: " + code + " " + detail);

@@ -1,12 +1,12 @@
 package io.yike.demo.city;
 
-import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /// Additional load that runs in parallel with the orders of a load run. Its first requests have already been answered.
 public interface SideLoad {
 
-    /// Sends more requests for that long.
-    void repeatFor(Duration time);
+    /// Sends more requests while the condition holds.
+    void repeatWhile(BooleanSupplier condition);
 
     /// Returns a line for the console.
     String summary();

@@ -48,7 +48,7 @@ final class SimulatedDay {
     /// The day is given up if no order ends for this long.
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(4);
 
-    private static final List<OrderStateJson> UNDER_WAY =
+    static final List<OrderStateJson> UNDER_WAY =
             List.of(OrderStateJson.PLACED, OrderStateJson.OFFERED, OrderStateJson.ACCEPTED, OrderStateJson.READY);
 
     private final Town town;
@@ -105,7 +105,7 @@ final class SimulatedDay {
             permits.acquireUninterruptibly();
             threads.execute(() -> {
                 try {
-                    place(planned);
+                    place(planned, threads);
                 } catch (ApiException failure) {
                     LOG.log(Level.WARNING, () -> planned.reference() + " could not be placed", failure);
                     refused.merge("unavailable", 1, Integer::sum);
@@ -117,10 +117,11 @@ final class SimulatedDay {
         }
     }
 
-    private void place(PlannedOrder planned) {
+    private void place(PlannedOrder planned, ExecutorService threads) {
         switch (customers.requestFor(planned).send()) {
             case Success<OrderJson>(var order, var _) -> {
                 placed.incrementAndGet();
+                threads.execute(() -> customers.refundLater(planned, order.getOrderId()));
                 open.put(
                         order.getOrderId(),
                         new Watched(

@@ -338,7 +338,8 @@ public final class SyntheticCity implements DemoCity {
 
     @Override
     public RushResult rush(double ordersPerSecond, Duration time) {
-        return requireLoaded(workloads).rush(ordersPerSecond, time, elapsed -> elapsed.compareTo(time) <= 0);
+        return requireLoaded(workloads)
+                .rush(ordersPerSecond, time, Duration.ZERO, elapsed -> elapsed.compareTo(time) <= 0);
     }
 
     /// Opens short group-buying rounds, and returns when buyers have competed for their places.
@@ -358,7 +359,13 @@ public final class SyntheticCity implements DemoCity {
 
     /// Like [#rush], for as long as the condition holds.
     public RushResult rushWhile(double ordersPerSecond, BooleanSupplier condition) {
-        return requireLoaded(workloads).rush(ordersPerSecond, Duration.ofMinutes(1), _ -> condition.getAsBoolean());
+        return requireLoaded(workloads)
+                .rush(ordersPerSecond, Duration.ofMinutes(1), Duration.ZERO, _ -> condition.getAsBoolean());
+    }
+
+    /// Like [#rushWhile(double, BooleanSupplier)], with the bookings and drop-offs spread over the expected time.
+    public RushResult rushWhile(double ordersPerSecond, Duration expected, BooleanSupplier condition) {
+        return requireLoaded(workloads).rush(ordersPerSecond, expected, expected, _ -> condition.getAsBoolean());
     }
 
     @Override

@@ -77,6 +77,13 @@ final class WalletPayers {
                         Habit.GIVES_UP));
     }
 
+    /// Gives every store its accounts, if the city's checkouts pay the stores.
+    static void registerPayees(Town town) {
+        if (ordinary(town).paysStores()) {
+            DirectPayees.register(town);
+        }
+    }
+
     private static WalletPayers ifOffered(Town town, int every, List<Habit> habits) {
         var methods = town.platform().get("/v1/payment-methods", JsonNode.class);
         // The upgrade drill begins on a release without this route.
@@ -84,11 +91,8 @@ final class WalletPayers {
         if (isMissing || methods.get().path("ways").isEmpty()) {
             return none(town);
         }
-        boolean paysStores = methods.get().path("payee").asString("").equals("store");
-        if (paysStores) {
-            DirectPayees.register(town);
-        }
-        return new WalletPayers(town, every, habits, paysStores);
+        return new WalletPayers(
+                town, every, habits, methods.get().path("payee").asString("").equals("store"));
     }
 
     /// Whether a wallet pays the order's store, which the order must then name.
@@ -127,6 +131,16 @@ final class WalletPayers {
                 visit.cancel();
             }
         }
+    }
+
+    /// Whether the order is refunded some time after its delivery. That applies to two of three orders that simply pay
+    /// their store, so that deductions are returned.
+    boolean isRefundedLater(PlannedOrder planned) {
+        if (!paysStores || !includes(planned)) {
+            return false;
+        }
+        int turn = number(planned) / every;
+        return habits.get(turn % habits.size()) == Habit.PAYS && turn % 3 != 1;
     }
 
     /// The order's sequence number, which is the last part of its reference.

@@ -28,7 +28,8 @@ record Workloads(
         var activities = residentActivities(label);
         DayResult day;
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            threads.execute(() -> activities.run(bookingCount(orders), dropOffCount(orders), pickupCount(orders)));
+            threads.execute(
+                    () -> activities.run(bookingCount(orders), dropOffCount(orders), pickupCount(orders), _ -> true));
             day = dayOfOrders(label, WalletPayers.ordinary(town)).run(orders, progress);
         }
         var summary = new ArrayList<>(activities.summary());
@@ -43,12 +44,17 @@ record Workloads(
 
     /// @param time the expected duration, which determines how many bookings, drop-offs and pickups run beside the
     ///     orders
-    RushResult rush(double ordersPerSecond, Duration time, Predicate<Duration> shouldContinue) {
+    /// @param spread the time within which the residents begin those, one after another
+    RushResult rush(double ordersPerSecond, Duration time, Duration spread, Predicate<Duration> shouldContinue) {
         String label = RegistryKeys.ofRun("rush", town.clock());
         town.pace().setSpeedUp(Pace.RUSH);
         int orders = Math.toIntExact(Math.round(ordersPerSecond * time.toSeconds()));
-        people.execute(
-                () -> residentActivities(label).run(bookingCount(orders), dropOffCount(orders), pickupCount(orders)));
+        people.execute(() -> residentActivities(label)
+                .run(
+                        bookingCount(orders),
+                        dropOffCount(orders),
+                        pickupCount(orders),
+                        share -> town.waits().wait(Duration.ofMillis(Math.round(spread.toMillis() * share)))));
         return new Rush(
                         town,
                         new OrderGenerator(town.district(), label),
@@ -68,8 +74,10 @@ record Workloads(
         return CanteenRush.start(town, RegistryKeys.ofRun("lunch", town.clock()));
     }
 
+    /// Prepares the stores for a load: fills their shelves, and enters their accounts if they are paid directly.
     void stockUp() {
         workforce.awaitShifts();
+        WalletPayers.registerPayees(town);
         town.pace().setSpeedUp(Pace.DAY);
         String label = RegistryKeys.ofRun("stock", town.clock());
         Parallel.map(town.shops().entrySet(), SHELVES_FILLED_AT_ONCE, entry -> {

@@ -26,14 +26,21 @@ import picocli.CommandLine.Spec;
         description = "Injects faults under load, then checks the invariants. The exit code is 0 only if all hold.")
 public final class ChaosCommand implements AddedCommand {
 
+    private static final Duration USUAL_TIME = Duration.ofMinutes(5);
+    private static final Duration LONGEST_USUAL_TIME = Duration.ofMinutes(7);
+
     @Mixin
     private DataOption data = new DataOption();
 
     @Mixin
     private BrokerOption broker = new BrokerOption();
 
-    @Option(names = "--minutes", paramLabel = "N", required = true, description = "Minutes of fault injection.")
-    private double minutes;
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "Minutes of fault injection (default: 5, and up to 7 until every part has been killed and"
+                    + " 300 orders are confirmed).")
+    private @Nullable Double minutes;
 
     @Option(
             names = "--seed",
@@ -69,12 +76,7 @@ public final class ChaosCommand implements AddedCommand {
     private ChaosReport run(DataFolder folder) throws IOException, StartFailed {
         console.line("Starting the chaos run; data in " + folder.root());
         var run = new ChaosRun(
-                DataOption.checkout(),
-                folder,
-                new ChaosRun.Options(Duration.ofMillis(Math.round(minutes * 60_000)), seed, rate(), instances),
-                broker.environment(),
-                console,
-                Clock.systemUTC());
+                DataOption.checkout(), folder, options(), broker.environment(), console, Clock.systemUTC());
         started.set(run);
         return run.run();
     }
@@ -86,7 +88,7 @@ public final class ChaosCommand implements AddedCommand {
     }
 
     private void check() {
-        if (!(minutes >= 0.5 && minutes <= 24 * 60)) {
+        if (minutes != null && !(minutes >= 0.5 && minutes <= 24 * 60)) {
             throw misuse("--minutes must be between 0.5 and 1440");
         }
         if (rate != null && !(rate > 0 && rate <= 100)) {
@@ -95,6 +97,12 @@ public final class ChaosCommand implements AddedCommand {
         if (instances != 1 && instances != 2) {
             throw misuse("--instances must be 1 or 2");
         }
+    }
+
+    private ChaosRun.Options options() {
+        return minutes == null
+                ? new ChaosRun.Options(USUAL_TIME, LONGEST_USUAL_TIME, seed, rate(), instances)
+                : new ChaosRun.Options(Duration.ofMillis(Math.round(minutes * 60_000)), seed, rate(), instances);
     }
 
     private OptionalDouble rate() {

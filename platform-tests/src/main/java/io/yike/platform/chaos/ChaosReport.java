@@ -19,7 +19,6 @@ import java.util.Locale;
 /// @param orders how many orders the database has
 /// @param ended how many of them reached a final state
 /// @param longestRecovery the longest time from a part's death until it was healthy again
-/// @param longestSilence the longest time between two order confirmations, as clients saw it
 public record ChaosReport(
         int faults,
         int kills,
@@ -33,21 +32,36 @@ public record ChaosReport(
         int ended,
         Duration longestRecovery,
         String slowest,
-        Duration longestSilence,
+        Confirmed confirmed,
         List<Invariant> invariants) {
 
     /// The percentage of the placed orders that must reach a final state.
     static final double MIN_ENDED_PERCENT = 95;
+
+    /// The distinct orders that were confirmed to clients, including those of rounds and lunches.
+    ///
+    /// @param inAll those during the faults, and those whose retries succeeded afterwards
+    /// @param required how many the run needs
+    /// @param isPaced whether only those during the faults count. A short run kills all parts within seconds, so
+    ///     most of its orders are confirmed after the last fault
+    /// @param longestSilence the longest time without a confirmation
+    public record Confirmed(int duringFaults, int inAll, int required, boolean isPaced, Duration longestSilence) {
+
+        boolean isEnough() {
+            return (isPaced ? duringFaults : inAll) >= required;
+        }
+    }
 
     public ChaosReport {
         stillDown = List.copyOf(stillDown);
         invariants = List.copyOf(invariants);
     }
 
-    /// Whether every invariant held, every part recovered, and enough of at least one order ended.
+    /// Whether every invariant held, every part recovered, and enough orders were confirmed and ended.
     public boolean passed() {
         return invariants.stream().allMatch(Invariant::held)
                 && stillDown.isEmpty()
+                && confirmed.isEnough()
                 && orders > 0
                 && percentEnded() >= MIN_ENDED_PERCENT;
     }
@@ -71,6 +85,13 @@ public record ChaosReport(
         lines.add("requests     %5d".formatted(requests));
         lines.add("orders       %5d  of %d requested: %d confirmed, %d refused, %d without a response"
                 .formatted(orders, rushed.attempted(), rushed.confirmed(), rushed.refused(), rushed.givenUp()));
+        lines.add("confirmed    %5d  during the faults, %d in all; %d are required %s%s"
+                .formatted(
+                        confirmed.duringFaults(),
+                        confirmed.inAll(),
+                        confirmed.required(),
+                        confirmed.isPaced() ? "during the faults" : "in all",
+                        confirmed.isEnough() ? "" : ": TOO FEW"));
         lines.add(String.format(Locale.ROOT, "ended        %5d  %.1f %%", ended, percentEnded()));
         lines.add("republished  %5d  events".formatted(repeated));
         lines.add("lost         %5d".formatted(violationCount(Harm.LOST)));
@@ -83,7 +104,7 @@ public record ChaosReport(
                 "longest recovery %.1f s%s; longest time without a confirmed order %.1f s",
                 longestRecovery.toMillis() / 1000.0,
                 slowest.isEmpty() ? "" : " (" + slowest + ")",
-                longestSilence.toMillis() / 1000.0));
+                confirmed.longestSilence().toMillis() / 1000.0));
         if (!stillDown.isEmpty()) {
             lines.add("did not recover: " + String.join(", ", stillDown));
         }

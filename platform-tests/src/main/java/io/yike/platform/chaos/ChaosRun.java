@@ -5,6 +5,7 @@ import io.yike.demo.StackAddresses;
 import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.stack.LocalStack;
+import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Layout;
@@ -31,8 +32,10 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// One chaos run: starts the stack, injects faults under load, and checks the invariants. An instance runs only once.
 public final class ChaosRun {
@@ -42,12 +45,8 @@ public final class ChaosRun {
 
     private static final Duration DRAINS_WITHIN = Duration.ofSeconds(60);
 
-    /// The time allowed for recovery after the last fault. Two CPUs need a minute to start eight services at once.
-    private static final Duration RECOVERS_WITHIN = Duration.ofMinutes(3);
-
-    /// The shortest run in which the meal and group-buying loads repeat. In a shorter run, the services are down
-    /// for most of the time that a new round would be open.
-    private static final Duration SIDE_LOADS_REPEAT_FROM = Duration.ofMinutes(2);
+    /// How long a paced run drains if orders are still ending. Its backlog can be hundreds of orders.
+    private static final Duration LONGEST_DRAIN = Duration.ofMinutes(3);
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -57,16 +56,40 @@ public final class ChaosRun {
     private final Consumer<String> lines;
     private final Links links = new Links();
     private final Recoveries recoveries;
+    private final Confirmations confirmations;
     private final LocalStack stack;
     private final CancellableWait waits = new CancellableWait();
 
     /// The options of a chaos run.
     ///
-    /// @param time how long orders are placed and faults are injected
+    /// @param time how long orders are placed and faults are injected. A paced run also awaits its last recovery
+    /// @param longest until when a paced run goes on, if a part has not been killed or too few orders are confirmed
     /// @param seed the random seed for the city and the faults
     /// @param ordersPerSecond if empty, [#USUAL_RATE], or as many as this machine sustains
     /// @param instances the instances of each service; with two, one is stopped permanently during the run
-    public record Options(Duration time, long seed, OptionalDouble ordersPerSecond, int instances) {}
+    public record Options(Duration time, Duration longest, long seed, OptionalDouble ordersPerSecond, int instances) {
+
+        private static final Duration PACED_FROM = Duration.ofMinutes(2);
+        private static final int MOST_REQUIRED_ORDERS = 300;
+
+        /// The options of a run that is not extended.
+        public Options(Duration time, long seed, OptionalDouble ordersPerSecond, int instances) {
+            this(time, time, seed, ordersPerSecond, instances);
+        }
+
+        /// Whether each kill waits for the recovery from the previous one. A shorter run would kill too few parts.
+        boolean isPaced() {
+            return time.compareTo(PACED_FROM) >= 0;
+        }
+
+        /// How many orders must be confirmed: as many as are placed, counting at most one a second, and at most 300.
+        /// Rounds and lunches make up for refused orders. A short run has none of those, and needs half as
+        /// many.
+        int requiredOrders(double rate) {
+            double placed = Math.min(rate, 1) * longest.toSeconds();
+            return Math.clamp(Math.round(isPaced() ? placed : placed / 2), 1, MOST_REQUIRED_ORDERS);
+        }
+    }
 
     /// @param narrator receives the parts' state changes, and each fault as a note
     public ChaosRun(
@@ -81,6 +104,7 @@ public final class ChaosRun {
         this.clock = clock;
         this.lines = narrator::note;
         this.recoveries = new Recoveries(narrator, clock);
+        this.confirmations = new Confirmations(clock);
         this.stack = new LocalStack(
                 checkout, data, new Layout.Separate(options.instances()), environment, recoveries, links);
     }
@@ -91,7 +115,7 @@ public final class ChaosRun {
         var gateways = direct.services().getOrDefault("gateway", List.of());
         var addresses = direct.withGateways(links.proxiedGateways(gateways, instances("gateway", gateways.size())));
         try (var history = History.begin(data.of("chaos").resolve("history.jsonl"))) {
-            var recorder = new HistoryRecorder(history, clock);
+            var recorder = new HistoryRecorder(history, clock, confirmations::add);
             try (var city = new SyntheticCity(addresses, options.seed(), clock, recorder)) {
                 lines.accept("city: " + city.load());
                 city.open();
@@ -114,27 +138,49 @@ public final class ChaosRun {
             StackAddresses addresses, SyntheticCity city, History history, HistoryRecorder recorder)
             throws IOException, SQLException {
         var check = RunCheck.begin(addresses, providerKey(), clock);
-        var plan = FaultPlan.of(options.seed(), options.time(), targets(addresses));
-        lines.accept("%d faults in %d s, %d of them kills; seed %d"
-                .formatted(plan.faults().size(), options.time().toSeconds(), plan.kills(), options.seed()));
+        var targets = targets(addresses);
+        var plan = FaultPlan.of(options, targets);
+        lines.accept(
+                options.isPaced()
+                        ? "faults for %d s or more, each kill after the recovery from the last; seed %d"
+                                .formatted(options.time().toSeconds(), options.seed())
+                        : "%d faults in %d s, %d of them kills; seed %d"
+                                .formatted(
+                                        plan.faults().size(),
+                                        options.time().toSeconds(),
+                                        plan.kills(),
+                                        options.seed()));
         int processors = Runtime.getRuntime().availableProcessors();
         SustainableRate.warning(processors, options, plan.kills()).ifPresent(lines);
         double rate = SustainableRate.rate(processors, options, plan.kills());
-        var injector = new FaultInjector(stack, links, recoveries, history, recorder, clock, lines);
+        var injector = new FaultInjector(stack, links, recoveries, history, confirmations, clock, lines);
         try (var duplicator = EventDuplicator.listen(stack.amqp(), history, options.seed(), clock)) {
             var wallets = new SimulatorClient(addresses.paymentProvider(), providerKey());
             wallets.startFaults(options.seed());
             var deliveringStores = city.startDeliveringStores();
-            var rushed = rush(addresses, city, injector, plan, rate);
+            var invariants = new ArrayList<Invariant>();
+            var rushed = rush(
+                    addresses,
+                    city,
+                    rate,
+                    () -> {
+                        if (options.isPaced()) {
+                            invariants.add(injectPaced(injector, plan, targets, rate));
+                        } else {
+                            injector.carryOut(plan);
+                        }
+                    },
+                    injector::stop);
             duplicator.stopRepublishing();
             links.clearFaults();
             lines.accept("faults of the wallets: " + wallets.stopFaults());
             lines.accept("load and fault injection have stopped");
-            lines.accept(check.drain(addresses, DRAINS_WITHIN, waits));
+            lines.accept(
+                    check.drain(addresses, DRAINS_WITHIN, options.isPaced() ? LONGEST_DRAIN : DRAINS_WITHIN, waits));
             lines.accept(deliveringStores.summary());
             city.close();
             var result = check.finish(addresses, data.of("chaos").resolve("history.jsonl"));
-            var invariants = new ArrayList<>(result.invariants());
+            invariants.addAll(result.invariants());
             invariants.add(injector.ordersAcceptedDuringOutages());
             invariants.sort(Comparator.comparingInt(Invariant::number));
             return new ChaosReport(
@@ -150,34 +196,72 @@ public final class ChaosRun {
                     result.ended(),
                     recoveries.longestRecovery(),
                     recoveries.slowestPart(),
-                    result.longestSilence(),
+                    new ChaosReport.Confirmed(
+                            confirmations.duringFaults(),
+                            confirmations.count(),
+                            options.requiredOrders(rate),
+                            options.isPaced(),
+                            confirmations.longestSilence()),
                     invariants);
         }
     }
 
+    /// Injects the faults of a paced run, and returns the invariant that the platform recovered from each.
+    private Invariant injectPaced(FaultInjector injector, FaultPlan plan, Targets targets, double rate) {
+        var pacer = new FaultPacer(
+                options,
+                rate,
+                confirmations::count,
+                () -> recoveries.stillDown().isEmpty(),
+                clock,
+                waits::wait);
+        var result = injector.carryOut(plan, pacer, number -> FaultPlan.round(options, targets, number));
+        var spared = result.skipped().stream()
+                .flatMap(fault -> fault instanceof Fault.Kill kill ? Stream.of(kill.part()) : Stream.empty())
+                .toList();
+        if (!spared.isEmpty()) {
+            lines.accept("no time was left to kill " + String.join(", ", spared));
+        }
+        return new Invariant(
+                1,
+                Harm.STUCK,
+                "Orders are confirmed again after each kill and outage",
+                result.recoveries(),
+                result.isStalled()
+                        ? List.of("no recovery within %d s of the last one"
+                                .formatted(FaultPacer.RECOVERS_WITHIN.toSeconds()))
+                        : List.of());
+    }
+
+    /// Places orders while the faults are injected. A paced load ends with its faults, and the faults of a short run
+    /// end with its load.
     private DemoCity.RushResult rush(
-            StackAddresses addresses,
-            SyntheticCity city,
-            FaultInjector injector,
-            FaultPlan plan,
-            double ordersPerSecond)
+            StackAddresses addresses, SyntheticCity city, double rate, Runnable injectFaults, Runnable stopFaults)
             throws SQLException {
         // The side loads start before the faults, so that every run has something to check. Their rounds close
         // during the faults.
         var sideLoads = List.of(city.startLunches(), city.startRounds());
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var _ = HeldEvents.hold(addresses)) {
-            var injection = threads.submit(() -> injector.carryOut(plan));
+            confirmations.faultsBegin();
+            var injection = threads.submit(() -> {
+                injectFaults.run();
+                confirmations.faultsEnd();
+            });
+            BooleanSupplier isInjecting = () -> !injection.isDone();
             for (var load : sideLoads) {
                 threads.execute(() -> {
-                    if (options.time().compareTo(SIDE_LOADS_REPEAT_FROM) >= 0) {
-                        load.repeatFor(options.time());
+                    // In a short run, the services are down for most of the time that a new round would be open.
+                    if (options.isPaced()) {
+                        load.repeatWhile(isInjecting);
                     }
                     lines.accept(load.summary());
                 });
             }
-            var rushed = city.rush(ordersPerSecond, options.time());
-            injector.stop();
+            var rushed = options.isPaced()
+                    ? city.rushWhile(rate, options.time(), isInjecting)
+                    : city.rush(rate, options.time());
+            stopFaults.run();
             injection.get();
             awaitRecovery();
             return rushed;
@@ -190,7 +274,7 @@ public final class ChaosRun {
     }
 
     private void awaitRecovery() {
-        var until = clock.instant().plus(RECOVERS_WITHIN);
+        var until = clock.instant().plus(FaultPacer.RECOVERS_WITHIN);
         var down = recoveries.stillDown();
         while (!down.isEmpty() && clock.instant().isBefore(until) && waits.wait(POLL_INTERVAL)) {
             down = recoveries.stillDown();

@@ -8,7 +8,6 @@ import io.yike.platform.chaos.FaultPlan.Planned;
 import io.yike.platform.chaos.Links.Link;
 import io.yike.platform.history.Entry;
 import io.yike.platform.history.History;
-import io.yike.platform.history.HistoryRecorder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -25,13 +24,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
-/// Injects the faults of a [FaultPlan] at their planned times.
+/// Injects the faults of a [FaultPlan], at their planned times or as a [FaultPacer] allows.
 final class FaultInjector {
 
     private static final Set<String> NEEDED_FOR_ORDERS =
             Set.of("gateway", "identity-service", "order-service", "postgresql");
     private static final Duration TRAPS_CATCH_WITHIN = Duration.ofSeconds(5);
+
+    /// A wallet responds only a few times a minute.
+    private static final Duration WALLET_TRAPS_CATCH_WITHIN = Duration.ofSeconds(20);
+
     private static final Duration RECOVERS_WITHIN = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
@@ -42,7 +46,7 @@ final class FaultInjector {
     private final Links links;
     private final Recoveries recoveries;
     private final History history;
-    private final HistoryRecorder recorder;
+    private final Confirmations confirmations;
     private final Clock clock;
     private final Consumer<String> lines;
     private final CancellableWait waits = new CancellableWait();
@@ -57,14 +61,14 @@ final class FaultInjector {
             Links links,
             Recoveries recoveries,
             History history,
-            HistoryRecorder recorder,
+            Confirmations confirmations,
             Clock clock,
             Consumer<String> lines) {
         this.stack = stack;
         this.links = links;
         this.recoveries = recoveries;
         this.history = history;
-        this.recorder = recorder;
+        this.confirmations = confirmations;
         this.clock = clock;
         this.lines = lines;
     }
@@ -75,6 +79,25 @@ final class FaultInjector {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var planned : plan.faults()) {
                 threads.execute(() -> injectAt(begun.plus(planned.after()), planned));
+            }
+        }
+    }
+
+    /// Like [#carryOut(FaultPlan)], while the pacer injects the rounds. Returns when the pacer has finished.
+    FaultPacer.Result carryOut(FaultPlan plan, FaultPacer pacer, IntFunction<List<Fault>> rounds) {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.execute(() -> carryOut(plan));
+            try {
+                return pacer.run(rounds, fault -> {
+                    // An outage goes on while the next parts are killed.
+                    if (fault instanceof Fault.Outage) {
+                        threads.execute(() -> inject(fault));
+                    } else {
+                        inject(fault);
+                    }
+                });
+            } finally {
+                stop();
             }
         }
     }
@@ -108,25 +131,25 @@ final class FaultInjector {
         if (wait.isPositive() && !waits.wait(wait)) {
             return;
         }
-        try {
-            inject(planned.fault());
-        } catch (IOException failure) {
-            throw new UncheckedIOException("injecting a fault failed", failure);
-        }
+        inject(planned.fault());
     }
 
-    private void inject(Fault fault) throws IOException {
-        switch (fault) {
-            case Fault.Kill(var part, var moment) -> kill(part, moment);
-            case Fault.Stop(var part) -> stop(part);
-            case Fault.Retire(var part) -> {
-                note(part + " is stopped permanently");
-                recoveries.retires(part);
-                stack.retire(part);
+    private void inject(Fault fault) {
+        try {
+            switch (fault) {
+                case Fault.Kill(var part, var moment) -> kill(part, moment);
+                case Fault.Stop(var part) -> stop(part);
+                case Fault.Retire(var part) -> {
+                    note(part + " is stopped permanently");
+                    recoveries.retires(part);
+                    stack.retire(part);
+                }
+                case Fault.Break(var from, var to, var damage, var lasting) ->
+                    links.between(from, to).forEach(link -> breakConnection(link, damage, lasting));
+                case Fault.Outage(var engine, var emptied, var lasting) -> causeOutage(engine, emptied, lasting);
             }
-            case Fault.Break(var from, var to, var damage, var lasting) ->
-                links.between(from, to).forEach(link -> breakConnection(link, damage, lasting));
-            case Fault.Outage(var engine, var emptied, var lasting) -> causeOutage(engine, emptied, lasting);
+        } catch (IOException failure) {
+            throw new UncheckedIOException("injecting a fault failed", failure);
         }
     }
 
@@ -147,7 +170,7 @@ final class FaultInjector {
             }
         };
         watchedLinks.forEach(link -> link.proxy().trap(moment.direction(), moment.bytes(), kill));
-        boolean inTime = !watchedLinks.isEmpty() && await(triggered);
+        boolean inTime = !watchedLinks.isEmpty() && await(triggered, moment);
         watchedLinks.forEach(link -> link.proxy().disarm());
         if (inTime) {
             killsBeforeAcknowledgement.incrementAndGet();
@@ -198,7 +221,7 @@ final class FaultInjector {
 
     private void causeOutage(String engine, boolean emptied, Duration lasting) throws IOException {
         note(engine + " is unavailable for " + lasting.toSeconds() + " s" + (emptied ? ", and restarts empty" : ""));
-        long confirmedBefore = recorder.confirmed();
+        int confirmedBefore = confirmations.count();
         boolean couldOrder = canOrder();
         links.to(engine).forEach(link -> link.proxy().cut());
         if (emptied) {
@@ -209,7 +232,7 @@ final class FaultInjector {
         note(engine + " is available again");
         if (lasting.compareTo(SHORTEST_CHECKED_OUTAGE) >= 0 && couldOrder && canOrder()) {
             outages.incrementAndGet();
-            if (recorder.confirmed() == confirmedBefore) {
+            if (confirmations.count() == confirmedBefore) {
                 synchronized (this) {
                     stalls.add("while " + engine + " was unavailable for " + lasting.toSeconds()
                             + " s no order was accepted");
@@ -244,9 +267,11 @@ final class FaultInjector {
         lines.accept(what);
     }
 
-    private static boolean await(CountDownLatch triggered) {
+    private static boolean await(CountDownLatch triggered, Moment moment) {
+        var within =
+                moment == Moment.PAID || moment == Moment.REFUNDED ? WALLET_TRAPS_CATCH_WITHIN : TRAPS_CATCH_WITHIN;
         try {
-            return triggered.await(TRAPS_CATCH_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+            return triggered.await(within.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return false;

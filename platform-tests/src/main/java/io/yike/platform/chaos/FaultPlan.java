@@ -8,20 +8,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The schedule of faults, generated from a seed.
+/// The faults of a run, generated from a seed.
 ///
-/// Each service is killed at least every two minutes, and each engine every three. A connection fails every few
-/// seconds.
+/// A connection fails every few seconds. A short run also kills every part at a fixed time. A longer one takes its
+/// kills
+/// and outages from [#round], and the [FaultPacer] decides when.
+///
+/// @param faults the faults that have a fixed time
 record FaultPlan(List<Planned> faults) {
 
     private static final Duration QUIET_AT_FIRST = Duration.ofSeconds(5);
     private static final Duration QUIET_AT_LAST = Duration.ofSeconds(3);
-    private static final int MIN_SERVICE_KILL_INTERVAL_SECONDS = 90;
-    private static final int MAX_SERVICE_KILL_INTERVAL_SECONDS = 118;
-    private static final int MIN_ENGINE_KILL_INTERVAL_SECONDS = 90;
-    private static final int MAX_ENGINE_KILL_INTERVAL_SECONDS = 175;
     private static final Duration LONG_RUN = Duration.ofMinutes(4);
     private static final Duration LONGEST_WITHOUT_BROKER = Duration.ofMinutes(2);
+
+    /// The positions of the outages in the first round. They come early, so that their backlog is processed in the run.
+    private static final int BROKER_OUTAGE_POSITION = 1;
+
+    private static final int REDIS_OUTAGE_POSITION = 4;
 
     FaultPlan {
         faults = faults.stream().sorted(Comparator.comparing(Planned::after)).toList();
@@ -49,58 +53,75 @@ record FaultPlan(List<Planned> faults) {
 
     record Pair(String from, String to) {}
 
-    static FaultPlan of(long seed, Duration time, Targets targets) {
+    static FaultPlan of(ChaosRun.Options options, Targets targets) {
+        long seed = options.seed();
+        Duration time = options.time();
         var faults = new ArrayList<Planned>();
-        targets.services().forEach((service, instances) -> {
-            var random = SeededRandom.of(seed, "kills of " + service);
-            repeat(
-                    random,
-                    time,
-                    MIN_SERVICE_KILL_INTERVAL_SECONDS,
-                    MAX_SERVICE_KILL_INTERVAL_SECONDS,
-                    (after, count) -> {
-                        var instance = random.oneOf(instances);
-                        var moment = moment(random, instance, targets);
-                        // Every second kill of order-service interrupts a refund or a payment.
-                        if (count % 2 == 1
-                                && service.equals("order-service")
-                                && hasConnection(targets, instance, "payment-provider")) {
-                            moment = count % 4 == 1 ? Moment.REFUNDED : Moment.PAID;
-                        }
-                        faults.add(new Planned(after, new Fault.Kill(instance, moment)));
-                    });
-        });
-        for (var engine : targets.engines()) {
-            var random = SeededRandom.of(seed, "restarts of " + engine);
-            repeat(
-                    random,
-                    time,
-                    MIN_ENGINE_KILL_INTERVAL_SECONDS,
-                    MAX_ENGINE_KILL_INTERVAL_SECONDS,
-                    (after, count) -> faults.add(new Planned(
-                            after, count % 3 == 2 ? new Fault.Stop(engine) : new Fault.Kill(engine, Moment.ANY))));
+        if (options.isPaced()) {
+            // The run ends after the last recovery, and the faults that remain are then dropped.
+            Duration longest = options.longest().plus(FaultPacer.RECOVERS_WITHIN);
+            addConnectionFaults(SeededRandom.of(seed, "connections"), longest, targets, faults);
+        } else {
+            addKills(seed, time, targets, faults);
+            addConnectionFaults(SeededRandom.of(seed, "connections"), time, targets, faults);
+            faults.add(new Planned(time.dividedBy(3), brokerOutageOf(time)));
+            faults.add(new Planned(time.multipliedBy(3).dividedBy(4), redisOutageOf(time)));
         }
-        addConnectionFaults(SeededRandom.of(seed, "connections"), time, targets, faults);
-        addOutages(time, faults);
-        retirement(SeededRandom.of(seed, "retirement"), time, targets).ifPresent(faults::add);
+        retired(seed, targets)
+                .ifPresent(
+                        part -> faults.add(new Planned(time.multipliedBy(11).dividedBy(20), new Fault.Retire(part))));
         return new FaultPlan(faults);
     }
 
-    /// How many processes the plan kills without warning.
+    /// One round of a paced run: a kill of each service and engine, in random order. order-service is killed a second
+    /// time, during a refund or a payment. Every third round stops the engines normally. The first has the outages.
+    static List<Fault> round(ChaosRun.Options options, Targets targets, int number) {
+        var random = SeededRandom.of(options.seed(), "round " + number);
+        var retired = retired(options.seed(), targets).orElse("");
+        var kills = new ArrayList<Fault>();
+        targets.services().forEach((service, instances) -> {
+            var instance = random.oneOf(
+                    instances.stream().filter(each -> !each.equals(retired)).toList());
+            kills.add(new Fault.Kill(instance, moment(random, instance, targets)));
+            if (service.equals("order-service") && hasConnection(targets, instance, "payment-provider")) {
+                kills.add(new Fault.Kill(instance, number % 2 == 0 ? Moment.REFUNDED : Moment.PAID));
+            }
+        });
+        for (var engine : targets.engines()) {
+            kills.add(number % 3 == 2 ? new Fault.Stop(engine) : new Fault.Kill(engine, Moment.ANY));
+        }
+        var faults = new ArrayList<>(random.sample(kills.size(), kills));
+        if (number == 0) {
+            faults.add(BROKER_OUTAGE_POSITION, brokerOutageOf(options.time()));
+            faults.add(REDIS_OUTAGE_POSITION, redisOutageOf(options.time()));
+        }
+        return faults;
+    }
+
+    /// How many processes are killed without warning at a fixed time.
     long kills() {
         return faults.stream()
                 .filter(planned -> planned.fault() instanceof Fault.Kill)
                 .count();
     }
 
-    private static void repeat(SeededRandom random, Duration time, int soonest, int latest, Scheduler scheduler) {
-        var last = time.minus(QUIET_AT_LAST);
-        int first = Math.toIntExact(Math.min(soonest, Math.max(6, last.toSeconds() * 2 / 3)));
-        var after = QUIET_AT_FIRST.plusMillis(random.between(0, 1_000 * first - 5_000));
-        for (int count = 0; after.compareTo(last) < 0; count++) {
-            scheduler.at(after, count);
-            after = after.plusMillis(random.between(1_000 * soonest, 1_000 * latest));
+    /// Adds a kill of each service and engine, within the first two thirds of the time.
+    private static void addKills(long seed, Duration time, Targets targets, List<Planned> faults) {
+        targets.services().forEach((service, instances) -> {
+            var random = SeededRandom.of(seed, "kills of " + service);
+            var after = killTime(random, time);
+            var instance = random.oneOf(instances);
+            faults.add(new Planned(after, new Fault.Kill(instance, moment(random, instance, targets))));
+        });
+        for (var engine : targets.engines()) {
+            var after = killTime(SeededRandom.of(seed, "restarts of " + engine), time);
+            faults.add(new Planned(after, new Fault.Kill(engine, Moment.ANY)));
         }
+    }
+
+    private static Duration killTime(SeededRandom random, Duration time) {
+        int latest = Math.toIntExact(Math.max(6, time.minus(QUIET_AT_LAST).toSeconds() * 2 / 3));
+        return QUIET_AT_FIRST.plusMillis(random.between(0, 1_000 * latest - 5_000));
     }
 
     /// Picks one of the moments that can be detected on the instance's connections.
@@ -138,13 +159,13 @@ record FaultPlan(List<Planned> faults) {
         }
     }
 
-    /// Adds two outages: the broker's, which lasts minutes in a long run, and a shorter one after which Redis is empty.
-    private static void addOutages(Duration time, List<Planned> faults) {
-        boolean isLong = time.compareTo(LONG_RUN) >= 0;
-        faults.add(new Planned(time.dividedBy(3), new Fault.Outage("broker", false, brokerOutage(time))));
-        faults.add(new Planned(
-                time.multipliedBy(3).dividedBy(4),
-                new Fault.Outage("redis", true, isLong ? Duration.ofSeconds(45) : time.dividedBy(10))));
+    private static Fault brokerOutageOf(Duration time) {
+        return new Fault.Outage("broker", false, brokerOutage(time));
+    }
+
+    private static Fault redisOutageOf(Duration time) {
+        return new Fault.Outage(
+                "redis", true, time.compareTo(LONG_RUN) >= 0 ? Duration.ofSeconds(45) : time.dividedBy(10));
     }
 
     /// The length of the broker's outage. It is short enough that the backlog is processed within the same run.
@@ -155,7 +176,7 @@ record FaultPlan(List<Planned> faults) {
 
     /// Picks a service's second instance to stop permanently. First instances keep running, because some services
     /// are reached only at their first instance's address.
-    private static Optional<Planned> retirement(SeededRandom random, Duration time, Targets targets) {
+    private static Optional<String> retired(long seed, Targets targets) {
         var candidates = targets.services().values().stream()
                 .filter(instances -> instances.size() > 1)
                 .map(List::getLast)
@@ -163,11 +184,6 @@ record FaultPlan(List<Planned> faults) {
                 .toList();
         return candidates.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Planned(time.multipliedBy(11).dividedBy(20), new Fault.Retire(random.oneOf(candidates))));
-    }
-
-    private interface Scheduler {
-        void at(Duration after, int count);
+                : Optional.of(SeededRandom.of(seed, "retirement").oneOf(candidates));
     }
 }

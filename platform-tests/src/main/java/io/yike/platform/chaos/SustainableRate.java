@@ -18,6 +18,9 @@ final class SustainableRate {
     /// The default rate uses only this share of the estimate, to leave CPU for other work.
     private static final double SAFE_SHARE = 0.5;
 
+    /// The same for a paced run, whose restarts slow down when the orders do.
+    private static final double PACED_SAFE_SHARE = 0.6;
+
     private static final double LEAST_RATE = 0.3;
 
     private SustainableRate() {}
@@ -29,9 +32,16 @@ final class SustainableRate {
         return Math.max(0, processors - IDLE_CPUS * instances - restartCpus) * shareWithBroker / CPU_SECONDS_PER_ORDER;
     }
 
+    /// The estimate for a paced run, in which each quota of orders pays for one start.
+    static double pacedOrdersPerSecond(int processors, int instances) {
+        return Math.max(0, processors - IDLE_CPUS * instances)
+                / (CPU_SECONDS_PER_ORDER + CPU_SECONDS_PER_START / FaultPacer.MAX_QUOTA);
+    }
+
     /// The requested rate. Without one, [ChaosRun#USUAL_RATE], or less if the machine cannot sustain that.
     static double rate(int processors, ChaosRun.Options options, long kills) {
-        double safe = Math.floor(sustained(processors, options, kills) * SAFE_SHARE * 10) / 10;
+        double share = options.isPaced() ? PACED_SAFE_SHARE : SAFE_SHARE;
+        double safe = Math.floor(sustained(processors, options, kills) * share * 10) / 10;
         return options.ordersPerSecond().orElse(Math.clamp(safe, LEAST_RATE, ChaosRun.USUAL_RATE));
     }
 
@@ -63,6 +73,8 @@ final class SustainableRate {
     }
 
     private static double sustained(int processors, ChaosRun.Options options, long kills) {
-        return ordersPerSecond(processors, options.instances(), kills, options.time());
+        return options.isPaced()
+                ? pacedOrdersPerSecond(processors, options.instances())
+                : ordersPerSecond(processors, options.instances(), kills, options.time());
     }
 }

@@ -51,6 +51,9 @@ final class DeductionRules {
                 or (ended and (owed is distinct from debt or transfers = 0))
                 or (not is_moving and kept - not_returned > debt)""");
 
+    private static final Rule DEDUCTED = completes("Every deduction is made", "number = 0");
+    private static final Rule RETURNED = completes("Every return of a deduction is made", "number > 0");
+
     private static final String TRANSFERS = """
             select checkout.reference, t.reference, t.state, t.amount
               from deduction_transfer t join checkout on checkout.id = checkout_id where provider = 'wechatpay'""";
@@ -65,7 +68,26 @@ final class DeductionRules {
         if (orders.count("select count(to_regclass('checkout_deduction'))") == 0) {
             return List.of();
         }
-        return List.of(StackCheck.evaluate(LEDGER, orders), providerAgrees(trades, orders));
+        return List.of(
+                StackCheck.evaluate(LEDGER, orders),
+                StackCheck.evaluate(DEDUCTED, orders),
+                StackCheck.evaluate(RETURNED, orders),
+                providerAgrees(trades, orders));
+    }
+
+    /// The rule that transfers of one kind succeed within five minutes. Its rows are those that have moved money.
+    private static Rule completes(String statement, String kind) {
+        return new Rule(
+                1,
+                Harm.STUCK,
+                statement,
+                "order-service",
+                "select count(*) from deduction_transfer where state = 'done' and amount > 0 and " + kind,
+                """
+                select 'transfer ' || reference || ' is ' || state || coalesce(': ' || failure, '')
+                from deduction_transfer
+                where (state = 'failed' or (state = 'due' and created_at < now() - interval '5 minutes')) and \
+                """ + kind);
     }
 
     private static Invariant providerAgrees(List<JsonNode> trades, Database orders) throws SQLException {

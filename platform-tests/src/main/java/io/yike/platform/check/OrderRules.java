@@ -251,12 +251,14 @@ final class OrderRules {
                         """
                         select 'order ' || order_id || ': ' || moved || ' of ' || amount
                           from payment where moved > amount"""),
+                // A doubtful payment holds nothing. It is polled for a late authorisation until its quiet period ends.
                 new Rule(1, Harm.STUCK, "An ended order has no payment hold", ORDER, """
                         select count(*) from payment join orders on orders.id = payment.order_id
                          where orders.ended_at is not null and payment.method in ('provider', 'credit', 'checkout')""", """
                         select 'order ' || orders.id || ' is ' || orders.state || ', its payment ' || payment.state
                           from payment join orders on orders.id = payment.order_id
                          where orders.ended_at is not null and payment.method in ('provider', 'credit', 'checkout')
-                           and payment.state in ('pending', 'authorised', 'capturing', 'doubtful', 'releasing', 'capture_refused')"""));
+                           and (payment.state in ('pending', 'authorised', 'capturing', 'releasing', 'capture_refused')
+                               or (payment.state = 'doubtful' and payment.until <= now()))"""));
     }
 }

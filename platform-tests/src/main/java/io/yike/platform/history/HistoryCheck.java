@@ -4,7 +4,6 @@ import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;
 import io.yike.platform.check.StoredState;
 import io.yike.platform.check.StoredState.PlacingKey;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,9 +43,6 @@ public final class HistoryCheck {
     private final Set<String> ordersBefore;
     private final Map<String, Set<String>> subscriptions;
     private final Map<String, Instant> subscribedSince;
-
-    private @Nullable Instant confirmedAt;
-    private Duration longestSilence = Duration.ZERO;
 
     private final Map<Long, Entry.Sent> requestsInFlight = new HashMap<>();
     private final Map<PlacingKey, Placing> placings = new LinkedHashMap<>();
@@ -95,11 +91,6 @@ public final class HistoryCheck {
                 // An injected fault excuses no violation.
             }
         }
-    }
-
-    /// The longest time between two confirmations of orders, as clients saw it.
-    public Duration longestSilence() {
-        return longestSilence;
     }
 
     /// How many orders were confirmed to clients.
@@ -156,22 +147,12 @@ public final class HistoryCheck {
         var key = placingKey(sent);
         if (key != null) {
             placings.computeIfAbsent(key, _ -> new Placing()).accept(answered);
-            if (answered.order() != null) {
-                confirmed(answered.at());
-            }
         }
         if (sent.method().equals("POST") && answered.status() >= 200 && answered.status() < 300) {
             ACKNOWLEDGEMENTS.stream()
                     .filter(acknowledgement -> acknowledgement.concerns(sent.path()))
                     .forEach(acknowledgement -> acknowledged.put(sent.path(), acknowledgement));
         }
-    }
-
-    private void confirmed(Instant at) {
-        if (confirmedAt != null && Duration.between(confirmedAt, at).compareTo(longestSilence) > 0) {
-            longestSilence = Duration.between(confirmedAt, at);
-        }
-        confirmedAt = at;
     }
 
     private static @Nullable PlacingKey placingKey(Entry.Sent sent) {

@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -26,9 +27,15 @@ public final class HistoryRecorder implements RequestObserver {
     private final History history;
     private final Clock clock;
     private final AtomicLong requests = new AtomicLong();
-    private final AtomicLong confirmed = new AtomicLong();
+    private final Consumer<String> onConfirmed;
 
     public HistoryRecorder(History history, Clock clock) {
+        this(history, clock, _ -> {});
+    }
+
+    /// @param onConfirmed receives the order's id from each confirmation, also from a repeated one
+    public HistoryRecorder(History history, Clock clock, Consumer<String> onConfirmed) {
+        this.onConfirmed = onConfirmed;
         this.history = history;
         this.clock = clock;
     }
@@ -36,11 +43,6 @@ public final class HistoryRecorder implements RequestObserver {
     /// How many requests were sent so far.
     public long requests() {
         return requests.get();
-    }
-
-    /// How many order confirmations have arrived so far.
-    public long confirmed() {
-        return confirmed.get();
     }
 
     @Override
@@ -51,15 +53,12 @@ public final class HistoryRecorder implements RequestObserver {
             @Override
             public void answered(int status, byte[] body) {
                 boolean placed = method.equals("POST") && path.equals("/v1/orders") && status == 201;
-                if (placed) {
-                    confirmed.incrementAndGet();
+                String orderId = placed ? orderIn(body) : null;
+                if (orderId != null) {
+                    onConfirmed.accept(orderId);
                 }
                 history.append(new Entry.Answered(
-                        request,
-                        clock.instant(),
-                        status,
-                        placed ? orderIn(body) : null,
-                        idempotencyKey == null ? null : fingerprint(body)));
+                        request, clock.instant(), status, orderId, idempotencyKey == null ? null : fingerprint(body)));
                 var timeline = TIMELINE.matcher(path);
                 if (method.equals("GET") && status == 200 && timeline.matches()) {
                     endIn(body)

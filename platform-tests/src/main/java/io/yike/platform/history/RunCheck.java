@@ -27,6 +27,10 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RunCheck {
 
     private static final Duration POLL = Duration.ofSeconds(1);
+
+    /// While a backlog is processed, the next order ends within this time.
+    private static final Duration BACKLOG_GAP = Duration.ofSeconds(10);
+
     private static final Set<String> FINAL = Set.of("completed", "cancelled", "unfulfilled", "returned");
     private static final String SUBSCRIPTIONS = "/io/yike/contracts/events/subscriptions.json";
 
@@ -44,8 +48,7 @@ public final class RunCheck {
     /// @param orders the number of orders stored during the run
     /// @param ended how many of them reached a final state
     /// @param lost the number of orders that were acknowledged to a client and are not stored
-    /// @param longestSilence the longest time between two acknowledgements of orders
-    public record Result(List<Invariant> invariants, int orders, int ended, int lost, Duration longestSilence) {}
+    public record Result(List<Invariant> invariants, int orders, int ended, int lost) {}
 
     private RunCheck(Set<String> ordersBefore, StockSnapshot stock, String providerKey, Clock clock) {
         this.ordersBefore = ordersBefore;
@@ -85,10 +88,23 @@ public final class RunCheck {
     ///
     /// @return one line for the console
     public String drain(StackAddresses stack, Duration within, CancellableWait wait) throws SQLException {
+        return drain(stack, within, within, wait);
+    }
+
+    /// Like [#drain(StackAddresses, Duration, CancellableWait)], but goes on until `longest` while orders keep ending.
+    public String drain(StackAddresses stack, Duration within, Duration longest, CancellableWait wait)
+            throws SQLException {
         var since = clock.instant();
+        var lastEnd = since;
         long open = OpenOrders.placedSince(stack, begun);
-        while (open > 0 && clock.instant().isBefore(since.plus(within)) && wait.wait(POLL)) {
+        while (open > 0
+                && clock.instant().isBefore(since.plus(longest))
+                && (clock.instant().isBefore(since.plus(within))
+                        || clock.instant().isBefore(lastEnd.plus(BACKLOG_GAP)))
+                && wait.wait(POLL)) {
+            long before = open;
             open = OpenOrders.placedSince(stack, begun);
+            lastEnd = open < before ? clock.instant() : lastEnd;
         }
         return "drained for %d s; %d orders are open"
                 .formatted(Duration.between(since, clock.instant()).toSeconds(), open);
@@ -124,8 +140,7 @@ public final class RunCheck {
                 (int) placed.stream()
                         .filter(order -> FINAL.contains(states.get(order)))
                         .count(),
-                check.lost(stored).size(),
-                check.longestSilence());
+                check.lost(stored).size());
     }
 
     private static Map<String, Set<String>> subscriptions() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.demo.DemoCity.RushResult;
 import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.platform.chaos.ChaosReport.Confirmed;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ChaosReportTest {
+
+    private static final Duration SILENCE = Duration.ofMillis(9_100);
 
     @Test
     void passesWhenAllHeldAndEnoughEnded() {
@@ -50,11 +53,40 @@ class ChaosReportTest {
     }
 
     @Test
+    void failsWhenTooFewOrdersWereConfirmedDuringTheFaults() {
+        var tooFew = report(400, 400, List.of(), held(), new Confirmed(299, 400, 300, true, SILENCE));
+
+        assertThat(tooFew.passed()).isFalse();
+        assertThat(tooFew.summary())
+                .contains(
+                        "confirmed      299  during the faults, 400 in all; 300 are required during the faults: TOO FEW",
+                        "longest recovery 8.4 s (postgresql); longest time without a confirmed order 9.1 s");
+        assertThat(report(400, 400, List.of(), held(), new Confirmed(300, 400, 300, true, SILENCE))
+                        .passed())
+                .isTrue();
+    }
+
+    @Test
+    void countsTheLateConfirmationsOfAShortRun() {
+        assertThat(report(44, 44, List.of(), held(), new Confirmed(0, 15, 15, false, SILENCE))
+                        .passed())
+                .isTrue();
+        assertThat(report(44, 44, List.of(), held(), new Confirmed(0, 14, 15, false, SILENCE))
+                        .passed())
+                .isFalse();
+    }
+
+    @Test
     void failsWithoutAnyOrder() {
         assertThat(report(0, 0, List.of(), held()).passed()).isFalse();
     }
 
     private static ChaosReport report(int orders, int ended, List<String> stillDown, Invariant invariant) {
+        return report(orders, ended, stillDown, invariant, new Confirmed(orders, orders, 1, true, SILENCE));
+    }
+
+    private static ChaosReport report(
+            int orders, int ended, List<String> stillDown, Invariant invariant, Confirmed confirmed) {
         return new ChaosReport(
                 20,
                 8,
@@ -68,7 +100,7 @@ class ChaosReportTest {
                 ended,
                 Duration.ofMillis(8_400),
                 "postgresql",
-                Duration.ofMillis(9_100),
+                confirmed,
                 List.of(invariant));
     }
 

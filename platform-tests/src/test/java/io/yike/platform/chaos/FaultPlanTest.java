@@ -8,9 +8,10 @@ import io.yike.platform.chaos.FaultPlan.Targets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,30 +22,39 @@ class FaultPlanTest {
 
     @Test
     void isTheSameForTheSameSeed() {
-        assertThat(FaultPlan.of(7, LONG, targets(1))).isEqualTo(FaultPlan.of(7, LONG, targets(1)));
-        assertThat(FaultPlan.of(7, LONG, targets(1))).isNotEqualTo(FaultPlan.of(8, LONG, targets(1)));
+        assertThat(longRun(7, 1)).isEqualTo(longRun(7, 1)).isNotEqualTo(longRun(8, 1));
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void killsEachServiceAgainWithinTwoMinutes(long seed) {
-        var kills = kills(FaultPlan.of(seed, LONG, targets(2)));
+    @ValueSource(ints = {0, 1, 2, 3})
+    void killsEachPartOnceInARoundAndOrderServiceTwice(int round) {
+        assertThat(killed(FaultPlan.round(options(1, LONG), targets(2), round)))
+                .containsExactlyInAnyOrder(
+                        "order-service",
+                        "order-service",
+                        "store-service",
+                        "dispatch-service",
+                        "identity-service",
+                        "gateway",
+                        "postgresql",
+                        "redis",
+                        "rabbitmq");
+    }
 
-        assertThat(kills.keySet())
-                .contains("order-service", "store-service", "dispatch-service", "gateway", "identity-service");
-        kills.forEach((service, times) -> {
-            if (service.endsWith("service") || service.equals("gateway")) {
-                assertThat(longestGap(times)).as(service).isLessThanOrEqualTo(Duration.ofMinutes(2));
-            }
-        });
+    @Test
+    void givesOnlyConnectionFaultsATimeInAPacedRun() {
+        assertThat(FaultPlan.of(options(1, Duration.ofMinutes(2)), targets(1)).faults())
+                .extracting(Planned::fault)
+                .isNotEmpty()
+                .hasOnlyElementsOfType(Fault.Break.class);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void killsEverythingOnceInAMinute(long seed) {
-        var plan = FaultPlan.of(seed, Duration.ofMinutes(1), targets(1));
+        var plan = FaultPlan.of(options(seed, Duration.ofMinutes(1)), targets(1));
 
-        assertThat(kills(plan).keySet())
+        assertThat(killed(plan.faults().stream().map(Planned::fault).toList()))
                 .containsExactlyInAnyOrder(
                         "order-service",
                         "store-service",
@@ -59,16 +69,14 @@ class FaultPlanTest {
 
     @Test
     void sortsTheFaultsByTime() {
-        var faults = FaultPlan.of(3, LONG, targets(2)).faults();
+        var faults = FaultPlan.of(options(3, LONG), targets(2)).faults();
 
         assertThat(faults).isSortedAccordingTo((a, b) -> a.after().compareTo(b.after()));
     }
 
     @Test
     void usesEveryConnectionFaultAndEveryMoment() {
-        var faults = FaultPlan.of(3, LONG, targets(1)).faults().stream()
-                .map(Planned::fault)
-                .toList();
+        var faults = longRun(3, 1);
 
         assertThat(faults)
                 .filteredOn(Fault.Break.class::isInstance)
@@ -83,12 +91,10 @@ class FaultPlanTest {
 
     @Test
     void waitsForNoMomentThatItsConnectionsCannotShow() {
-        var faults = FaultPlan.of(3, LONG, targets(1)).faults();
-
-        assertThat(faults)
-                .filteredOn(planned -> planned.fault() instanceof Fault.Kill kill
-                        && kill.part().equals("gateway"))
-                .extracting(planned -> ((Fault.Kill) planned.fault()).moment())
+        assertThat(longRun(3, 1))
+                .filteredOn(
+                        fault -> fault instanceof Fault.Kill kill && kill.part().equals("gateway"))
+                .extracting(fault -> ((Fault.Kill) fault).moment())
                 .isNotEmpty()
                 .containsAnyOf(Moment.ANY, Moment.ANSWERED)
                 .doesNotContain(Moment.COMMITTED, Moment.CONFIRMED, Moment.ACKNOWLEDGED);
@@ -96,9 +102,9 @@ class FaultPlanTest {
 
     @Test
     void plansABrokerOutageOfMinutesAndEmptiesRedis() {
-        assertThat(FaultPlan.of(3, LONG, targets(1)).faults())
-                .extracting(Planned::fault)
-                .contains(
+        assertThat(longRun(3, 1))
+                .filteredOn(Fault.Outage.class::isInstance)
+                .containsExactly(
                         new Fault.Outage("broker", false, Duration.ofMinutes(2)),
                         new Fault.Outage("redis", true, Duration.ofSeconds(45)));
     }
@@ -112,45 +118,43 @@ class FaultPlanTest {
 
     @Test
     void stopsOneOfTwoInstancesPermanently() {
-        assertThat(retired(FaultPlan.of(3, LONG, targets(1)))).isEmpty();
-        assertThat(retired(FaultPlan.of(3, LONG, targets(2))))
+        assertThat(longRun(3, 1)).doesNotHaveAnyElementsOfTypes(Fault.Retire.class);
+        var faults = longRun(3, 2);
+        assertThat(faults)
+                .filteredOn(Fault.Retire.class::isInstance)
+                .extracting(fault -> ((Fault.Retire) fault).part())
                 .singleElement()
-                .satisfies(part -> assertThat(part).endsWith("-2"));
+                .satisfies(part -> {
+                    assertThat(part).endsWith("-2");
+                    assertThat(faults)
+                            .noneMatch(fault -> fault instanceof Fault.Kill kill
+                                    && kill.part().equals(part));
+                });
     }
 
-    private static List<String> retired(FaultPlan plan) {
-        return plan.faults().stream()
-                .map(Planned::fault)
-                .filter(Fault.Retire.class::isInstance)
-                .map(fault -> ((Fault.Retire) fault).part())
+    /// The faults of a paced run with ten rounds.
+    private static List<Fault> longRun(long seed, int instances) {
+        var options = options(seed, LONG);
+        var targets = targets(instances);
+        return Stream.concat(
+                        FaultPlan.of(options, targets).faults().stream().map(Planned::fault),
+                        IntStream.range(0, 10)
+                                .boxed()
+                                .flatMap(round -> FaultPlan.round(options, targets, round).stream()))
                 .toList();
     }
 
-    /// The times at which each service or engine is killed or stopped, counting all its instances.
-    private static Map<String, List<Duration>> kills(FaultPlan plan) {
-        return plan.faults().stream()
-                .filter(planned -> planned.fault() instanceof Fault.Kill || planned.fault() instanceof Fault.Stop)
-                .collect(Collectors.groupingBy(
-                        planned -> part(planned.fault()).replaceFirst("-2$", ""),
-                        TreeMap::new,
-                        Collectors.mapping(Planned::after, Collectors.toList())));
+    private static ChaosRun.Options options(long seed, Duration time) {
+        return new ChaosRun.Options(time, seed, OptionalDouble.empty(), 1);
     }
 
-    private static String part(Fault fault) {
-        return fault instanceof Fault.Kill kill ? kill.part() : ((Fault.Stop) fault).part();
-    }
-
-    private static Duration longestGap(List<Duration> times) {
-        var edges = new ArrayList<Duration>();
-        edges.add(Duration.ZERO);
-        edges.addAll(times);
-        edges.add(LONG);
-        var longest = Duration.ZERO;
-        for (int i = 1; i < edges.size(); i++) {
-            var gap = edges.get(i).minus(edges.get(i - 1));
-            longest = gap.compareTo(longest) > 0 ? gap : longest;
-        }
-        return longest;
+    /// The service or engine of each kill or stop.
+    private static List<String> killed(List<Fault> faults) {
+        return faults.stream()
+                .filter(fault -> fault instanceof Fault.Kill || fault instanceof Fault.Stop)
+                .map(fault -> fault instanceof Fault.Kill kill ? kill.part() : ((Fault.Stop) fault).part())
+                .map(part -> part.replaceFirst("-2$", ""))
+                .toList();
     }
 
     private static Targets targets(int instances) {

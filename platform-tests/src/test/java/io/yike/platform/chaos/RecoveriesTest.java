@@ -7,36 +7,14 @@ import io.yike.local.process.Launch;
 import io.yike.local.process.Part;
 import io.yike.local.stack.Narrator;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RecoveriesTest {
 
-    private Instant now = Instant.parse("2026-11-23T04:00:00Z");
-
-    private final Clock clock = new Clock() {
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return this;
-        }
-
-        @Override
-        public Instant instant() {
-            return now;
-        }
-    };
-
+    private final SteppedClock clock = new SteppedClock();
     private final Recoveries recoveries = new Recoveries(new Silent(), clock);
 
     @Test
@@ -88,7 +66,7 @@ class RecoveriesTest {
     }
 
     private void pass(int seconds) {
-        now = now.plusSeconds(seconds);
+        clock.advance(Duration.ofSeconds(seconds));
     }
 
     private static final class Silent implements Narrator {

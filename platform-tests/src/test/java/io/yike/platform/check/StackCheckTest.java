@@ -289,6 +289,21 @@ class StackCheckTest {
     }
 
     @Test
+    void allowsADoubtfulPaymentOnlyUntilItsQuietPeriodEnds() throws SQLException {
+        databases.plant("order-service", order("cancelled") + timeline("order.cancelled") + """
+                insert into payment (order_id, method, amount, currency, state, until, step_due_at)
+                values ('%s', 'provider', 1700, 'CNY', 'doubtful', now() + interval '5 minutes', now())""".formatted(ORDER));
+        assertThat(rules()).allMatch(Invariant::held);
+
+        databases.plant("order-service", "update payment set until = now() - interval '1 minute'");
+
+        assertThat(rules())
+                .filteredOn(rule -> !rule.held())
+                .extracting(Invariant::statement)
+                .containsExactly("An ended order has no payment hold");
+    }
+
+    @Test
     void expectsACancelledDeliveryAfterAChangeToAPickup() throws SQLException {
         databases.plant("order-service", order("completed") + """
                 update orders set fulfilment = 'pickup',

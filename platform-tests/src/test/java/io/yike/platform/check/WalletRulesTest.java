@@ -103,6 +103,20 @@ class WalletRulesTest {
                         "order %s: 400 deducted for a debt of %d, and %d posted".formatted(ORDER, debt, posted));
     }
 
+    @Test
+    void findAReturnThatIsNotMadeInTime() throws SQLException {
+        deducted(300, 300, 400);
+        databases.plant(ORDERS, """
+                insert into deduction_transfer (id, checkout_id, number, reference, amount, state, failure, created_at,
+                    step_due_at)
+                values (gen_random_uuid(), '%s', 1, 'yo7', 100, 'due', 'NOT_ENOUGH', now(), now())""".formatted(FIRST));
+        assertThat(deductionViolations(400, "")).isEmpty();
+
+        databases.plant(ORDERS, "update deduction_transfer set created_at = now() - interval '6 minutes'");
+
+        assertThat(deductionViolations(400, "")).containsExactly("transfer yo7 is due: NOT_ENOUGH");
+    }
+
     /// Stores a deduction of 400 from the first checkout.
     private void deducted(long debt, long owed, long posted) throws SQLException {
         databases.plant(ORDERS, """

@@ -40,7 +40,7 @@ class DrillReportTest {
 
     private static Optional<RunCheck.Result> check(int lost, String... violations) {
         var invariant = new Invariant(1, Harm.STUCK, "invariant", 1, List.of(violations));
-        return Optional.of(new RunCheck.Result(List.of(invariant), 5, 5, lost, Duration.ZERO));
+        return Optional.of(new RunCheck.Result(List.of(invariant), 5, 5, lost));
     }
 
     private static DrillReport report(int orders, Optional<RunCheck.Result> check, Goal goal, boolean mustLose) {

@@ -26,7 +26,8 @@ class HistoryRecorderTest {
     void recordsEachRequestAndItsOutcome() throws IOException {
         var file = folder.resolve("chaos").resolve("history.jsonl");
         try (var history = History.begin(file)) {
-            var recorder = new HistoryRecorder(history, Clock.fixed(NOW, ZoneOffset.UTC));
+            var confirmed = new ArrayList<String>();
+            var recorder = new HistoryRecorder(history, Clock.fixed(NOW, ZoneOffset.UTC), confirmed::add);
 
             recorder.sent("platform", "POST", "/v1/orders", "key-0001").unanswered(new SocketException("reset"));
             recorder.sent("platform", "POST", "/v1/orders", "key-0001")
@@ -35,6 +36,7 @@ class HistoryRecorderTest {
                     .answered(200, bytes("{\"items\":[{\"type\":\"order.placed\"},{\"type\":\"order.cancelled\"}]}"));
 
             assertThat(recorder.requests()).isEqualTo(3);
+            assertThat(confirmed).containsExactly(ORDER);
         }
 
         assertThat(read(file))
