@@ -65,7 +65,7 @@ final class Customers {
         if (payers.includes(planned)) {
             form.payment(new PaymentInstructionJson(PaymentMethodJson.PROVIDER).checkout(true));
             if (payers.paysStores()) {
-                DirectPayees.nameStore(buyerOf(planned), form);
+                DirectPayees.nameStore(buyerOf(planned), planned.reference(), form);
             }
         }
         if (goesToLocker(planned)) {

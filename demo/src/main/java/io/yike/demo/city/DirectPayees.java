@@ -7,7 +7,9 @@ import io.yike.contracts.order.model.PlaceOrderRequestJson;
 import io.yike.contracts.order.model.QuoteJson;
 import io.yike.contracts.order.model.QuoteRequestJson;
 import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.api.ApiResult.Refused;
 import io.yike.demo.city.api.ApiResult.Success;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -16,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 /// The steps that a city needs if its checkouts pay the stores.
 final class DirectPayees {
 
+    private static final System.Logger LOG = System.getLogger(DirectPayees.class.getName());
     private static final int REGISTERED_AT_ONCE = 4;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
     private static final int MOST_POLLS = 24;
@@ -70,7 +73,7 @@ final class DirectPayees {
     }
 
     /// Ties an order to the store of a quote. Without such a store, the order is left to be refused.
-    static void nameStore(ApiClient buyer, PlaceOrderRequestJson order) {
+    static void nameStore(ApiClient buyer, String reference, PlaceOrderRequestJson order) {
         DestinationJson destination = order.getDestination();
         var request = new QuoteRequestJson(order.getFulfilment(), order.getLines())
                 .kind(order.getKind())
@@ -78,8 +81,11 @@ final class DirectPayees {
                 .roundId(order.getRoundId())
                 .window(order.getWindow())
                 .destination(destination == null ? null : destination.getPoint());
-        if (buyer.post("/v1/quotes", request, QuoteJson.class) instanceof Success<QuoteJson>(var quote, var _)) {
+        var answer = buyer.post("/v1/quotes", reference + "-quote", request, QuoteJson.class);
+        if (answer instanceof Success<QuoteJson>(var quote, var _)) {
             order.quoteId(quote.getQuoteId()).onlyStoreId(order.getStoreId() == null ? quote.getStoreId() : null);
+        } else if (answer instanceof Refused<QuoteJson> refused && refused.status() == 400) {
+            LOG.log(Level.WARNING, () -> "The quote request of " + reference + " is invalid: " + refused);
         }
     }
 
