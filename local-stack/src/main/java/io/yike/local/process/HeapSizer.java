@@ -20,11 +20,11 @@ public final class HeapSizer {
 
     static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /// From this allocation rate, a small heap spends about 1 % of the time in young collections.
+    /// From this allocation rate, a small heap spends 1 to 2 % of the time in young collections.
     static final long BUSY_BYTES_PER_SECOND = 32L << 20;
 
     /// A shorter burst, such as one import, does not enlarge the heap.
-    static final Duration GROWS_AFTER = Duration.ofSeconds(20);
+    static final Duration GROWS_AFTER = Duration.ofSeconds(30);
 
     static final Duration SHRINKS_AFTER = Duration.ofMinutes(2);
 
@@ -39,8 +39,8 @@ public final class HeapSizer {
 
     /// The percentages of the old generation that are free after a full collection. The young generation follows it.
     enum Size {
-        SMALL(20, 25),
-        LARGE(65, 75);
+        SMALL(12, 16),
+        LARGE(72, 80);
 
         final int leastFree;
         final int mostFree;
@@ -77,7 +77,7 @@ public final class HeapSizer {
                 "-D" + ENABLED + "=true",
                 "-Xms" + Math.min(leastMebibytes, mostMebibytes) + "m",
                 "-Xmx" + mostMebibytes + "m",
-                "-XX:NewRatio=3",
+                "-XX:NewRatio=4",
                 "-XX:-ShrinkHeapInSteps",
                 "-XX:MarkSweepDeadRatio=1",
                 "-XX:+UseCompactObjectHeaders",
@@ -86,7 +86,7 @@ public final class HeapSizer {
                 // Loading classes does not cause full collections.
                 "-XX:MetaspaceSize=384m"));
         if (SystemProperty.get("os.name").equals("Linux")) {
-            flags.add("-XX:TrimNativeHeapInterval=20000");
+            flags.add("-XX:TrimNativeHeapInterval=10000");
         }
         return List.copyOf(flags);
     }
@@ -123,8 +123,8 @@ public final class HeapSizer {
         } else if (calmFor.equals(SHRINKS_AFTER)) {
             // This also happens once after the start, whose soft caches have expired by then.
             collect(Size.SMALL);
-        } else if (heap.committed() > committedAfterCollection) {
-            // The old generation is full, and would go on growing.
+        } else if (heap.committed() > committedAfterCollection && (size == Size.LARGE || !isBusy)) {
+            // The old generation is full, and would go on growing. A small heap waits for the end of a burst.
             collect(size);
         }
     }

@@ -20,7 +20,12 @@ is_java_25() {
 }
 
 # The supervisor of a real city only waits, so its heap starts small and shrinks again.
-small=; [ "${1:-}" != serve ] || small="-Xms16m -Xmn6m -XX:-ShrinkHeapInSteps -XX:MaxHeapFreeRatio=40 -XX:MetaspaceSize=64m"
+small=
+if [ "${1:-}" = serve ]; then
+  small="-Xms12m -Xmn4m -XX:-ShrinkHeapInSteps -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=20 -XX:MetaspaceSize=64m"
+  export MALLOC_ARENA_MAX=2
+  [ "$(uname)" != Linux ] || small="$small -XX:TrimNativeHeapInterval=60000"
+fi
 
 on_path=$(command -v java || true)
 while [ -L "$on_path" ]; do

@@ -59,6 +59,7 @@ class HeapSizerTest {
 
         heap.committed++;
         pass(HOUR, CALM);
+        heap.committed++;
         pass(HeapSizer.GROWS_AFTER, BUSY);
         heap.committed++;
         pass(HOUR, BUSY);
