@@ -107,7 +107,6 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <lit-html.version>3.3.2</lit-html.version>
-    <leaflet.version>1.9.4</leaflet.version>
     <pdfbox.version>3.0.5</pdfbox.version>
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.10.2</axe.version>
@@ -297,11 +296,6 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>lit-html</artifactId>
         <version>${lit-html.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>leaflet</artifactId>
-        <version>${leaflet.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

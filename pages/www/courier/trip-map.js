@@ -15,7 +15,7 @@ let modules = null;
 export const fetchMap = () =>
   Promise.all([import('../shared/map.js'), import('../shared/street-route.js')])
     .then(async found => {
-      if (!(await found[0].fetchLibrary())) return;
+      await found[0].preloadMap();
       modules = found;
       redraw();
     })

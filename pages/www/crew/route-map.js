@@ -39,10 +39,7 @@ async function drawLegs(places) {
     const [next = [], ...later] = legs;
     shown.picture = {
       ...shown.picture,
-      lines: [{ points: next }],
-      ground: [
-        (L, colour) => L.polyline(later, { color: colour('go-text'), weight: 3, dashArray: '1 7', interactive: false }),
-      ],
+      lines: [{ points: [], strokes: later, colour: 'go-text', width: 3, isDotted: true }, { points: next }],
     };
     redraw();
   }

@@ -4,6 +4,7 @@ import { mapInfo } from './map-info.js';
 
 /** @typedef {import('./map-info.js').Raster} Raster */
 /** @typedef {import('./map-paint.js').Projected} Tile */
+/** @typedef {import('./map-view.js').Pixel} Pixel */
 
 /** @type {typeof import('./map-drawing.js') | undefined} */
 let drawing;
@@ -14,24 +15,6 @@ export const fetchDrawing = () =>
     },
     () => {},
   );
-
-/**
- * Leaflet's projection for tiles in a shifted datum. Everything else keeps working in WGS 84.
- * @param {any} L
- * @param {Raster | null} raster
- */
-export async function projectionFor(L, raster) {
-  const shift = raster?.datum === 'gcj02' && (await import('./place/datum.js').catch(() => null));
-  if (!shift) return L.CRS.EPSG3857;
-  const mercator = L.Projection.SphericalMercator;
-  return L.extend({}, L.CRS.EPSG3857, {
-    projection: {
-      bounds: mercator.bounds,
-      project: (/** @type {any} */ at) => mercator.project(shift.fromWgs84(at, 'gcj02')),
-      unproject: (/** @type {any} */ point) => L.latLng(shift.toWgs84(mercator.unproject(point), 'gcj02')),
-    },
-  });
-}
 
 /**
  * @param {HTMLElement} element
@@ -57,102 +40,39 @@ export async function addCredit(element, raster) {
 }
 
 /**
- * Creates a canvas renderer in its own pane. It skips a redraw that Leaflet left queued after the map was removed.
- * @param {any} L
- * @param {string} pane
- * @param {(context: CanvasRenderingContext2D) => void} [draw] draws in layer pixels, instead of Leaflet's shapes
+ * @param {import('./map-view.js').MapView} view
+ * @param {((onLoad: (hasFailed: boolean) => void) => {place: () => void, update: () => void}) | undefined} addRaster
+ * @param {() => void} onChange called when the extract must be painted again
  */
-export const canvas = (L, pane, draw) =>
-  new (L.Canvas.extend({
-    _redraw() {
-      if (this._ctx) L.Canvas.prototype._redraw.call(this);
-    },
-    _draw() {
-      if (draw) draw(this._ctx);
-      else L.Canvas.prototype._draw.call(this);
-    },
-  }))({ pane });
-
-/**
- * @param {any} L
- * @param {any} map
- * @param {Raster | null} raster
- * @param {(name: string) => string} colour
- */
-export function baseMap(L, map, raster, colour) {
+export function baseMap(view, addRaster, onChange) {
   /** @type {Tile[]} */
   let shown = [];
-  /**
-   * The positions of the pins, which labels avoid.
-   * @type {import('./map.js').Point[]}
-   */
-  let pins = [];
-  let hasCentrePin = false;
-  let isDrawn = !raster;
+  let isDrawn = !addRaster;
   let generation = 0;
-  const ground = canvas(L, 'base', context => drawing?.paint(context, shown, map, colour));
-  const names = canvas(L, raster ? 'base' : 'names', context =>
-    drawing?.drawLabels(context, shown, map, colour, hasCentrePin ? [...pins, map.getCenter()] : pins),
-  );
-  map
-    .addLayer(ground)
-    .addLayer(names)
-    .on('unload', () => {
-      generation += 1;
-    });
+  // While the tile provider fails, the city's own map data is drawn in place of the missing tiles.
+  const raster = addRaster?.(hasFailed => {
+    isDrawn = hasFailed;
+    loadExtract();
+  });
 
-  for (const [layer, url] of raster?.tiles.entries() ?? []) {
-    // Pages send no referrer, but providers check the origin.
-    const tiles = L.tileLayer(url, {
-      pane: 'raster',
-      subdomains: raster?.subdomains,
-      maxNativeZoom: raster?.maxZoom,
-      maxZoom: 22,
-      referrerPolicy: 'origin',
-    });
-    let hasFailed = false;
-    // While the tile provider fails, the city's own map data is drawn in place of the missing tiles.
-    if (!layer)
-      tiles.on({
-        loading: () => {
-          hasFailed = false;
-        },
-        tileerror: () => {
-          hasFailed = true;
-        },
-        load: () => {
-          isDrawn = hasFailed;
-          update();
-        },
-      });
-    tiles.addTo(map);
-  }
-
-  /** @param {Tile[]} tiles */
-  function show(tiles) {
-    shown = tiles;
-    ground._redraw();
-    names._redraw();
-  }
-
-  /** Loads the tiles in view. */
-  async function update() {
+  async function loadExtract() {
     const ownGeneration = (generation += 1);
     if (isDrawn && (await mapInfo())) await fetchDrawing();
-    const tiles = isDrawn && drawing && ownGeneration === generation ? await drawing.tilesInView(map) : [];
-    if (ownGeneration === generation) show(tiles);
+    const tiles = isDrawn && drawing && ownGeneration === generation ? await drawing.tilesInView(view) : [];
+    const isSame = tiles.length === shown.length && tiles.every((tile, at) => tile === shown[at]);
+    if (ownGeneration !== generation || isSame) return;
+    shown = tiles;
+    onChange();
   }
 
   return {
-    update,
-    repaint: () => show(shown),
-    /**
-     * @param {import('./map.js').Point[]} places
-     * @param {boolean} withCentrePin whether the page shows a fixed pin at the map's centre
-     */
-    avoid(places, withCentrePin) {
-      [pins, hasCentrePin] = [places, withCentrePin];
-      names._redraw();
-    },
+    /** Loads the tiles in view. */
+    update: () => (raster ? raster.update() : loadExtract()),
+    /** Moves the raster tiles with the view. */
+    place: () => raster?.place(),
+    /** @type {(context: CanvasRenderingContext2D, colour: (name: string) => string) => void} */
+    paint: (context, colour) => drawing?.paint(context, shown, view, colour),
+    /** @type {(context: CanvasRenderingContext2D, colour: (name: string) => string, pins: Pixel[]) => void} */
+    paintNames: (context, colour, pins) => drawing?.drawLabels(context, shown, view, colour, pins),
   };
 }

@@ -22,18 +22,17 @@ const MAX_TILES = 48;
 
 /**
  * The tiles in view, ready to draw.
- * @param {any} map
+ * @param {import('./map-view.js').MapView} view
  */
-export async function tilesInView(map) {
-  const view = map.getBounds();
-  const box = { south: view.getSouth(), west: view.getWest(), north: view.getNorth(), east: view.getEast() };
+export async function tilesInView(view) {
+  const box = view.bounds;
   const wanted =
-    LEVELS.filter(([, zoom]) => map.getZoom() >= zoom)
+    LEVELS.filter(([, zoom]) => view.zoom >= zoom)
       .map(([level]) => tilesOf(box, level))
       .find(each => each.length <= MAX_TILES) ?? [];
   const loaded = await Promise.all(wanted.map(loadTile));
   // Without a connection, any tile that was loaded before is better than none.
   return (loaded.every(Boolean) ? loaded.flatMap(tile => tile ?? []) : await cachedTiles(box)).map(tile =>
-    project(tile, map),
+    project(tile, view),
   );
 }

@@ -100,18 +100,20 @@ function wrapName(name) {
 }
 
 /**
- * @param {CanvasRenderingContext2D} context @param {import('./map-paint.js').Projected[]} tiles @param {any} map
- * @param {(name: string) => string} colour @param {import('./map.js').Point[]} pins
+ * @param {CanvasRenderingContext2D} context
+ * @param {import('./map-paint.js').Projected[]} tiles
+ * @param {import('./map-view.js').MapView} view
+ * @param {(name: string) => string} colour
+ * @param {Pixel[]} pins the tips of the pins, which names avoid
  */
-export function drawLabels(context, tiles, map, colour, pins) {
-  const zoom = map.getZoom();
+export function drawLabels(context, tiles, view, colour, pins) {
+  const { zoom, corner, width, height } = view;
   const scale = 2 ** (zoom - ZOOM);
-  const { min } = map.getPixelBounds();
-  const { x: width, y: height } = map.getSize();
-  const onScreen = (/** @type {Pixel} */ [x, y]) => /** @type {Pixel} */ ([x * scale - min.x, y * scale - min.y]);
-  const metresPerPixel = (156_543 * Math.cos((map.getCenter().lat * Math.PI) / 180)) / 2 ** zoom;
+  const onScreen = (/** @type {Pixel} */ [x, y]) =>
+    /** @type {Pixel} */ ([x * scale - corner[0], y * scale - corner[1]]);
+  const metresPerPixel = (156_543 * Math.cos((view.centre.lat * Math.PI) / 180)) / 2 ** zoom;
   const rem = Math.min(22, parseFloat(getComputedStyle(document.documentElement).fontSize));
-  const font = getComputedStyle(map.getContainer()).fontFamily;
+  const font = getComputedStyle(context.canvas).fontFamily;
   /** @type {Set<number>} */
   const taken = new Set();
   /** @type {{name: string, at: Pixel}[]} */
@@ -209,13 +211,11 @@ export function drawLabels(context, tiles, map, colour, pins) {
     lines.forEach((line, number) => write(line, [at[0], y + (number - (lines.length - 1) / 2) * size * 1.1]));
   }
 
-  for (const { x, y } of pins.map(at => map.latLngToContainerPoint(at))) occupy([x, y - 30], [x, y - 18], 16, true);
+  for (const [x, y] of pins) occupy([x, y - 30], [x, y - 18], 16, true);
   // Keeps labels clear of the zoom buttons and the attribution.
   occupy([width - 34, height - 90], [width - 34, height], 26, true);
   occupy([0, height - 10], [200, height - 10], 12, true);
-  const corner = map.containerPointToLayerPoint([0, 0]);
   context.save();
-  context.translate(corner.x, corner.y);
   for (const [kind, from] of Object.entries(LABEL_MIN_ZOOM)) {
     const isPlace = kind === 'town' || kind === 'district';
     if (zoom < from || zoom > (LABEL_MAX_ZOOM[kind] ?? zoom)) continue;

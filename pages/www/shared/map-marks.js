@@ -1,9 +1,10 @@
-/// Builds a map's pins and dots. Names are inserted as text, because users write them.
+/// A map's spots: pins as elements, and dots on the canvas. Names are inserted as text, because users write them.
 import { render } from '../lib/lit/lit-html.js';
 import { icon } from './render.js';
 import { coloursOf, pin, PINS } from './map-pins.js';
 
 /** @typedef {import('./map.js').Spot} Spot */
+/** @typedef {import('./map-view.js').Pixel} Pixel */
 
 /**
  * The pin drawn for each icon name. Such a pin has its own default colour.
@@ -19,98 +20,199 @@ const PIN_OF_ICON = {
   pin: 'place',
 };
 
+/** The least distance between the centres of spread pins, in pixels. */
+const SPREAD_PIXELS = 34;
+/** How far the head of a pin is above its tip, in pixels. */
+const HEAD_PIXELS = 26;
+
 /** @param {Spot} spot */
-export const pinOf = spot => spot.pin ?? PIN_OF_ICON[spot.icon ?? ''];
+const pinOf = spot => spot.pin ?? PIN_OF_ICON[spot.icon ?? ''];
 
-/** @param {import('./render.js').Template} content */
-function element(content) {
-  const part = document.createElement('span');
-  render(content, part);
-  return part;
-}
+/** @param {Spot} spot */
+const isDot = spot => !spot.icon && !spot.text && !spot.caption && (!spot.pin || spot.radius);
 
 /**
- * A dot or a small pin on the canvas, where there may be thousands.
- * @param {any} L
- * @param {Spot} spot
- * @param {(name: string) => string} colour
+ * Makes an element work as a button, without the look of one.
+ * @param {HTMLElement} element
+ * @param {() => void} onPress
  */
-function canvasLayer(L, spot, colour) {
-  const { at, radius = 6, name, onTap } = spot;
-  const shape = spot.pin && PINS[spot.pin];
-  const { fill, edge, ink } = coloursOf(spot.colour ?? shape?.colour ?? 'go');
-  const layer = L.circleMarker([at.lat, at.lng], {
-    radius,
-    color: colour(edge),
-    weight: shape ? radius : 2,
-    fillColor: colour(fill),
-    fillOpacity: 1,
-    interactive: Boolean(name ?? onTap),
-    bubblingMouseEvents: false,
-  });
-  if (shape) {
-    layer._updatePath = () => {
-      const { _ctx: context, _drawing: isDrawing } = layer._renderer;
-      if (!isDrawing) return;
-      const outline = new Path2D(shape.outline);
-      context.save();
-      context.transform(radius / 18, 0, 0, radius / 18, layer._point.x, layer._point.y);
-      Object.assign(context, {
-        globalAlpha: 1,
-        fillStyle: colour(fill),
-        strokeStyle: colour(edge),
-        lineWidth: 2.5,
-        lineJoin: 'round',
-        lineCap: 'round',
-      }).translate(-20, -24);
-      context.fill(outline);
-      context.stroke(outline);
-      Object.assign(context, { strokeStyle: colour(ink) }).translate(8, shape.top);
-      context.stroke(new Path2D(shape.picture));
-      context.restore();
-    };
-  }
-  if (name) layer.bindTooltip(element(name));
-  return onTap ? layer.on('click', onTap) : layer;
+export function asButton(element, onPress) {
+  element.setAttribute('role', 'button');
+  element.tabIndex = 0;
+  element.onclick = event => {
+    event.stopPropagation();
+    onPress();
+  };
+  element.onkeydown = event => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    onPress();
+  };
+  return element;
 }
 
-/**
- * @param {any} L
- * @param {Spot} spot
- * @param {(name: string) => string} colour
- */
-export function spotLayer(L, spot, colour) {
-  const { at, icon: iconName, text, name, onTap } = spot;
+/** @param {Spot} spot */
+function markerOf(spot) {
+  const { icon: iconName, text, caption, name, onTap } = spot;
   const kind = pinOf(spot);
-  if (!iconName && !text && (!kind || spot.radius)) return canvasLayer(L, spot, colour);
-  const iconOptions = kind
-    ? {
-        className: `pin-${kind}`,
-        html: element(pin(kind, spot.pin && spot.colour)),
-        iconSize: [40, 48],
-        iconAnchor: [20, PINS[kind].tip],
+  const element = document.createElement('span');
+  element.className = kind ? `pin-${kind}` : caption ? 'caption' : `pinned pinned-${spot.colour ?? 'go'}`;
+  render(kind ? pin(kind, spot.pin && spot.colour) : iconName ? icon(iconName) : (caption ?? text), element);
+  if (kind) element.style.margin = `${-PINS[kind].tip}px -20px`;
+  if (name) element.setAttribute('aria-label', name);
+  else element.setAttribute('aria-hidden', 'true');
+  if (onTap) return asButton(element, onTap);
+  element.setAttribute('role', 'img');
+  return element;
+}
+
+/**
+ * Paints a dot or a small pin, of which there may be thousands.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Spot} spot
+ * @param {Pixel} pixel
+ * @param {(name: string) => string} colour
+ */
+function paintDot(context, { radius = 6, pin: kind, colour: tone }, [x, y], colour) {
+  const shape = kind && PINS[kind];
+  const { fill, edge, ink } = coloursOf(tone ?? shape?.colour ?? 'go');
+  const outline = new Path2D(shape?.outline);
+  context.save();
+  context.translate(x, y);
+  if (shape) {
+    context.scale(radius / 18, radius / 18);
+    context.translate(-20, -24);
+  } else outline.arc(0, 0, radius, 0, 2 * Math.PI);
+  Object.assign(context, { fillStyle: colour(fill), strokeStyle: colour(edge), lineWidth: shape ? 2.5 : 2 });
+  context.fill(outline);
+  context.stroke(outline);
+  if (shape) {
+    Object.assign(context, { strokeStyle: colour(ink) }).translate(8, shape.top);
+    context.stroke(new Path2D(shape.picture));
+  }
+  context.restore();
+}
+
+/**
+ * Returns the shortest offset that keeps a pin clear of others; none if its surroundings are full.
+ * @param {Pixel} pixel
+ * @param {Pixel[]} taken
+ * @returns {Pixel}
+ */
+function freeOffset([x, y], taken) {
+  for (let distance = 0; distance <= 3 * SPREAD_PIXELS; distance += SPREAD_PIXELS / 4)
+    for (let turn = 0; turn < 1; turn += 1 / 12) {
+      const [right, down] = [distance * Math.sin(2 * Math.PI * turn), distance * Math.cos(2 * Math.PI * turn)];
+      if (taken.every(other => Math.hypot(other[0] - x - right, other[1] - y - down) >= SPREAD_PIXELS))
+        return [right, down];
+    }
+  return [0, 0];
+}
+
+/**
+ * @param {HTMLElement} pane
+ * @param {import('./map-view.js').MapView} view
+ * @param {(offset: Pixel) => void} panBy
+ */
+export function spotLayer(pane, view, panBy) {
+  /** @type {{spot: Spot, element: HTMLElement, offset: Pixel}[]} */
+  let markers = [];
+  /** @type {{spot: Spot, pixel: Pixel}[]} */
+  let dots = [];
+  const tooltip = Object.assign(document.createElement('span'), { className: 'tooltip', hidden: true });
+
+  /** @type {(element: HTMLElement, pixel: Pixel) => void} */
+  const moveTo = (element, [x, y]) => {
+    element.style.transform = `translate(${Math.round(x)}px, ${Math.round(y)}px)`;
+  };
+
+  /** Moves the markers with the view. A lower one covers a higher one, and the courier covers all. */
+  function place() {
+    tooltip.hidden = true;
+    for (const { spot, element, offset } of markers) {
+      const [x, y] = view.toPixel(spot.at);
+      moveTo(element, [x + offset[0], y + offset[1]]);
+      element.style.zIndex = String(Math.round(y) + (pinOf(spot) === 'courier' ? 1e4 : spot.caption ? -1e4 : 0));
+    }
+  }
+
+  /** @param {Spot} spot */
+  function reveal(spot) {
+    const [x, y] = view.toPixel(spot.at);
+    if (x < 0 || y < 0 || x > view.width || y > view.height) panBy([x - view.width / 2, y - view.height / 2]);
+  }
+
+  return {
+    place,
+
+    /** @param {Spot[]} spots */
+    set(spots) {
+      markers = spots.filter(spot => !isDot(spot)).map(spot => ({ spot, element: markerOf(spot), offset: [0, 0] }));
+      dots = spots.filter(isDot).map(spot => ({ spot, pixel: [0, 0] }));
+      for (const { spot, element } of markers) element.onfocus = () => reveal(spot);
+      pane.replaceChildren(...markers.map(marker => marker.element), tooltip);
+    },
+
+    /**
+     * Arranges the spots for a view that has come to rest.
+     * @param {boolean} isSpread whether round pins move apart
+     * @returns {Pixel[]} the places that the map's names must avoid
+     */
+    arrange(isSpread) {
+      const pins = markers.filter(({ spot }) => (pinOf(spot) ?? 'courier') !== 'courier');
+      const taken = pins.map(({ spot }) => view.toPixel(spot.at));
+      const heads = taken.map(([x, y]) => /** @type {Pixel} */ ([x, y - HEAD_PIXELS]));
+      for (const { spot } of markers.filter(marker => marker.spot.caption)) {
+        const [x, y] = view.toPixel(spot.at);
+        heads.push([x - 12, y], [x + 12, y]);
+        taken.push([x - 12, y + HEAD_PIXELS], [x + 12, y + HEAD_PIXELS]);
       }
-    : {
-        className: `pinned pinned-${spot.colour ?? 'go'}`,
-        html: element(iconName ? icon(iconName) : (text ?? '')),
-        iconSize: null,
-      };
-  const isInteractive = Boolean(onTap);
-  const marker = L.marker([at.lat, at.lng], {
-    icon: L.divIcon(iconOptions),
-    interactive: isInteractive,
-    keyboard: isInteractive,
-    zIndexOffset: kind === 'courier' ? 1000 : 0,
-  });
-  marker.on('add', () => {
-    const part = marker.getElement();
-    if (name) part.setAttribute('aria-label', name);
-    if (!isInteractive) part.setAttribute('role', 'img');
-    if (!name) part.setAttribute('aria-hidden', 'true');
-  });
-  return onTap
-    ? marker.on('click', onTap).on('keypress', (/** @type {any} */ { originalEvent }) => {
-        if (originalEvent.key === 'Enter') onTap();
-      })
-    : marker;
+      for (const marker of isSpread ? markers.filter(({ spot }) => spot.text) : []) {
+        const [x, y] = view.toPixel(marker.spot.at);
+        const [right, down] = (marker.offset = freeOffset([x, y], heads));
+        heads.push([x + right, y + down]);
+        taken.push([x + right, y + down + HEAD_PIXELS]);
+      }
+      for (const dot of dots) dot.pixel = view.toPixel(dot.spot.at);
+      place();
+      return taken;
+    },
+
+    /**
+     * Paints the dots, and a line from each spread pin to its place.
+     * @param {CanvasRenderingContext2D} context
+     * @param {(name: string) => string} colour
+     */
+    paint(context, colour) {
+      for (const { spot, pixel } of dots)
+        if (Math.abs(pixel[0] - view.width / 2) < view.width && Math.abs(pixel[1] - view.height / 2) < view.height)
+          paintDot(context, spot, pixel, colour);
+      Object.assign(context, { strokeStyle: colour('go-text'), lineWidth: 1.5 });
+      for (const { spot, offset } of markers.filter(marker => Math.hypot(...marker.offset))) {
+        const [x, y] = view.toPixel(spot.at);
+        context.stroke(new Path2D(`M${x} ${y}l${offset[0]} ${offset[1]}`));
+        paintDot(context, { at: spot.at, radius: 3.5 }, [x, y], colour);
+      }
+    },
+
+    /**
+     * Shows the name of the topmost dot at a pixel.
+     * @param {Pixel | null} at
+     * @returns {Spot | undefined} that dot, if it has a name or an action
+     */
+    pointAt(at) {
+      const dot = dots
+        .filter(({ spot, pixel: [x, y] }) => {
+          const reach = (spot.radius ?? 6) * (spot.pin ? 1.5 : 1) + 2;
+          return at && (spot.name || spot.onTap) && Math.hypot(x - at[0], y - at[1]) <= reach;
+        })
+        .at(-1);
+      Object.assign(tooltip, { hidden: !dot?.spot.name, textContent: dot?.spot.name ?? '' });
+      if (dot) {
+        const [x, y] = dot.pixel;
+        moveTo(tooltip, [x > view.width / 2 ? x - 14 - tooltip.offsetWidth : x + 14, y - tooltip.offsetHeight / 2]);
+      }
+      return dot?.spot;
+    },
+  };
 }

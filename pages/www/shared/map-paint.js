@@ -1,7 +1,7 @@
 /// Paints the areas and streets of map tiles on a canvas, in the colours of map.css.
 
 /**
- * @typedef {[number, number]} Pixel
+ * @typedef {import('./map-view.js').Pixel} Pixel
  * @typedef {{kind: string, name: string, points: Pixel[]}} NamedLine
  * @typedef {{
  *   origin: Pixel,
@@ -48,16 +48,13 @@ const cache = new WeakMap();
 
 /**
  * @param {import('./streets.js').Tile} tile
- * @param {any} map
+ * @param {import('./map-view.js').MapView} view
  * @returns {Projected}
  */
-export function project(tile, map) {
+export function project(tile, view) {
   const known = cache.get(tile);
   if (known) return known;
-  const pixelOf = (/** @type {[number, number]} */ at) => {
-    const { x, y } = map.project(at, ZOOM);
-    return /** @type {Pixel} */ ([x, y]);
-  };
+  const pixelOf = (/** @type {[number, number]} */ [lat, lng]) => view.project({ lat, lng }, ZOOM);
   const origin = pixelOf([tile.box.north, tile.box.west]);
   /** @type {Projected} */
   const projected = {
@@ -86,13 +83,12 @@ export function project(tile, map) {
 /**
  * @param {CanvasRenderingContext2D} context
  * @param {Projected[]} tiles
- * @param {any} map
+ * @param {import('./map-view.js').MapView} view
  * @param {(name: string) => string} colour
  */
-export function paint(context, tiles, map, colour) {
-  const zoom = map.getZoom();
+export function paint(context, tiles, view, colour) {
+  const { zoom, corner } = view;
   const scale = 2 ** (zoom - ZOOM);
-  const corner = map.getPixelOrigin();
   /**
    * @param {string} kind
    * @param {string} fill
@@ -114,7 +110,7 @@ export function paint(context, tiles, map, colour) {
       const path = paths.get(kind);
       if (!path) continue;
       context.save();
-      context.transform(scale, 0, 0, scale, x * scale - corner.x, y * scale - corner.y);
+      context.transform(scale, 0, 0, scale, x * scale - corner[0], y * scale - corner[1]);
       Object.assign(context, style).setLineDash(DASHES[kind]?.map(dash => dash / scale) ?? []);
       if (fill) context.fill(path);
       if (width) context.stroke(path);

@@ -8,79 +8,62 @@ import { city } from './city.js';
 import { html } from './render.js';
 import { queueImport } from './lazy.js';
 import { mapInfo, rasterTiles } from './map-info.js';
-import { addCredit, baseMap, canvas, fetchDrawing, projectionFor } from './map-base.js';
-import { pinOf, spotLayer } from './map-marks.js';
+import { addCredit, baseMap, fetchDrawing } from './map-base.js';
+import { mapCanvas, paintLine } from './map-canvas.js';
+import { mapGestures } from './map-gestures.js';
+import { asButton, spotLayer } from './map-marks.js';
+import { MapView, MAX_ZOOM, MIN_ZOOM } from './map-view.js';
 import { withoutOutliers } from './place/outliers.js';
+import { loadStyles } from './styles.js';
 import { commonTexts } from './i18n.js';
 
 /**
  * @typedef {{lat: number, lng: number}} Point WGS 84
- * @typedef {'ink' | 'soft' | 'go' | 'now' | 'edge' | 'near' | 'walk' | 'far' | 'gap'} Colour a variable of look.css
+ * @typedef {'ink' | 'soft' | 'go' | 'go-text' | 'now' | 'edge' | 'near' | 'walk' | 'far' | 'gap'} Colour a variable of look.css
  * @typedef {{
  *   at: Point,
  *   colour?: Colour,
  *   pin?: import('./map-pins.js').Pin,
  *   icon?: string,
  *   text?: import('./render.js').Template,
+ *   caption?: string,
  *   name?: string,
  *   radius?: number,
  *   onTap?: () => void,
  * }} Spot a pin, an icon or a text as short as one marks what matters. Dots, and pins with a `radius`, are small:
- *   there may be thousands
- * @typedef {{points: Point[], strokes?: Point[][], colour?: Colour, width?: number}} Line with `strokes`, all of
- *   them
- * @typedef {(L: any, colour: (name: string) => string) => any} CustomLayer makes a layer of the page's own, which lies
- *   below all else
+ *   there may be thousands. A `caption` is a few words that lie below the other spots
+ * @typedef {{
+ *   points: Point[],
+ *   strokes?: Point[][],
+ *   colour?: Colour,
+ *   width?: number,
+ *   isDotted?: boolean,
+ *   tint?: Colour,
+ * }} Line with `strokes`, all of them. With `tint`, the line is closed and its inside is tinted
+ * @typedef {(context: CanvasRenderingContext2D, view: MapView, colour: (name: string) => string) => void} CustomLayer
+ *   paints a layer of the page's own, which lies below all else
  * @typedef {{
  *   ground?: CustomLayer[],
  *   lines?: Line[],
  *   spots?: Spot[],
+ *   isSpread?: boolean,
  *   fit?: Point[],
  *   closest?: number,
  *   onTap?: (at: Point) => void,
  *   onMove?: (centre: Point, isByUser: boolean) => void,
  * }} MapContent `fit` ignores outliers and zooms in up to `closest`. `onMove` reports the middle of the view whenever
- *   it has come to rest
+ *   it has come to rest. `isSpread` moves spots with a text apart, so that none covers another
  */
 
 /** Fitting zooms in no further than this, however close the points are. */
 const MAX_FIT_ZOOM = 17;
 /** A city that does not fit at this zoom opens on its centre, so that streets are visible. */
 const CITY_ZOOM = 14;
-const MODULE_FOLDER = new URL('.', import.meta.url);
 
-/** @param {URL} style */
-const loadStylesheet = style =>
-  new Promise(done => {
-    const link = document.createElement('link');
-    link.rel = 'stylesheet';
-    link.href = style.pathname;
-    link.onload = link.onerror = done;
-    document.head.append(link);
-  });
+const stylesLoaded = loadStyles(new URL('map.css', import.meta.url));
 
-/**
- * Leaflet, loaded by the first map. It resolves to null when offline, and the next call retries.
- * @type {Promise<any> | undefined}
- */
-let library;
-const leaflet = () =>
-  (library ??= Promise.all([
-    import(new URL('../lib/leaflet/leaflet.js', MODULE_FOLDER).pathname),
-    loadStylesheet(new URL('map.css', MODULE_FOLDER)),
-  ]).then(
-    () => /** @type {any} */ (globalThis).L,
-    () => {
-      library = undefined;
-      return null;
-    },
-  ));
-
-/**
- * Preloads the map code for offline use.
- * @returns {Promise<boolean>} whether Leaflet could be loaded
- */
-export const fetchLibrary = async () => Boolean((await Promise.all([leaflet(), fetchDrawing()]))[0]);
+/** Loads the rest of the map's code for offline use. */
+export const preloadMap = () => Promise.all([stylesLoaded, fetchDrawing()]);
 
 const styles = getComputedStyle(document.documentElement);
 /**
@@ -89,212 +72,239 @@ const styles = getComputedStyle(document.documentElement);
  */
 const colour = name => styles.getPropertyValue(`--${name}`).trim();
 
-/** @param {Point} point */
-const toLatLng = ({ lat, lng }) => [lat, lng];
+/** @type {(parent: HTMLElement, className: string) => HTMLElement} */
+const addPane = (parent, className) => parent.appendChild(Object.assign(document.createElement('div'), { className }));
 
-const EMPTY = /** @type {never[]} */ ([]);
-
-class MapElement extends HTMLElement {
+/** The map of an element while that is in the page. */
+class LiveMap {
+  #host;
+  #box;
+  #view;
+  #raster;
+  #base;
+  #lowerCanvas;
+  #upperCanvas;
+  #spots;
+  #gestures;
+  #zoomIn;
+  #zoomOut;
+  #resizeObserver = new ResizeObserver(() => this.show(this.#content));
   /** @type {MapContent} */
-  #picture = {};
+  #content = {};
   /**
-   * The content that was last drawn.
-   * @type {MapContent}
+   * The points that the view was last fitted to.
+   * @type {Point[] | undefined}
    */
-  #drawn = {};
-  /** @type {any} */
-  #map = null;
-  /** @type {Record<string, any>} */
-  #groups = {};
-  /** @type {ResizeObserver | null} */
-  #resizeObserver = null;
+  #fitted;
   #landColour = '';
-  #isFitting = false;
   /** Whether the page set the view. False once the user has moved it. */
   #isAutoFitted = false;
-
   /** The map has no view, and takes no taps, until a place to show is known. */
-  #hasView = false;
+  hasView = false;
   /**
    * The city's centre and bounds: undefined while loading.
    * @type {{centre?: Point, bounds?: import('./streets.js').Box} | undefined}
    */
-  #city;
-  /** @type {ReturnType<typeof baseMap> | null} */
-  #base = null;
-  /** @type {import('./map-info.js').Raster | null} */
-  #raster = null;
-  /** @type {any} */
-  #lines = null;
+  city;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {import('./map-info.js').Raster | null} raster
+   * @param {typeof import('./map-raster.js') | null} rasterCode
+   */
+  constructor(host, raster, rasterCode) {
+    const box = addPane(host, 'map-view');
+    box.setAttribute('role', 'application');
+    box.setAttribute('aria-label', host.getAttribute('label') ?? '');
+    Object.assign(box, { tabIndex: 0, inert: true });
+    // The browser scrolls the box to show a pin that gets the focus.
+    box.onscroll = () => box.scrollTo(0, 0);
+    const view = new MapView(raster ? rasterCode?.datumOf(raster) : undefined);
+    this.#host = host;
+    this.#box = box;
+    this.#view = view;
+    this.#raster = raster;
+    this.#lowerCanvas = mapCanvas(box, view);
+    this.#base = baseMap(
+      view,
+      raster && rasterCode
+        ? onLoad => rasterCode.rasterLayers(addPane(box, 'raster'), view, raster, onLoad)
+        : undefined,
+      () => this.#paint(),
+    );
+    this.#upperCanvas = mapCanvas(box, view);
+    this.#spots = spotLayer(addPane(box, 'spots'), view, offset => this.#gestures.panBy(offset));
+    this.#gestures = mapGestures(box, view, {
+      onMove: () => this.#follow(),
+      onRest: () => this.#rest(),
+      onTap: at => {
+        const dot = this.#spots.pointAt(at);
+        if (dot) dot.onTap?.();
+        else this.#content.onTap?.(view.toPoint(at));
+      },
+      onHover: at => box.classList.toggle('on-dot', Boolean(this.#spots.pointAt(at)?.onTap)),
+    });
+    const buttons = addPane(host, 'zoom');
+    this.#zoomIn = this.#addZoomButton(buttons, '+', commonTexts.nearer, 1);
+    this.#zoomOut = this.#addZoomButton(buttons, '−', commonTexts.farther, -1);
+    this.#resizeObserver.observe(box);
+  }
+
+  /**
+   * @param {HTMLElement} parent
+   * @param {string} sign
+   * @param {string} label
+   * @param {number} change
+   */
+  #addZoomButton(parent, sign, label, change) {
+    const button = Object.assign(document.createElement('span'), { textContent: sign, title: label });
+    button.setAttribute('aria-label', label);
+    return parent.appendChild(asButton(button, () => this.#gestures.zoomBy(change)));
+  }
+
+  close() {
+    this.#resizeObserver.disconnect();
+    this.#gestures.stop();
+    this.#content = {};
+    this.hasView = false;
+  }
+
+  /** @param {MapContent} content */
+  show(content) {
+    const before = this.#content;
+    this.#content = content;
+    if (content.spots !== before.spots) this.#spots.set(content.spots ?? []);
+    const { clientWidth: width, clientHeight: height } = this.#box;
+    if (!width || !height) {
+      // A hidden map is drawn anew when it reappears.
+      this.#view.width = 0;
+      return;
+    }
+    const isResized = width !== this.#view.width || height !== this.#view.height;
+    Object.assign(this.#view, { width, height });
+    // Refits after a resize, such as a rotation, unless the user has moved the view.
+    if (isResized && this.#isAutoFitted) this.#fitted = undefined;
+    if (this.#fit() || isResized) this.#rest();
+    else if (colour('m-land') !== this.#landColour) this.#paint();
+    else if (content.ground !== before.ground || content.lines !== before.lines || content.spots !== before.spots)
+      this.#paint(false);
+  }
+
+  /** @returns {boolean} whether the view has changed */
+  #fit() {
+    const { fit, spots, closest = MAX_FIT_ZOOM } = this.#content;
+    const { centre, bounds } = this.city ?? {};
+    const view = this.#view;
+    // Without `fit` or a city centre, the map first fits the page's markers.
+    const points = fit?.length || this.hasView || centre || !this.city ? fit : spots?.map(spot => spot.at);
+    if (points?.length && points !== this.#fitted) {
+      this.#fitted = points;
+      view.fit(withoutOutliers(points, bounds), closest, [36, Math.min(50, view.height / 4)]);
+    } else if (centre && !this.hasView) {
+      if (bounds)
+        view.fit(
+          [
+            { lat: bounds.south, lng: bounds.west },
+            { lat: bounds.north, lng: bounds.east },
+          ],
+          MAX_FIT_ZOOM,
+        );
+      view.fit([centre], Math.max(CITY_ZOOM, view.zoom));
+    } else return false;
+    this.#gestures.stop();
+    this.hasView = this.#isAutoFitted = true;
+    this.#box.inert = false;
+    this.#host.querySelector('.no-map')?.remove();
+    return true;
+  }
+
+  /** Moves what is drawn with the user's gesture. */
+  #follow() {
+    this.#isAutoFitted = false;
+    for (const layer of [this.#lowerCanvas, this.#base, this.#upperCanvas, this.#spots]) layer.place();
+  }
+
+  /** Runs when the view stops moving. */
+  #rest() {
+    if (!this.hasView) return;
+    this.#paint();
+    this.#zoomIn.setAttribute('aria-disabled', String(this.#view.zoom >= MAX_ZOOM));
+    this.#zoomOut.setAttribute('aria-disabled', String(this.#view.zoom <= MIN_ZOOM));
+    this.#base.update();
+    addCredit(this.#host, this.#raster);
+    this.#content.onMove?.(this.#view.centre, !this.#isAutoFitted);
+  }
+
+  /** @param {boolean} [withBase] false if only the page's layers have changed */
+  #paint(withBase = true) {
+    if (!this.hasView) return;
+    // The end of the gesture paints.
+    if (this.#gestures.isMoving()) {
+      this.#spots.place();
+      return;
+    }
+    const { ground = [], lines = [], isSpread = false, onMove } = this.#content;
+    const view = this.#view;
+    // A page that follows the view shows a pin at its middle.
+    const pins = [...this.#spots.arrange(isSpread), ...(onMove ? [view.middle] : [])];
+    if (withBase) {
+      this.#landColour = colour('m-land');
+      const lower = this.#lowerCanvas.begin();
+      this.#base.paint(lower, colour);
+      // Raster tiles have their own names, so the extract's show only where tiles are missing.
+      if (this.#raster) this.#base.paintNames(lower, colour, pins);
+    }
+    const upper = this.#upperCanvas.begin();
+    for (const paintLayer of ground) paintLayer(upper, view, colour);
+    for (const line of lines) paintLine(upper, view, line, colour);
+    if (!this.#raster) this.#base.paintNames(upper, colour, pins);
+    this.#spots.paint(upper, colour);
+  }
+}
+
+class MapElement extends HTMLElement {
+  /** @type {MapContent} */
+  #picture = {};
+  /** @type {LiveMap | undefined} */
+  #map;
 
   /** @param {MapContent} next */
   set picture(next) {
     this.#picture = next;
-    this.#draw();
+    this.repaint();
   }
 
-  /** Redraws in the current theme's colours. */
+  /** Redraws what has changed, also the theme's colours. */
   repaint() {
-    this.#draw();
+    // The copy keeps the comparison correct for a page that changes its content in place.
+    this.#map?.show({ ...this.#picture });
   }
 
   async connectedCallback() {
-    const [L, raster] = await Promise.all([leaflet(), rasterTiles()]);
-    const crs = L && (await projectionFor(L, raster));
-    if (!L || !this.isConnected || this.#map) return;
-    const box = document.createElement('div');
-    box.setAttribute('role', 'application');
-    box.setAttribute('aria-label', this.getAttribute('label') ?? '');
-    box.inert = true;
-    this.append(box);
-    const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    const map = (this.#map = L.map(box, {
-      crs,
-      renderer: canvas(L, 'overlayPane'),
-      attributionControl: false,
-      zoomControl: false,
-      scrollWheelZoom: false,
-      zoomSnap: 0.25,
-      minZoom: 10,
-      maxZoom: 19,
-      zoomAnimation: !prefersReducedMotion,
-      markerZoomAnimation: !prefersReducedMotion,
-      inertia: !prefersReducedMotion,
-    }));
-    L.control
-      .zoom({ position: 'bottomright', zoomInTitle: commonTexts.nearer, zoomOutTitle: commonTexts.farther })
-      .addTo(map);
-    // Wheel zoom needs focus, so that scrolling the page over the map does not zoom it.
-    map.on('focus', () => map.scrollWheelZoom.enable()).on('blur', () => map.scrollWheelZoom.disable());
-    map.on('click', (/** @type {any} */ { latlng }) => this.#picture.onTap?.({ lat: latlng.lat, lng: latlng.lng }));
-    map.on('moveend', () => this.#onMoveEnd());
-    map.on('movestart', () => {
-      this.#isAutoFitted = this.#isFitting;
-    });
-    this.#resizeObserver = new ResizeObserver(() => {
-      map.invalidateSize({ pan: false });
-      // Refits after a resize, such as a rotation, unless the user has moved the view.
-      if (this.#isAutoFitted) this.#drawn.fit = undefined;
-      this.#draw();
-    });
-    this.#resizeObserver.observe(box);
-    for (const pane of ['base', 'raster', 'lines', 'names']) map.createPane(pane);
-    this.#raster = raster;
-    this.#base = baseMap(L, map, raster, colour);
-    this.#lines = canvas(L, 'lines');
-    this.#draw();
+    const [raster] = await Promise.all([rasterTiles(), stylesLoaded]);
+    const rasterCode = await (raster && import('./map-raster.js').catch(() => null));
+    if (!this.isConnected || this.#map) return;
+    const live = (this.#map = new LiveMap(this, rasterCode && raster, rasterCode));
+    this.repaint();
     const { centre, bounds } = city.centre ? city : ((await mapInfo()) ?? {});
-    if (this.#map !== map) return;
-    this.#city = { centre, bounds };
-    this.#draw();
+    if (this.#map !== live) return;
+    live.city = { centre, bounds };
+    this.repaint();
     if (!centre) this.#showNoMapNotice();
   }
 
   async #showNoMapNotice() {
     const textModule = await queueImport(() => import('./place/texts.js')).catch(() => null);
-    if (textModule && this.#map && !this.#hasView)
+    if (textModule && this.#map && !this.#map.hasView)
       this.append(
         Object.assign(document.createElement('p'), { className: 'no-map', textContent: textModule.texts.noMap }),
       );
   }
 
   disconnectedCallback() {
-    this.#resizeObserver?.disconnect();
-    // Otherwise Leaflet's timer would finish the zoom on the removed map.
-    if (this.#map) this.#map._animatingZoom = false;
-    this.#map?.remove();
-    this.#map = this.#base = null;
-    this.#hasView = false;
-    this.#groups = {};
-    this.#drawn = {};
+    this.#map?.close();
+    this.#map = undefined;
     this.replaceChildren();
-  }
-
-  /** Runs when the view stops moving. */
-  #onMoveEnd() {
-    const { lat, lng } = this.#map.getCenter();
-    this.#picture.onMove?.({ lat, lng }, !this.#isAutoFitted);
-    this.#base?.update();
-    addCredit(this, this.#raster);
-  }
-
-  #fit() {
-    const { fit, spots, closest = MAX_FIT_ZOOM } = this.#picture;
-    const { centre, bounds } = this.#city ?? {};
-    // Without `fit` or a city centre, the map first fits the page's markers.
-    const points = fit?.length || this.#hasView || centre || !this.#city ? fit : spots?.map(spot => spot.at);
-    if (!this.clientWidth || !this.clientHeight) return;
-    this.#isFitting = true;
-    if (points?.length && points !== this.#drawn.fit) {
-      this.#drawn.fit = points;
-      this.#open();
-      this.#map.fitBounds(withoutOutliers(points, bounds).map(toLatLng), {
-        padding: [36, Math.min(50, this.clientHeight / 4)],
-        maxZoom: closest,
-        animate: false,
-      });
-    } else if (centre && !this.#hasView) {
-      const zoom = bounds
-        ? this.#map.getBoundsZoom([
-            [bounds.south, bounds.west],
-            [bounds.north, bounds.east],
-          ])
-        : CITY_ZOOM;
-      this.#open();
-      this.#map.setView(centre, Math.min(MAX_FIT_ZOOM, Math.max(CITY_ZOOM, zoom)));
-    }
-    this.#isFitting = false;
-  }
-
-  #open() {
-    this.#hasView = this.#isAutoFitted = true;
-    this.#map.getContainer().inert = false;
-    this.querySelector('.no-map')?.remove();
-  }
-
-  /** @param {boolean} [redrawAll] also redraws unchanged layers */
-  #draw(redrawAll = false) {
-    if (!this.#map) return;
-    const L = /** @type {any} */ (globalThis).L;
-    const light = colour('m-land');
-    if (light !== this.#landColour) redrawAll = true;
-    this.#landColour = light;
-    this.#fit();
-    if (!this.#hasView) return;
-    if (redrawAll) this.#base?.repaint();
-    const { ground = EMPTY, lines = EMPTY, spots = EMPTY } = this.#picture;
-    this.#replace('ground', ground, redrawAll, () => ground.map(createLayers => createLayers(L, colour)));
-    this.#replace('lines', lines, redrawAll, () =>
-      lines.map(line =>
-        L.polyline(line.strokes?.map(stroke => stroke.map(toLatLng)) ?? line.points.map(toLatLng), {
-          renderer: this.#lines,
-          interactive: false,
-          color: colour(line.colour ?? 'now'),
-          weight: line.width ?? 5,
-        }),
-      ),
-    );
-    this.#replace('spots', spots, redrawAll, () => spots.map(spot => spotLayer(L, spot, colour)));
-    if (spots !== this.#drawn.spots)
-      this.#base?.avoid(
-        spots.filter(spot => !spot.radius && (pinOf(spot) ?? 'courier') !== 'courier').map(spot => spot.at),
-        Boolean(this.#picture.onMove),
-      );
-    Object.assign(this.#drawn, { ground, lines, spots });
-  }
-
-  /**
-   * @param {'ground' | 'lines' | 'spots'} name
-   * @param {unknown[]} next
-   * @param {boolean} redrawAll
-   * @param {() => any[]} createLayers
-   */
-  #replace(name, next, redrawAll, createLayers) {
-    if (this.#drawn[name] === next && !redrawAll) return;
-    this.#groups[name]?.remove();
-    this.#groups[name] = next.length
-      ? /** @type {any} */ (globalThis).L.featureGroup(createLayers()).addTo(this.#map)
-      : undefined;
   }
 }
 

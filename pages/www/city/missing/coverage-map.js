@@ -62,26 +62,30 @@ const CELLS_PER_IMAGE = 64;
  * @param {string[]} tones row by row from the north
  * @returns {import('../../shared/map.js').CustomLayer}
  */
-const mosaic = (top, left, tones) => (L, colour) => {
-  const canvas = document.createElement('canvas');
-  Object.assign(canvas, { width: CELLS_PER_IMAGE, height: CELLS_PER_IMAGE });
-  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
-  for (const tone of new Set(tones)) {
-    if (!tone) continue;
-    context.fillStyle = colour(tone);
-    tones.forEach((own, at) => {
-      if (own === tone) context.fillRect(at % CELLS_PER_IMAGE, Math.floor(at / CELLS_PER_IMAGE), 1, 1);
-    });
-  }
-  return L.imageOverlay(
-    canvas.toDataURL(),
-    [
-      [(top - CELLS_PER_IMAGE) * CELL_DEGREES, left * CELL_DEGREES],
-      [top * CELL_DEGREES, (left + CELLS_PER_IMAGE) * CELL_DEGREES],
-    ],
-    { pane: 'tilePane', className: 'mosaic' },
-  );
-};
+function mosaic(top, left, tones) {
+  const image = Object.assign(document.createElement('canvas'), { width: CELLS_PER_IMAGE, height: CELLS_PER_IMAGE });
+  const cells = /** @type {CanvasRenderingContext2D} */ (image.getContext('2d'));
+  let palette = '';
+  return (context, view, colour) => {
+    const used = [...new Set(tones)].filter(Boolean);
+    if (palette !== used.map(colour).join()) {
+      palette = used.map(colour).join();
+      for (const tone of used) {
+        cells.fillStyle = colour(tone);
+        tones.forEach((own, at) => {
+          if (own === tone) cells.fillRect(at % CELLS_PER_IMAGE, Math.floor(at / CELLS_PER_IMAGE), 1, 1);
+        });
+      }
+    }
+    const corner = (/** @type {number} */ steps) =>
+      view.toPixel({ lat: (top - steps) * CELL_DEGREES, lng: (left + steps) * CELL_DEGREES });
+    const [[x, y], [right, bottom]] = [corner(0), corner(CELLS_PER_IMAGE)];
+    context.save();
+    Object.assign(context, { globalAlpha: 0.62, imageSmoothingEnabled: false });
+    context.drawImage(image, x, y, right - x, bottom - y);
+    context.restore();
+  };
+}
 
 const groundOf = memoized((/** @type {GapMap | null} */ gaps) => {
   /** @type {Map<string, {top: number, left: number, tones: string[]}>} */

@@ -24,7 +24,7 @@ const PAGE = 6;
 /** These categories come first; the others are behind "All". */
 const COMMON = ['repair', 'pharmacy', 'breakfast', 'hairdresser'];
 /** The map shows at least this far around the resident, in metres. */
-const MIN_RADIUS = 200;
+const MIN_RADIUS = 100;
 
 const sections = topDown();
 const listParts = lazyView(
@@ -71,7 +71,7 @@ function categoryButtons() {
   const sorted = [...new Set([...COMMON.filter(code => all.includes(code)), ...all])];
   const listed = state.showsAllCategories ? sorted : sorted.slice(0, COMMON.length);
   if (all.includes(state.category) && !listed.includes(state.category)) listed[listed.length - 1] = state.category;
-  return html`<div class="needs" role="group" aria-label=${texts.categories}>
+  return html`<div class="needs ${state.showsAllCategories ? 'all' : ''}" role="group" aria-label=${texts.categories}>
     ${listed.map(
       code =>
         html`<button aria-pressed=${code === state.category} @click=${() => choose(code)}>
@@ -117,20 +117,18 @@ function results(from) {
 function placesMap(from) {
   /** @type {Outlet[]} */
   const shown = cachedGet(outletsPath(from))?.items.slice(0, state.shown) ?? [];
-  const metresFrom = (/** @type {Point} */ at, /** @type {Outlet} */ outlet) =>
-    distance(at, siteOf(outlet, from).point);
-  const radius = Math.max(MIN_RADIUS, ...shown.map(outlet => metresFrom(from, outlet)));
+  const radius = Math.max(MIN_RADIUS, ...shown.map(outlet => distance(from, siteOf(outlet, from).point)));
   return reachMap(texts.mapOfPlaces, {
     from,
     radius,
     isHome: Boolean(userPlace.point),
     metresPerSecond: rules()?.walking?.metresPerSecond,
-    spots: shown.map((outlet, at) => ({ at: siteOf(outlet, from).point, text: String(at + 1), name: nameOf(outlet) })),
-    // Pins may overlap, so a tap opens the nearest one.
-    onTap(at) {
-      const [nearest] = [...shown].sort((one, other) => metresFrom(at, one) - metresFrom(at, other));
-      if (nearest && metresFrom(at, nearest) < radius / 5) update({ opened: nearest });
-    },
+    spots: shown.map((outlet, at) => ({
+      at: siteOf(outlet, from).point,
+      text: String(at + 1),
+      name: nameOf(outlet),
+      onTap: () => update({ opened: outlet }),
+    })),
   });
 }
 

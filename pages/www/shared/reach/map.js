@@ -40,40 +40,29 @@ export function walksAround(from) {
 }
 
 /**
+ * Returns the outline of each walking area, and its caption at the south-west.
  * @param {Walks} walks
  * @param {number} metresPerMinute
- * @returns {import('../map.js').CustomLayer[]}
+ * @returns {{line: import('../map.js').Line, caption: Spot}[]}
  */
 const rings = (walks, metresPerMinute) =>
-  RING_MINUTES.map(minutes => ({ minutes, corners: walks.outline(Math.min(FARTHEST, minutes * metresPerMinute)) }))
-    .filter(({ corners }) => corners.length > 2)
-    .map(({ minutes, corners }) => (L, colour) => {
-      const southWest = corners.reduce((best, each) =>
-        each.lat + each.lng / 2 < best.lat + best.lng / 2 ? each : best,
-      );
-      return L.featureGroup([
-        L.polygon(corners, {
-          interactive: false,
-          color: colour('go-text'),
-          weight: 1.2,
-          fillColor: colour('near'),
-          fillOpacity: 0.1,
-        }),
-        L.marker(southWest, {
-          interactive: false,
-          keyboard: false,
-          zIndexOffset: -1000,
-          icon: L.divIcon({
-            className: 'ring-label',
-            html: `<span>${minutes} ${commonTexts.minutes}</span>`,
-            iconSize: null,
-          }),
-        }),
-      ]);
-    });
+  RING_MINUTES.map(minutes => ({ minutes, points: walks.outline(Math.min(FARTHEST, minutes * metresPerMinute)) }))
+    .filter(({ points }) => points.length > 2)
+    .map(({ minutes, points }) => ({
+      line: { points, colour: 'go-text', width: 1.2, tint: 'near' },
+      caption: {
+        at: points.reduce((best, each) => (each.lat + each.lng / 2 < best.lat + best.lng / 2 ? each : best)),
+        caption: `${minutes} ${commonTexts.minutes}`,
+      },
+    }));
 
 /** The map's content, which is rebuilt only when its key changes, so that the view stays where the user moved it. */
-const drawn = { key: '', ringKey: '', content: /** @type {import('../map.js').MapContent} */ ({}) };
+const drawn = {
+  key: '',
+  ringKey: '',
+  captions: /** @type {Spot[]} */ ([]),
+  content: /** @type {import('../map.js').MapContent} */ ({ isSpread: true }),
+};
 
 /**
  * @param {string} label
@@ -93,11 +82,15 @@ export function reachMap(label, { from, isHome, metresPerSecond, spots, radius, 
     const north = radius / METRES_PER_DEGREE;
     const east = north / Math.cos((from.lat * Math.PI) / 180);
     drawn.content.fit = [1, -1].map(side => ({ lat: from.lat + side * north, lng: from.lng + side * east }));
-    drawn.content.spots = [...spots, { at: from, pin: isHome ? 'door' : 'place' }];
   }
   const ringKey = JSON.stringify([from, metresPerSecond, Boolean(walks)]);
-  if (ringKey !== drawn.ringKey)
-    drawn.content.ground = walks && metresPerSecond ? rings(walks, 60 * metresPerSecond) : [];
+  if (ringKey !== drawn.ringKey) {
+    const areas = walks && metresPerSecond ? rings(walks, 60 * metresPerSecond) : [];
+    drawn.content.lines = areas.map(area => area.line);
+    drawn.captions = areas.map(area => area.caption);
+  }
+  if (key !== drawn.key || ringKey !== drawn.ringKey)
+    drawn.content.spots = [...drawn.captions, ...spots, { at: from, pin: isHome ? 'door' : 'place' }];
   Object.assign(drawn, { key, ringKey });
   return mapModule(({ map }) => map(label, { ...drawn.content, onTap }, 'reach'));
 }

@@ -304,7 +304,6 @@ class PagesTest {
         Files.writeString(STREETS, "{\"type\":\"FeatureCollection\",\"features\":[]}");
 
         assertThat(browser.get("/map/streets.geojson").header("Content-Type")).isEqualTo("application/geo+json");
-        assertThat(browser.get("/0/lib/leaflet/leaflet.js").status()).isEqualTo(200);
     }
 
     @ParameterizedTest

@@ -4,18 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Leaflet and the gateway's `/map/`, for one page. Every tile has the same streets.
+/// The gateway's `/map/`, for one page. Every tile has the same streets.
 final class FakeMap {
 
     /// The tiles that the page has requested, as `zoom/x/y`.
@@ -45,7 +42,6 @@ final class FakeMap {
                   written.push(text);
                   fillText.call(this, text, ...rest);
                 };""");
-        page.route("**/lib/leaflet/leaflet.js", route -> send(route, "text/javascript", leaflet()));
         page.route("**/map/settings.json", route -> send(route, settings));
         page.route(
                 "**/raster/**",
@@ -78,15 +74,5 @@ final class FakeMap {
 
     private static void send(Route route, String type, byte[] body) {
         route.fulfill(new Route.FulfillOptions().setContentType(type).setBodyBytes(body));
-    }
-
-    private static byte[] leaflet() {
-        try {
-            return new PathMatchingResourcePatternResolver()
-                    .getResources("classpath*:META-INF/resources/webjars/leaflet/*/dist/leaflet.js")[0]
-                            .getContentAsByteArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -13,15 +13,19 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,7 +37,14 @@ class FilesTest {
     private static final int FIRST_LOAD = 50_000;
     private static final int WITH_A_MAP = 100_000;
     private static final int LIT = 4_000;
-    private static final int LEAFLET = 43_000;
+    private static final List<String> MAP_CODE = List.of(
+            "shared/map.js",
+            "shared/map.css",
+            "shared/map-drawing.js",
+            "shared/map-raster.js",
+            "shared/street-route.js",
+            "shared/reach/walking.js");
+    private static final Pattern MAP_IMPORT = Pattern.compile("/(?:map|address-form/form)\\.js'");
 
     private static final Pattern CODE = Pattern.compile("urn:yike:problem:([a-z_]+)");
     private static final Pattern API_CALL =
@@ -45,6 +56,8 @@ class FilesTest {
     private static final Pattern EAGER_ASSET =
             Pattern.compile("(?:await import\\(|from |href=|src=)[\"']([./][^\"']+\\.(?:js|css|svg))[\"']"
                     + "|await loadTexts\\(new URL\\('([^']*)en\\.js'");
+
+    private static final Map<String, List<String>> EAGER_ASSETS = new ConcurrentHashMap<>();
 
     @Test
     void englishAndChineseHaveTheSameKeys() {
@@ -129,6 +142,9 @@ class FilesTest {
                 "city/orders/record/order.js",
                 "city/stuck.js",
                 "city/plans/plans.js",
+                "city/plans/circles.js",
+                "city/outlets/outlets.js",
+                "city/rules/rules.js",
                 "city/records/stores.js",
                 "city/records/register.js",
                 "city/records/record.js",
@@ -151,43 +167,39 @@ class FilesTest {
         assertThat(bytes(loaded("store/index.html", "store/orders.js"))).isLessThan(FIRST_LOAD);
     }
 
-    /// With all the code of the map, also that which draws the tiles and the walking areas.
+    /// Each module that shows a map, in its page and with all the code that any map can load.
     @ParameterizedTest
-    @CsvSource({
-        "resident/order/index.html, shared/map.js",
-        "resident/nearby/index.html, resident/nearby/places.js",
-        "resident/nearby/index.html, resident/nearby/coverage/coverage.js",
-        "circle/index.html, circle/overview.js"
-    })
-    void theResidentsMapsFitTheLargerBudgetWithTheirDrawingCode(String page, String view) {
-        Set<String> loaded = loaded(page, view, "shared/map.js", "shared/map.css", "shared/map-drawing.js");
+    @MethodSource("viewsWithAMap")
+    void viewsWithAMapFitTheLargerBudget(String page, String view) {
+        Set<String> loaded =
+                loaded(Stream.concat(Stream.of(page, view), MAP_CODE.stream()).toArray(String[]::new));
 
-        assertThat(bytes(loaded) + LEAFLET).as(loaded.toString()).isLessThan(WITH_A_MAP);
+        assertThat(bytes(loaded)).as(loaded.toString()).isLessThan(WITH_A_MAP);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "resident/shop/index.html, resident/shop/new-address.js",
-        "resident/away/index.html, resident/away/bins-map.js",
-        "crew/index.html, crew/route-map.js",
-        "store/index.html, store/counter.js",
-        "city/index.html, city/places.js",
-        "city/index.html, city/missing/missing.js",
-        "city/index.html, city/unmet.js"
-    })
-    void pagesWithAMapFitTheLargerBudget(String page, String map) {
-        Set<String> loaded = loaded(page, map, "shared/map.css");
-
-        assertThat(bytes(loaded) + LEAFLET).as(loaded.toString()).isLessThan(WITH_A_MAP);
+    /// Finds the modules outside `shared` that import a map, directly or through other modules.
+    private static List<Arguments> viewsWithAMap() {
+        Set<String> importers = modules().stream()
+                .map(Path::toString)
+                .filter(FilesTest::importsAMap)
+                .collect(Collectors.toSet());
+        List<Arguments> views = modules().stream()
+                .map(Path::toString)
+                .filter(module -> !module.startsWith("shared/"))
+                .filter(module -> loaded(module).stream().anyMatch(importers::contains))
+                .map(module -> Arguments.of(pageOf(Path.of(module)), module))
+                .toList();
+        assertThat(views).hasSizeGreaterThan(20);
+        return views;
     }
 
-    /// The code that draws the tiles loads with them, when the map already has its pins and takes taps.
-    @Test
-    void theTileDrawingCodeFitsItsBudget() {
-        Set<String> loaded = loaded("shared/map-drawing.js");
-        loaded.removeAll(loaded("shared/map.js"));
+    private static boolean importsAMap(String file) {
+        return MAP_IMPORT.matcher(ServedScript.of(file, read(file))).find();
+    }
 
-        assertThat(bytes(loaded) - LIT).as(loaded.toString()).isLessThan(7_000);
+    private static String pageOf(Path file) {
+        Path page = file.resolveSibling("index.html");
+        return Files.exists(PAGES.resolve(page)) ? page.toString() : pageOf(Objects.requireNonNull(file.getParent()));
     }
 
     /// Returns the files with everything that they load before the first render.
@@ -200,16 +212,22 @@ class FilesTest {
             if (file.startsWith("lib/") || file.equals("types.js") || file.endsWith("/en.js") || !loaded.add(file)) {
                 continue;
             }
-            for (MatchResult part : EAGER_ASSET.matcher(read(file)).results().toList()) {
-                String name = part.group(1) == null ? part.group(2) + "zh.js" : part.group(1);
-                Path folder = Path.of("/", file).getParent();
-                next.add((name.startsWith("/")
-                                ? name.replaceFirst("^/0/", "/")
-                                : folder.resolve(name).normalize().toString())
-                        .substring(1));
-            }
+            next.addAll(EAGER_ASSETS.computeIfAbsent(file, FilesTest::eagerAssets));
         }
         return loaded;
+    }
+
+    private static List<String> eagerAssets(String file) {
+        Path folder = Objects.requireNonNull(Path.of("/", file).getParent());
+        return EAGER_ASSET
+                .matcher(read(file))
+                .results()
+                .map(part -> part.group(1) == null ? part.group(2) + "zh.js" : part.group(1))
+                .map(name -> name.startsWith("/")
+                        ? name.replaceFirst("^/0/", "/")
+                        : folder.resolve(name).normalize().toString())
+                .map(path -> path.substring(1))
+                .toList();
     }
 
     private static int bytes(Set<String> files) {

@@ -4,9 +4,13 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.google.gson.JsonParser;
+import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +61,7 @@ class MapPageTest extends PageTest {
         Page page = placeForm(FakeCity.PORTO, "undefined");
         String middle = """
                 () => {
-                  const canvas = document.querySelector('.leaflet-base-pane canvas');
+                  const canvas = document.querySelector('yike-map canvas');
                   return canvas?.getContext('2d').getImageData(canvas.width / 2, canvas.height / 2, 1, 1).data.join();
                 }""";
 
@@ -105,6 +109,74 @@ class MapPageTest extends PageTest {
         assertThat(tile).isEqualTo("/raster/17/109784/53579.png origin");
         assertThat(page.evaluate("middle.lng.toFixed(4)")).isEqualTo("121.5272");
         assertThat(page.locator("yike-map .credit")).hasText("© Tiles");
+    }
+
+    /// At zoom 17, a degree of longitude is 93,207 pixels wide.
+    @Test
+    void followsTheMouseTheKeyboardAndTwoFingers() {
+        Page page = placeForm(FakeCity.PORTO, "undefined");
+        Locator view = page.getByRole(AriaRole.APPLICATION);
+        view.hover();
+        page.evaluate("""
+                () => {
+                  const element = document.querySelector('yike-map');
+                  const [at, east] = [{ lat: 41.15, lng: -8.61 }, { lat: 41.15, lng: -8.61 + 40 / 93207 }];
+                  const spots = [{ at, text: 'A', name: 'A' }, { at: east, text: 'B', name: 'B', onTap: () => taps.push('B') }];
+                  const picture = { fit: [at], spots, onTap: () => taps.push('map'), onMove: (_, isByUser) => moves.push(isByUser) };
+                  Object.assign(globalThis, { taps: [], moves: [] });
+                  element.picture = picture;
+                  // The form's own renders must not replace this content.
+                  Object.defineProperty(element, 'picture', { set() {} });
+                  const left = name => element.querySelector(`[aria-label=${name}]`).getBoundingClientRect().left;
+                  const start = left('A');
+                  globalThis.seen = () => `${Math.round(left('A') - start)} ${Math.round(left('B') - left('A'))}`;
+                }""");
+        BoundingBox box = view.boundingBox();
+        double x = box.x + box.width / 2;
+        double y = box.y + box.height / 2;
+
+        page.mouse().move(x + 40, y);
+        page.mouse().down();
+        page.mouse().move(x + 10, y, new Mouse.MoveOptions().setSteps(3));
+        page.mouse().up();
+        assertThat(page.evaluate("`${seen()} ${taps} ${moves}`")).isEqualTo("-30 40  false,true");
+
+        view.press("ArrowLeft");
+        assertThat(page.evaluate("seen()")).isEqualTo("50 40");
+        view.press("-");
+        assertThat(page.evaluate("seen()")).isEqualTo("25 20");
+
+        CDPSession touch = page.context().newCDPSession(page);
+        for (String step : List.of("touchStart 30", "touchMove 45", "touchMove 60", "touchEnd 60")) {
+            String[] typeAndReach = step.split(" ", 2);
+            int reach = Integer.parseInt(typeAndReach[1]);
+            String event = "{type: %s, touchPoints: [{id: 1, x: %s, y: %s}, {id: 2, x: %s, y: %s}]}"
+                    .formatted(typeAndReach[0], x - reach, y - 40, x + reach, y - 40);
+            touch.send("Input.dispatchTouchEvent", JsonParser.parseString(event).getAsJsonObject());
+        }
+        page.waitForFunction("moves.length === 5");
+        assertThat(page.evaluate("seen()")).isEqualTo("50 40");
+
+        view.getByLabel("B").click();
+        assertThat(page.evaluate("taps.join()")).isEqualTo("B");
+    }
+
+    @Test
+    void spreadsPinsThatWouldCoverEachOther() {
+        Page page = placeForm(FakeCity.PORTO, "undefined");
+        page.getByRole(AriaRole.APPLICATION).hover();
+
+        Object least = page.evaluate("""
+                () => {
+                  const element = document.querySelector('yike-map');
+                  const at = { lat: 41.15, lng: -8.61 };
+                  element.picture = { fit: [at], isSpread: true, spots: [...'123456'].map(text => ({ at, text })) };
+                  const pins = [...element.querySelectorAll('.pinned')].map(pin => pin.getBoundingClientRect());
+                  const gaps = pins.flatMap((a, n) => pins.slice(n + 1).map(b => Math.hypot(a.x - b.x, a.y - b.y)));
+                  return gaps.length === 15 && Math.round(Math.min(...gaps));
+                }""");
+
+        assertThat((Integer) least).isBetween(33, 43);
     }
 
     @Test

@@ -38,9 +38,7 @@ public final class PageFiles {
                     "directive.js",
                     "directive-helpers.js",
                     "directives/repeat.js",
-                    "directives/live.js"),
-            "/lib/leaflet/ leaflet/*/dist/",
-            List.of("leaflet.js", "leaflet.css"));
+                    "directives/live.js"));
 
     /// Matches paths such as `/`, `/store/` and `/0/store/store.js`. A dot is allowed only before the extension.
     private static final Pattern ADDRESS =

@@ -41,7 +41,7 @@ class ScriptCommentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/lib/lit/lit-html.js", "/lib/leaflet/leaflet.css", "/shared/icons.svg"})
+    @ValueSource(strings = {"/lib/lit/lit-html.js", "/shared/icons.svg"})
     void leavesLibrariesAndOtherFilesUnchanged(String path) {
         assertThat(strip(path, SCRIPT)).isEqualTo(SCRIPT);
     }
