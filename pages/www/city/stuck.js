@@ -6,10 +6,10 @@ import { html, icon, live, nothing, repeat } from '../shared/render.js';
 import { formatTime, localDate, formatDay } from '../shared/i18n.js';
 import { recordLink } from './lists.js';
 import { freshnessNote } from './parts.js';
-import { SOURCES } from './stuck-sources.js';
+import { SOURCES } from './stuck/sources.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('./stuck-sources.js').StuckItem} StuckItem */
+/** @typedef {import('./stuck/item.js').StuckItem} StuckItem */
 
 const GROUPS = /** @type {const} */ (['deliveries', 'recycling', 'money', 'stores', 'messages']);
 const MINUTE = 60_000;
@@ -35,7 +35,7 @@ function ago(since) {
 
 /**
  * @param {StuckItem} item
- * @param {import('./stuck-sources.js').Action} action
+ * @param {import('./stuck/item.js').Action} action
  * @param {boolean} isFirst
  */
 export function actionButton(item, action, isFirst) {

@@ -6,7 +6,7 @@ import { polledByKey } from '../../shared/polling.js';
 import { billRow, card, loadingNote, nameOf, shortId } from '../../shared/statement/parts.js';
 import { today } from '../../shared/statement/range.js';
 import { addDays, formatMoney } from '../../shared/i18n.js';
-import { PAYING_SERVICES } from '../stuck-sources.js';
+import { PAYING_SERVICES } from '../stuck/money.js';
 import { texts as cityTexts } from '../texts.js';
 import { texts } from './texts.js';
 

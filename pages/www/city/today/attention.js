@@ -4,12 +4,12 @@ import { html, icon, nothing, repeat } from '../../shared/render.js';
 import { card, dayAndTime } from '../../shared/statement/parts.js';
 import { formatTime, formatMoney, commonTexts } from '../../shared/i18n.js';
 import { recordLink, storeNameOf } from '../lists.js';
-import { SOURCES } from '../stuck-sources.js';
+import { SOURCES } from '../stuck/sources.js';
 import { actionButton, stuckItems } from '../stuck.js';
 import { texts as cityTexts } from '../texts.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../stuck-sources.js').StuckItem} StuckItem */
+/** @typedef {import('../stuck/item.js').StuckItem} StuckItem */
 /** @typedef {import('../../shared/statement/types.js').Attention} Attention */
 
 const ROWS = 6;

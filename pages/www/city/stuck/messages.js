@@ -1,0 +1,118 @@
+/// Stuck messages: disabled webhook endpoints, and dead letters.
+import { fetchAll, requestWithRetry } from '../../shared/api.js';
+import { polled, cachedResource } from '../../shared/polling.js';
+import { texts } from '../texts.js';
+import { decide, nameIfLoaded, pollSeconds } from './item.js';
+
+/** @typedef {import('./item.js').StuckItem} StuckItem */
+
+const SERVICES = [
+  'identity-service',
+  'order-service',
+  'store-service',
+  'dispatch-service',
+  'webhook-service',
+  'booking-service',
+  'recycling-service',
+  'city-service',
+];
+
+const endpoints = polled(() => fetchAll('/v1/webhook-endpoints?state=disabled'), pollSeconds(30));
+/** The open dead letters, grouped by service and event type, so that the operator handles each group at once. */
+const deadLetters = polled(async () => {
+  /** @type {any[][]} */
+  const found = await Promise.all(SERVICES.map(service => fetchAll(`/v1/services/${service}/dead-letters?state=open`)));
+  /** @type {Map<string, import('../../types.js').DeadLetters>} */
+  const groups = new Map();
+  for (const letter of found.flat()) {
+    const key = `${letter.service} ${letter.type ?? ''}`;
+    /** @type {import('../../types.js').DeadLetters} */
+    const group = groups.get(key) ?? {
+      service: letter.service,
+      type: letter.type,
+      since: letter.diedAt,
+      error: letter.error,
+      ids: [],
+    };
+    if (letter.diedAt < group.since) group.since = letter.diedAt;
+    group.ids.push(letter.deadLetterId);
+    groups.set(key, group);
+  }
+  return [...groups.values()];
+}, pollSeconds(30));
+
+/**
+ * Returns the name of an endpoint's owner, if that is an organisation.
+ * @param {string} party
+ */
+function ownerOf(party) {
+  const [kind = '', id] = party.split(':');
+  return ['platform', 'chain', 'fleet'].includes(kind)
+    ? nameIfLoaded(cachedResource(`/v1/organisations/${id}`))
+    : undefined;
+}
+
+/**
+ * @param {import('../../types.js').Endpoint} endpoint
+ * @returns {StuckItem}
+ */
+const endpointItem = endpoint => ({
+  key: endpoint.endpointId,
+  group: 'messages',
+  urgency: 8,
+  since: endpoint.disabled?.at ?? endpoint.changedAt,
+  title: texts.endpointOff,
+  details: () => ({
+    more: new URL(endpoint.url).host,
+    where: ownerOf(endpoint.party),
+    actions: [
+      {
+        name: texts.resume,
+        run: () =>
+          requestWithRetry('POST', `/v1/webhook-endpoints/${endpoint.endpointId}/resume`).then(endpoints().reload),
+        done: texts.resumed,
+      },
+    ],
+  }),
+});
+
+/**
+ * @param {import('../../types.js').DeadLetters} group
+ * @returns {StuckItem}
+ */
+const deadLettersItem = group => ({
+  key: `${group.service} ${group.type}`,
+  group: 'messages',
+  urgency: 9,
+  since: group.since,
+  title: texts.deadLetters(group.ids.length),
+  details: () => ({
+    more: group.type ?? texts.noEvent,
+    where: group.service,
+    who: group.error.slice(0, 120),
+    actions: [
+      ...(group.type
+        ? [
+            {
+              name: texts.replay,
+              run: () =>
+                requestWithRetry('POST', `/v1/services/${group.service}/dead-letter-replays`, {
+                  type: group.type,
+                }).then(deadLetters().reload),
+              done: texts.replayed,
+            },
+          ]
+        : []),
+      {
+        name: texts.discard,
+        run: () => decide(({ discardDeadLetters }) => discardDeadLetters(group, deadLetters().reload)),
+      },
+    ],
+  }),
+});
+
+/** @type {import('./item.js').Source[]} */
+export const SOURCES = [
+  { name: texts.sources.endpoints, source: endpoints, toItem: endpointItem },
+  { name: texts.sources.letters, source: deadLetters, toItem: deadLettersItem },
+];

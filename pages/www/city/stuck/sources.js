@@ -1,0 +1,8 @@
+/// The sources of stuck items: where each service lists them, and the operator's actions on each.
+import { SOURCES as deliveries } from './deliveries.js';
+import { SOURCES as messages } from './messages.js';
+import { SOURCES as money } from './money.js';
+import { SOURCES as recycling } from './recycling.js';
+import { SOURCES as stores } from './stores.js';
+
+export const SOURCES = [...deliveries, ...recycling, ...money, ...stores, ...messages];
