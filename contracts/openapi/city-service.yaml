@@ -2063,6 +2063,7 @@ components:
       required: [question]
       properties:
         question: {type: string, minLength: 1, maxLength: 300, pattern: '^.*\S.*$', description: The question that residents answer.}
+        secondQuestion: {type: string, maxLength: 300, description: 'The question in a second language. Default: none.'}
         projectId: {type: string, format: uuid, description: The project that the survey is about. Absent for a survey about a circle.}
         circleId: {$ref: '#/components/schemas/CircleCode'}
     CircleCode: {type: string, minLength: 2, maxLength: 40, pattern: '^[a-z][a-z0-9-]{1,39}$', description: 'The short name of a circle.', example: north-gate}
@@ -2073,6 +2074,7 @@ components:
       properties:
         surveyId: {type: string, format: uuid, description: The ID of the survey.}
         question: {type: string, minLength: 1, maxLength: 300, pattern: '^.*\S.*$', description: The question that residents answer.}
+        secondQuestion: {type: string, maxLength: 300, description: 'The question in a second language, if any.'}
         projectId: {type: string, format: uuid, description: The project that the survey is about. Absent for a survey about a circle.}
         circleId: {$ref: '#/components/schemas/CircleCode'}
         closesAt: {type: string, format: date-time, description: When the survey stops accepting answers.}

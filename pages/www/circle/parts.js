@@ -192,7 +192,7 @@ export function surveysPart(circle) {
   return open.map(
     survey =>
       html`<section class="card warn noprint">
-        <h2>${survey.question}</h2>
+        <h2>${inLanguage(survey.question, survey.secondQuestion)}</h2>
         <div class="pair">
           <button
             class="go"

@@ -92,7 +92,10 @@ class CityJourneyIT extends CityTestBase {
         clock.advance(Duration.ofDays(30));
         eventually(() -> assertThat(city.as(wisher).get("/v1/surveys").json().path("items"))
                 .hasSize(1));
-        String survey = city.as(wisher).get("/v1/surveys").text("/items/0/surveyId");
+        var asked = city.as(wisher).get("/v1/surveys");
+        assertThat(asked.text("/items/0/question")).endsWith("：是您想要的吗？");
+        assertThat(asked.text("/items/0/secondQuestion")).endsWith(": is it what you wished for?");
+        String survey = asked.text("/items/0/surveyId");
         assertThat(city.as(UUID.randomUUID())
                         .post("/v1/surveys/" + survey + "/answers", Map.of("satisfied", true))
                         .status())

@@ -5,6 +5,7 @@ import io.yike.city.projects.Project.State;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.sites.Spaces;
 import io.yike.city.sites.Spaces.Space;
+import io.yike.facts.CityFacts;
 import io.yike.kit.deadline.DeadlineHandler;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.deadline.Recurring;
@@ -39,6 +40,7 @@ public class RunProject implements DeadlineHandler {
     private final Rulebooks rulebooks;
     private final Deadlines deadlines;
     private final TransactionTemplate transactions;
+    private final CityFacts city;
     private final Ids ids;
     private final Clock clock;
 
@@ -49,6 +51,7 @@ public class RunProject implements DeadlineHandler {
             Rulebooks rulebooks,
             Deadlines deadlines,
             TransactionTemplate transactions,
+            CityFacts city,
             Ids ids,
             Clock clock) {
         this.projects = projects;
@@ -57,6 +60,7 @@ public class RunProject implements DeadlineHandler {
         this.rulebooks = rulebooks;
         this.deadlines = deadlines;
         this.transactions = transactions;
+        this.city = city;
         this.ids = ids;
         this.clock = clock;
     }
@@ -160,8 +164,8 @@ public class RunProject implements DeadlineHandler {
         UUID projectId = UUID.fromString(id);
         Project project = projects.lock(projectId).orElseThrow();
         if (project.state() == State.OPENED && !surveys.hasSurveyOpenAfter(project.stateAt(), projectId)) {
-            // The question is in Chinese and English, because the respondents' language is unknown.
-            surveys.start("%s：是您想要的吗？ Is it what you wished for?".formatted(project.title()), projectId, null, now);
+            var question = ProjectQuestion.of(project.title(), project.secondTitle(), city.languages());
+            surveys.start(question.first(), question.second(), projectId, null, now);
         }
     }
 

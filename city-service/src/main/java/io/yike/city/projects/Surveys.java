@@ -58,20 +58,27 @@ public class Surveys {
     record Survey(
             UUID id,
             String question,
+            @Nullable String secondQuestion,
             @Nullable UUID projectId,
             @Nullable String circleId,
             Instant closesAt,
             Satisfaction satisfaction,
             boolean answered) {}
 
-    Survey start(String question, @Nullable UUID projectId, @Nullable String circleId, Instant now) {
+    Survey start(
+            String question,
+            @Nullable String secondQuestion,
+            @Nullable UUID projectId,
+            @Nullable String circleId,
+            Instant now) {
         UUID surveyId = ids.next();
         Instant closesAt = now.plus(Duration.ofDays(rulebooks.rules().surveys().openDays()));
         jdbc.sql("""
-                        INSERT INTO survey (survey_id, question, project_id, circle_id, asked_at, closes_at)
-                        VALUES (:id, :question, :project, :circle, :now, :closesAt)""")
+                        INSERT INTO survey (survey_id, question, second_question, project_id, circle_id, asked_at, closes_at)
+                        VALUES (:id, :question, :secondQuestion, :project, :circle, :now, :closesAt)""")
                 .param("id", surveyId)
                 .param("question", question)
+                .param("secondQuestion", secondQuestion)
                 .param("project", projectId)
                 .param("circle", circleId)
                 .param("now", Row.utc(now))
@@ -201,6 +208,7 @@ public class Surveys {
         return new Survey(
                 row.uuid("survey_id"),
                 row.text("question"),
+                row.findText("second_question").orElse(null),
                 row.findUuid("project_id").orElse(null),
                 row.findText("circle_id").orElse(null),
                 row.instant("closes_at"),

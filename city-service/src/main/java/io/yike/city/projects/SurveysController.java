@@ -98,7 +98,11 @@ class SurveysController implements SurveysApi {
             }
             return ResponseEntity.status(HttpStatus.CREATED)
                     .body(json(surveys.start(
-                            Stripped.text(survey.getQuestion(), "question"), projectId, circleId, clock.instant())));
+                            Stripped.text(survey.getQuestion(), "question"),
+                            Stripped.optional(survey.getSecondQuestion()),
+                            projectId,
+                            circleId,
+                            clock.instant())));
         });
     }
 
@@ -126,6 +130,7 @@ class SurveysController implements SurveysApi {
         return new SurveyJson()
                 .surveyId(survey.id())
                 .question(survey.question())
+                .secondQuestion(survey.secondQuestion())
                 .projectId(survey.projectId())
                 .circleId(survey.circleId())
                 .closesAt(time(survey.closesAt()))

@@ -348,7 +348,9 @@ public final class MissingPharmacy implements AutoCloseable {
         var survey = operator.post(
                         "/v1/surveys",
                         label + "-survey",
-                        new NewSurveyJson("Is the new pharmacy what you wished for?").projectId(project.getProjectId()),
+                        new NewSurveyJson("新开的药店是您想要的吗？")
+                                .secondQuestion("Is the new pharmacy what you wished for?")
+                                .projectId(project.getProjectId()),
                         SurveyJson.class)
                 .get();
         for (var resident : residents()) {
