@@ -116,6 +116,7 @@ const unmet = lazyView(() => import('../unmet.js'));
 const plans = lazyView(() => import('../plans/plans.js'));
 const circles = lazyView(() => import('../plans/circles.js'));
 const outlets = lazyView(() => import('../outlets/outlets.js'));
+const addresses = lazyView(() => import('../outlets/addresses.js'));
 const rules = lazyView(() => import('../rules/rules.js'));
 const people = lazyView(() => import('../records/people.js'));
 const person = lazyView(() => import('../records/person.js'));
@@ -147,7 +148,7 @@ const PAGES = {
   rules: () => rules(m => m.rulesPage()),
   people: id => (id ? person(m => m.personPage(id)) : people(m => m.peoplePage())),
   setup: () => setup(m => m.checklistPage()),
-  addresses: () => outlets(m => m.addressesPage()),
+  addresses: () => addresses(m => m.addressesPage()),
 };
 
 /**

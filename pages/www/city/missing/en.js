@@ -115,7 +115,6 @@ export default {
   livingThere: 'People',
   state: 'Status',
   states: { served: 'Covered', far: 'Too far', unknown: 'Unknown' },
-  moreInFile: count => `${many(count, 'more row is', 'more rows are')} in the CSV file`,
   overTime: kind => `Coverage by district: ${kind.toLowerCase()}`,
   reachedOver: (first, from, last, to) => `${from} % on ${first}, ${to} % on ${last}`,
   since: (change, day) => `${change > 0 ? '+' : '−'}${Math.abs(change)} points since ${day}`,

@@ -116,7 +116,6 @@ export default {
   livingThere: 'Pessoas',
   state: 'Estado',
   states: { served: 'Ao alcance', far: 'Longe', unknown: 'Sem dados' },
-  moreInFile: count => `Mais ${many(count, 'linha', 'linhas')} no ficheiro CSV`,
   overTime: kind => `Cobertura por freguesia: ${kind.toLowerCase()}`,
   reachedOver: (first, from, last, to) => `${grouped(from)} % em ${first}, ${grouped(to)} % em ${last}`,
   since: (change, day) => `${change > 0 ? '+' : '−'}${grouped(Math.abs(change))} p.p. desde ${day}`,

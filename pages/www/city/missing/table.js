@@ -2,18 +2,19 @@
 import { now } from '../../shared/api.js';
 import { viewLink } from '../../shared/url-state.js';
 import { toCsv, download } from '../../shared/csv.js';
-import { html, nothing } from '../../shared/render.js';
+import { html } from '../../shared/render.js';
 import { kindName } from '../../shared/rules.js';
 import { localDate } from '../../shared/i18n.js';
+import { dataTable, formatCount, noValue, stateChip } from '../../shared/table/table.js';
 import { placeName } from '../place-names.js';
 import { pointParameter, casesOf } from './data.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./data.js').GapMap} GapMap */
 
-const ROWS = 200;
 const REMEDIES = /** @type {const} */ (['open_outlet', 'longer_hours', 'more_stock', 'more_hands', 'more_rooms']);
 const ORDER = { far: 0, unknown: 1, served: 2 };
+const TONES = /** @type {const} */ ({ far: 'hot', unknown: 'off', served: '' });
 
 /** @param {GapMap} map */
 const sorted = map => [...map.cells].sort((a, b) => ORDER[a.state] - ORDER[b.state] || b.people - a.people);
@@ -63,37 +64,44 @@ export const downloadCsv = map =>
  * @param {GapMap | null} map
  * @param {string} remedyFilter
  */
-export function table(map, remedyFilter) {
-  const cells = map ? sorted(map) : [];
-  return html`<section class="stack rows" aria-labelledby="rows">
-    <h2 id="rows">${texts.cells(cells.length)}</h2>
-    <div class="card scroll" role="region" tabindex="0" aria-labelledby="rows">
-      <table>
-        <thead>
-          <tr>
-            <th>${texts.where}</th>
-            <th class="n">${texts.livingThere}</th>
-            <th class="n">${texts.minutes}</th>
-            <th>${texts.state}</th>
-            <th class="n">${texts.foundNone}</th>
-          </tr>
-        </thead>
-        <tbody>
-          ${cells.slice(0, ROWS).map(
-            cell =>
-              html`<tr>
-                <td><a href=${viewLink({ as: '', at: pointParameter(cell.point) })}>${placeName(cell.point)}</a></td>
-                <td class="n">${cell.people}</td>
-                <td class="n">${cell.minutes ?? '–'}</td>
-                <td class=${cell.state === 'far' ? 'bad' : cell.state === 'unknown' ? 'soft' : ''}>
-                  ${texts.states[cell.state]}
-                </td>
-                <td class="n">${casesOf(cell.unmet, remedyFilter) || '–'}</td>
-              </tr>`,
-          )}
-        </tbody>
-      </table>
-    </div>
-    ${cells.length > ROWS ? html`<p class="soft">${texts.moreInFile(cells.length - ROWS)}</p>` : nothing}
-  </section>`;
-}
+export const table = (map, remedyFilter) =>
+  html`<div class="rows">
+    ${dataTable({
+      label: texts.where,
+      title: texts.cells(map?.cells.length ?? 0),
+      rows: map && sorted(map),
+      key: cell => pointParameter(cell.point),
+      href: cell => viewLink({ as: '', sort: '', page: '', at: pointParameter(cell.point) }),
+      columns: [
+        { label: texts.where, cell: cell => html`<span class="cut">${placeName(cell.point)}</span>` },
+        {
+          name: 'people',
+          label: texts.livingThere,
+          isNumber: true,
+          sortBy: cell => cell.people,
+          cell: cell => formatCount(cell.people),
+          total: cells => formatCount(cells.reduce((sum, cell) => sum + cell.people, 0)),
+        },
+        {
+          name: 'minutes',
+          label: texts.minutes,
+          isNumber: true,
+          sortBy: cell => cell.minutes ?? Number.MAX_SAFE_INTEGER,
+          cell: cell => cell.minutes ?? noValue,
+        },
+        {
+          name: 'state',
+          label: texts.state,
+          sortBy: cell => ORDER[cell.state],
+          cell: cell => stateChip(texts.states[cell.state], TONES[cell.state]),
+        },
+        {
+          name: 'unmet',
+          label: texts.foundNone,
+          isNumber: true,
+          sortBy: cell => casesOf(cell.unmet, remedyFilter),
+          cell: cell => casesOf(cell.unmet, remedyFilter) || noValue,
+        },
+      ],
+    })}
+  </div>`;

@@ -109,7 +109,6 @@ export default {
   livingThere: '人数',
   state: '状态',
   states: { served: '已覆盖', far: '未覆盖', unknown: '未知' },
-  moreInFile: (/** @type {number} */ count) => `还有 ${count} 行，在 CSV 里`,
   overTime: (/** @type {string} */ kind) => `各街道的${kind}覆盖率`,
   reachedOver: (
     /** @type {string} */ first,

@@ -45,7 +45,7 @@ const clear = () =>
     },
   });
 
-export function addressesPart() {
+function addressesPart() {
   const source = list();
   const { entries = 0, importedAt } = source.value ?? {};
   return html`<div class="row wrap">
@@ -64,3 +64,5 @@ export function addressesPart() {
     <h2>${texts.tryAddresses}</h2>
     ${dryRun.view()} ${freshnessNote([{ name: texts.addresses, source }])}`;
 }
+
+export const addressesPage = () => html`<main class="narrow">${addressesPart()}</main>`;

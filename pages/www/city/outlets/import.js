@@ -6,9 +6,10 @@ import { html, live, nothing, repeat, showToast } from '../../shared/render.js';
 import { polledByKey } from '../../shared/polling.js';
 import { kindName } from '../../shared/rules.js';
 import { formatTime, localDate, formatDay } from '../../shared/i18n.js';
+import { dataTable, formatCount, noValue, stateChip } from '../../shared/table/table.js';
 import { placeOf, placeInput } from '../place-input.js';
 import { importCard } from './file.js';
-import { kindField } from './outlet.js';
+import { kindField } from './fields.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').OutletImport} OutletImport */
@@ -268,30 +269,37 @@ function linesPart(result, recount) {
  * @param {OutletImport} result the import whose result is shown
  */
 const importsPart = (imports, result) =>
-  html`<h2 id="imports">${texts.imports} <span class="soft">${imports.length}</span></h2>
-    <ul class="card list plans" aria-labelledby="imports">
-      ${imports.slice(0, urlState().all ? undefined : MAX_IMPORTS).map(
-        each =>
-          html`<li>
-            <div class="grow">
-              <a
-                href=${viewLink({ import: each.importId, verdict: '', after: '' })}
-                aria-current=${each === result ? 'true' : nothing}
-                ><b>${each.name ?? texts.register}</b></a
-              >
-              <small
-                >${texts.readAt(each.lines, formatDay(localDate(each.importedAt)), formatTime(each.importedAt))}</small
-              ><small>${texts.became(each.added, each.merged, each.unchanged)}</small>
-            </div>
-            ${each.review ? html`<span class="chip hot">${texts.verdicts.review} ${each.review}</span>` : nothing}
-          </li>`,
-      )}
-    </ul>
-    ${
+  dataTable({
+    label: texts.imports,
+    title: texts.imports,
+    aside:
       imports.length > MAX_IMPORTS && !urlState().all
         ? html`<a href=${viewLink({ all: 'yes' })}>${texts.more(imports.length - MAX_IMPORTS)}</a>`
-        : nothing
-    }`;
+        : nothing,
+    isPlain: true,
+    rows: imports.slice(0, urlState().all ? undefined : MAX_IMPORTS),
+    key: each => each.importId,
+    href: each => viewLink({ import: each.importId, verdict: '', after: '' }),
+    rowClass: each => (each === result ? 'picked' : ''),
+    columns: [
+      {
+        label: texts.register,
+        cell: each =>
+          html`<span class="cut">${each.name ?? texts.register}</span
+            ><small
+              >${texts.readAt(each.lines, formatDay(localDate(each.importedAt)), formatTime(each.importedAt))}</small
+            >`,
+      },
+      { label: texts.added, isNumber: true, cell: each => formatCount(each.added) },
+      { label: texts.merged, isNumber: true, cell: each => formatCount(each.merged) },
+      { label: texts.unchanged, isNumber: true, cell: each => formatCount(each.unchanged) },
+      {
+        label: texts.verdicts.review,
+        isNumber: true,
+        cell: each => (each.review ? stateChip(formatCount(each.review), 'hot') : noValue),
+      },
+    ],
+  });
 
 /**
  * @param {OutletImport[]} imports newest first

@@ -7,9 +7,10 @@ import { AMENITIES, amenityChips, amenityFields } from '../../shared/amenities/a
 import { openFormDialog, runAction } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { polledByKey } from '../../shared/polling.js';
-import { kindName, rulebook } from '../../shared/rules.js';
+import { kindName } from '../../shared/rules.js';
 import { localDate, formatLongDay, errorMessage, commonTexts, UserError, formatClock } from '../../shared/i18n.js';
 import { placeOf, placeInput } from '../place-input.js';
+import { kindField, stateChip } from './fields.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Outlet} Outlet */
@@ -19,24 +20,6 @@ const outletById = polledByKey(async id => {
   const response = await sendRequest('GET', `/v1/outlets/${id}`);
   return { outlet: await response.json(), tag: response.headers.get('ETag') ?? '' };
 }, 30);
-
-/**
- * @param {string} [value]
- * @returns {import('../../shared/forms.js').Field}
- */
-export const kindField = value => ({
-  name: 'category',
-  label: texts.kind,
-  kind: 'choice',
-  value,
-  options: (rulebook().value?.rules.categories ?? []).map(
-    each => /** @type {const} */ ([each.code, kindName(each.code)]),
-  ),
-});
-
-/** @param {Outlet} outlet */
-export const stateChip = ({ state }) =>
-  html`<span class="chip ${state === 'alive' ? '' : state === 'closed' ? 'off' : 'hot'}">${texts.states[state]}</span>`;
 
 /**
  * Saves a change; other fields keep their values.

@@ -1,28 +1,26 @@
 /// All outlets of the city, on the platform or not: those to check today, and the register imports.
 import { fetchAll, requestJson, requestWithRetry } from '../../shared/api.js';
 import { nameOf } from '../../shared/names.js';
-import { secondNameFields } from '../../shared/second-name/field.js';
 import { navigate, viewLink, urlState } from '../../shared/url-state.js';
-import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
-import { html, icon, live, nothing, repeat, showToast } from '../../shared/render.js';
+import { isRunning, runAction } from '../../shared/forms.js';
+import { lazyView, linePlaceholder, queueImport } from '../../shared/lazy.js';
+import { html, icon, live, nothing, showToast } from '../../shared/render.js';
 import { polled, polledByKey } from '../../shared/polling.js';
 import { kindName, rulebook } from '../../shared/rules.js';
 import { localDate, formatLongDay } from '../../shared/i18n.js';
-import { freshnessNote } from '../parts.js';
-import { placeOf, placeInput } from '../place-input.js';
-import { addressesPart } from './addresses.js';
-import { importPart } from './import.js';
-import { kindField, outletPage, stateChip } from './outlet.js';
-import { populationPart } from './population.js';
-import { spacesPart } from './spaces.js';
-import { searchField } from '../../shared/table/table.js';
+import { actionsColumn, dataTable, noValue } from '../../shared/table/table.js';
+import { settledText } from '../settled.js';
+import { stateChip } from './fields.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Outlet} Outlet */
 
 /** The maximum number of pages loaded for each outlet state. */
 const MAX_PAGES = 2;
-const MAX_SHOWN = 50;
+
+const record = lazyView(() => import('./outlet.js'));
+const register = lazyView(() => import('./register.js'), linePlaceholder);
+const spaces = lazyView(() => import('./spaces.js'), linePlaceholder);
 
 /** Outlets that may have closed, the highest confidence first, because one visit settles most of those. */
 const doubtfulOutlets = polled(
@@ -46,35 +44,22 @@ const reportSighting = (outlet, seen) =>
   runAction(`seen ${outlet.outletId}`, async () => {
     await requestWithRetry('POST', `/v1/outlets/${outlet.outletId}/sightings`, { seen });
     showToast(texts.seen[seen](nameOf(outlet)), seen === 'open' ? undefined : () => reportSighting(outlet, 'open'));
-    await doubtfulOutlets().reload();
+    await listed().reload();
   });
 
 /** @param {Outlet} outlet */
-const row = outlet =>
-  html`<li>
-    <div class="grow">
-      <a href=${viewLink({ id: outlet.outletId })}><b>${nameOf(outlet)}</b></a
-      ><small>${kindName(outlet.categories[0] ?? '')}${outlet.address ? ` · ${outlet.address}` : ''}</small>
-      ${
-        outlet.lastSign
-          ? html`<small class=${outlet.state === 'doubtful' ? 'hot' : ''}
-              >${texts.lastSign(texts.signs[outlet.lastSign.kind], formatLongDay(localDate(outlet.lastSign.at)))}</small
-            >`
-          : nothing
-      }
-    </div>
-    <div class="row">
-      <button ?disabled=${isRunning(`seen ${outlet.outletId}`)} @click=${() => reportSighting(outlet, 'open')}>
-        ${icon('check')}${texts.isThere}</button
-      ><button
-        class="plain"
-        ?disabled=${isRunning(`seen ${outlet.outletId}`)}
-        @click=${() => reportSighting(outlet, 'closed_for_good')}
-      >
-        ${texts.isGone}
-      </button>
-    </div>
-  </li>`;
+const buttons = outlet =>
+  outlet.state === 'to_check' || outlet.state === 'doubtful'
+    ? html`<button
+          class="plain"
+          ?disabled=${isRunning(`seen ${outlet.outletId}`)}
+          @click=${() => reportSighting(outlet, 'closed_for_good')}
+        >
+          ${texts.isGone}</button
+        ><button ?disabled=${isRunning(`seen ${outlet.outletId}`)} @click=${() => reportSighting(outlet, 'open')}>
+          ${icon('check')}${texts.isThere}
+        </button>`
+    : nothing;
 
 const MAX_RESULTS = 30;
 /**
@@ -95,114 +80,55 @@ const searchResults = polledByKey(
   60,
 );
 
-/** Adds an outlet that is in no register. */
-function add() {
-  const place = placeInput();
-  openFormDialog({
-    title: texts.add,
-    button: texts.add,
-    successText: texts.isAdded,
-    text: place.part,
-    fields: [
-      { name: 'name', label: texts.name, max: 120 },
-      ...secondNameFields('secondName', 120),
-      kindField(),
-      { name: 'address', label: texts.address, isOptional: true, max: 200 },
-      { name: 'phone', label: texts.phone, kind: 'tel', isOptional: true, max: 40 },
-      ...place.fields,
+const settled = settledText();
+const searchText = () => settled((urlState().search ?? '').trim());
+/** The search results, or else the outlets to check. */
+const listed = () => (searchText() ? searchResults(searchText()) : doubtfulOutlets());
+
+/** @param {Outlet} outlet */
+const categoryOf = outlet => kindName(outlet.categories[0] ?? '');
+
+const outletsTable = () =>
+  dataTable({
+    label: texts.toCheck,
+    title: searchText() ? texts.found : texts.toCheck,
+    source: listed(),
+    // An outlet whose state changes between the requests is in two of their results.
+    rows: listed().value && [...new Map(listed().value?.map(outlet => [outlet.outletId, outlet])).values()],
+    key: outlet => outlet.outletId,
+    href: outlet => viewLink({ id: outlet.outletId }),
+    search: { label: texts.nameOrStreet },
+    empty: { icon: 'check', text: texts.noneToCheck, hint: texts.noneToCheckMeans },
+    columns: [
+      {
+        name: 'name',
+        label: texts.name,
+        sortBy: nameOf,
+        cell: outlet => html`<span class="cut">${nameOf(outlet)}</span><small class="cut">${outlet.address}</small>`,
+      },
+      { name: 'kind', label: texts.kind, sortBy: categoryOf, cell: categoryOf },
+      { name: 'state', label: texts.state, sortBy: outlet => outlet.state, cell: stateChip },
+      {
+        name: 'activity',
+        label: texts.lastActivity,
+        sortBy: outlet => outlet.lastSign?.at ?? '',
+        cell: ({ lastSign }) =>
+          lastSign
+            ? html`${formatLongDay(localDate(lastSign.at))}<small>${texts.signs[lastSign.kind]}</small>`
+            : noValue,
+      },
+      actionsColumn(buttons),
     ],
-    run: async ({ name, secondName, category, address, phone, ...at }) => {
-      const created = await requestWithRetry('POST', '/v1/outlets', {
-        name,
-        secondName: secondName || undefined,
-        categories: [category],
-        address: address || undefined,
-        phone: phone || undefined,
-        point: placeOf(at),
-      });
-      navigate(viewLink({ id: created.outletId }));
-    },
   });
-}
 
-/** @param {string} text */
-function foundPart(text) {
-  const source = searchResults(text);
-  return html`<h2 id="found">${texts.found}</h2>
-    ${
-      source.value && !source.value.length
-        ? html`<p class="soft">${texts.noneFound}</p>`
-        : html`<ul class="card list plans" aria-labelledby="found">
-            ${repeat(
-              source.value ?? [],
-              outlet => outlet.outletId,
-              outlet =>
-                html` <li>
-                  <div class="grow">
-                    <a href=${viewLink({ id: outlet.outletId })}><b>${nameOf(outlet)}</b></a
-                    ><small
-                      >${kindName(outlet.categories[0] ?? '')}${outlet.address ? ` · ${outlet.address}` : ''}</small
-                    >
-                  </div>
-                  ${stateChip(outlet)}
-                </li>`,
-            )}
-          </ul>`
-    }
-    ${freshnessNote([{ name: texts.found, source }])}`;
-}
-
-function checkList() {
-  const text = (urlState().search ?? '').trim();
-  if (text) return foundPart(text);
-  const source = doubtfulOutlets();
-  const items = source.value ?? [];
-  return html`<h2 id="check">${texts.toCheck} <span class="soft">${source.value ? items.length : '…'}</span></h2>
-    ${
-      !source.value
-        ? nothing
-        : items.length
-          ? html`<ul class="card list plans" aria-labelledby="check">
-              ${repeat(items.slice(0, MAX_SHOWN), outlet => outlet.outletId, row)}
-            </ul>`
-          : html`<div class="card empty">
-              ${icon('check')}
-              <p><b>${texts.noneToCheck}</b></p>
-              <p class="soft">${texts.noneToCheckMeans}</p>
-            </div>`
-    }
-    ${items.length > MAX_SHOWN ? html`<p class="soft">${texts.more(items.length - MAX_SHOWN)}</p>` : nothing}
-    ${freshnessNote([{ name: texts.toCheck, source }])}`;
-}
-
-/** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').OutletImport[]>} */
-const imports = polled(() => fetchAll('/v1/outlet-imports', 1), 60);
-
-/** @param {import('../../types.js').OutletImport} result */
-const imported = result =>
-  imports()
-    .reload()
-    .then(() =>
-      navigate(viewLink({ import: result.importId, verdict: result.review ? 'review' : '', after: '' }), true),
-    );
-
-function register() {
-  const items = imports().value ?? [];
-  return html`${importPart(
-    items,
-    items.find(each => each.importId === urlState().import) ?? items[0],
-    imported,
-    imports().reload,
-  )}${populationPart()}`;
-}
-
-export const addressesPage = () => html`<main class="narrow">${addressesPart()}</main>`;
+const add = () => runAction('add outlet', async () => (await queueImport(() => import('./add.js'))).openAddDialog());
 
 export function outletsPage() {
   rulebook();
   const { tab = '', id } = urlState();
-  if (id) return outletPage(id);
+  if (id) return record(m => m.outletPage(id));
   return html`<main>
+    <div class="page-actions"><button class="go" @click=${add}>${icon('plus')}${texts.add}</button></div>
     <fieldset class="row wrap">
       <legend class="sr">${texts.whatToSee}</legend>
       ${
@@ -213,19 +139,12 @@ export function outletsPage() {
                 type="radio"
                 name="tab"
                 .checked=${live(tab === each)}
-                @change=${() => navigate(viewLink({ tab: each }), true)}
+                @change=${() => navigate(viewLink({ view: 'outlets', tab: each }, {}), true)}
               /><span>${{ '': texts.toCheck, register: texts.register, spaces: texts.spaces }[each]}</span></label
             >`,
         )
       }
     </fieldset>
-    ${
-      tab
-        ? nothing
-        : html`<div class="row wrap narrow">
-            ${searchField(texts.nameOrStreet)}<button @click=${add}>${icon('plus')}${texts.add}</button>
-          </div>`
-    }
-    <section class="stack narrow">${tab === 'spaces' ? spacesPart() : tab ? register() : checkList()}</section>
+    ${tab === 'spaces' ? spaces(m => m.spacesPart()) : tab ? register(m => m.registerPart()) : outletsTable()}
   </main>`;
 }

@@ -13,6 +13,8 @@ export default {
   noneToCheckMeans: 'Os estabelecimentos há muito sem atividade aparecem aqui.',
   more: count => `Mais ${count}`,
   lastSign: (sign, day) => `Último sinal a ${day}: ${sign}`,
+  state: 'Estado',
+  lastActivity: 'Última atividade',
   signs: {
     order_done: 'uma compra',
     booking_done: 'um empréstimo',
@@ -100,7 +102,6 @@ export default {
   unknownKinds: kinds => `Estes tipos não constam das regras e são ignorados: ${kinds}`,
   addSpaces: count => `Adicionar ${many(count, 'espaço', 'espaços')}`,
   noSpaces: 'Ainda nenhum. São necessários para calcular onde abrir o próximo estabelecimento.',
-  moreSpaces: count => `Mais ${count}`,
   hasProject: 'Com projeto',
   removeSpace: 'Já não está vago',
   spaceIsLet: 'Deixa de ser proposto para novos estabelecimentos.',
@@ -109,7 +110,6 @@ export default {
   add: 'Novo estabelecimento',
   isAdded: 'Adicionado',
   found: 'Resultados',
-  noneFound: 'Sem resultados.',
   stops: 'Paragens',
   noStops: 'Tem local fixo. Se for ambulante, indique onde para e em que dias.',
   addStop: 'Adicionar paragem',
@@ -127,8 +127,6 @@ export default {
   allSheets: 'Ler todas',
   isDecided: 'Registado',
   imports: 'Cadastros importados',
-  became: (added, merged, unchanged) =>
-    `${many(added, 'novo', 'novos')} · ${many(merged, 'completado', 'completados')} · ${unchanged} sem alterações`,
   kind: 'Tipo',
   address: 'Morada',
   phone: 'Telefone',

@@ -2,18 +2,16 @@
 import { requestJson, sendRequest } from '../../shared/api.js';
 import { viewLink } from '../../shared/url-state.js';
 import { openFormDialog } from '../../shared/forms.js';
-import { html, icon, nothing, repeat, showToast } from '../../shared/render.js';
+import { html, icon, nothing, showToast } from '../../shared/render.js';
 import { polled } from '../../shared/polling.js';
 import { kindName } from '../../shared/rules.js';
+import { actionsColumn, dataTable, formatCount, noValue } from '../../shared/table/table.js';
 import { placeName } from '../place-names.js';
-import { freshnessNote } from '../parts.js';
 import { importCard } from './file.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Space} Space */
 /** @typedef {import('../../../target/types/city-service').components['schemas']['SpaceImport']} SpaceImport */
-
-const MAX_SHOWN = 200;
 
 /** @type {() => import('../../shared/polling.js').Polled<Space[]>} */
 const spaces = polled(async () => (await requestJson('GET', '/v1/spaces')).items, 60);
@@ -56,39 +54,45 @@ const remove = space =>
   });
 
 /** @param {Space} space */
-const row = space =>
-  html`<li>
-    <div class="grow">
-      <a href=${viewLink({ view: 'missing', at: `${space.point.lat.toFixed(6)},${space.point.lng.toFixed(6)}` }, {})}
-        ><b>${space.name}</b></a
-      >
-      <small
-        >${placeName(space.point)}${space.squareMetres ? ` · ${space.squareMetres} m²` : ''}${
-          space.categories.length ? ` · ${space.categories.map(kindName).join(texts.comma)}` : ''
-        }</small
-      >
-    </div>
-    ${
-      space.projectId
-        ? html`<a class="chip" href=${viewLink({ view: 'plans' }, {})}>${icon('check')}${texts.hasProject}</a>`
-        : html`<button class="plain" aria-label=${`${texts.removeSpace}: ${space.name}`} @click=${() => remove(space)}>
-            ${texts.removeSpace}
-          </button>`
-    }
-  </li>`;
+const button = space =>
+  space.projectId
+    ? html`<a class="chip" href=${viewLink({ view: 'plans' }, {})}>${icon('check')}${texts.hasProject}</a>`
+    : html`<button class="plain" aria-label=${`${texts.removeSpace}: ${space.name}`} @click=${() => remove(space)}>
+        ${texts.removeSpace}
+      </button>`;
 
-export function spacesPart() {
-  const source = spaces();
-  const items = source.value ?? [];
-  return html`${card(imported)}
-    <h2 id="spaces">${texts.spaces} <span class="soft">${source.value ? items.length : '…'}</span></h2>
-    ${
-      source.value && !items.length
-        ? html`<p class="soft">${texts.noSpaces}</p>`
-        : html`<ul class="card list plans" aria-labelledby="spaces">
-            ${repeat(items.slice(0, MAX_SHOWN), space => space.spaceId, row)}
-          </ul>`
-    }
-    ${items.length > MAX_SHOWN ? html`<p class="soft">${texts.moreSpaces(items.length - MAX_SHOWN)}</p>` : nothing}
-    ${freshnessNote([{ name: texts.spaces, source }])}`;
-}
+/** @param {Space} space */
+const categoriesOf = space => space.categories.map(kindName).join(texts.comma);
+
+export const spacesPart = () =>
+  html`${card(imported)}${dataTable({
+    label: texts.spaces,
+    title: texts.spaces,
+    source: spaces(),
+    rows: spaces().value,
+    key: space => space.spaceId,
+    href: ({ point }) => viewLink({ view: 'missing', at: `${point.lat.toFixed(6)},${point.lng.toFixed(6)}` }, {}),
+    sort: 'name',
+    search: { label: texts.nameOrStreet, text: space => `${space.name} ${categoriesOf(space)}` },
+    empty: { icon: 'shop', text: texts.noSpaces },
+    columns: [
+      {
+        name: 'name',
+        label: texts.name,
+        sortBy: space => space.name,
+        cell: space => html`<span class="cut">${space.name}</span><small class="cut">${placeName(space.point)}</small>`,
+      },
+      {
+        name: 'area',
+        label: texts.squareMetres,
+        isNumber: true,
+        sortBy: space => space.squareMetres ?? 0,
+        cell: space => (space.squareMetres ? formatCount(space.squareMetres) : noValue),
+      },
+      {
+        label: texts.kind,
+        cell: space => (space.categories.length ? html`<span class="prose">${categoriesOf(space)}</span>` : noValue),
+      },
+      actionsColumn(button),
+    ],
+  })}`;

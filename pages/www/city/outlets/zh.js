@@ -8,6 +8,8 @@ export default {
   noneToCheckMeans: '长期没有订单或动态的网点会列在这里。',
   more: (/** @type {number} */ count) => `还有 ${count} 家`,
   lastSign: (/** @type {string} */ sign, /** @type {string} */ day) => `最近动态：${day}，${sign}`,
+  state: '状态',
+  lastActivity: '最近动态',
   signs: {
     order_done: '有订单',
     booking_done: '有预约',
@@ -97,7 +99,6 @@ export default {
   unknownKinds: (/** @type {string} */ kinds) => `规则里没有这些业态，不会导入：${kinds}`,
   addSpaces: (/** @type {number} */ count) => `添加 ${count} 处`,
   noSpaces: '暂无空铺。添加后才能推荐选址。',
-  moreSpaces: (/** @type {number} */ count) => `还有 ${count} 处`,
   hasProject: '已立项',
   removeSpace: '已不再空置',
   spaceIsLet: '选址时将不再考虑。',
@@ -106,7 +107,6 @@ export default {
   add: '添加网点',
   isAdded: '已添加',
   found: '找到的网点',
-  noneFound: '没有找到。',
   stops: '停靠点',
   noStops: '固定网点。如果是流动网点，请添加停靠地点和日期。',
   addStop: '添加停靠点',
@@ -124,8 +124,6 @@ export default {
   allSheets: '读取全部工作表',
   isDecided: '已保存',
   imports: '导入记录',
-  became: (/** @type {number} */ added, /** @type {number} */ merged, /** @type {number} */ unchanged) =>
-    `新增 ${added} · 补充 ${merged} · 没变 ${unchanged}`,
   kind: '业态',
   address: '地址',
   phone: '电话',

@@ -4,9 +4,12 @@ import { openFormDialog, runAction } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { polled } from '../../shared/polling.js';
 import { localizedName, rulebook } from '../../shared/rules.js';
-import { localDate, formatLongDay, commonTexts } from '../../shared/i18n.js';
-import { loadingOrError } from '../parts.js';
-import { placeOf, placeInput } from '../place-input.js';
+import { localDate, formatLongDay } from '../../shared/i18n.js';
+import { queueImport } from '../../shared/lazy.js';
+import { secondNameFields } from '../../shared/second-name/field.js';
+import { sign } from '../../shared/signs.js';
+import { actionsColumn, dataTable, noValue, stateChip } from '../../shared/table/table.js';
+import { satisfactionText } from './satisfaction.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Circle} Circle */
@@ -26,129 +29,103 @@ const startSurvey = circle =>
     successText: texts.isAsked,
     fields: [
       { name: 'question', label: texts.question, value: texts.usualQuestion(localizedName(circle.name)), max: 300 },
+      ...secondNameFields('secondQuestion', 300),
     ],
-    run: async ({ question }) => {
-      await requestWithRetry('POST', '/v1/surveys', { question, circleId: circle.circleId });
+    run: async ({ question, secondQuestion }) => {
+      await requestWithRetry('POST', '/v1/surveys', {
+        question,
+        secondQuestion: secondQuestion || undefined,
+        circleId: circle.circleId,
+      });
       await surveys().reload();
     },
   });
 
-/** @param {NonNullable<Circle['satisfaction']>} satisfaction */
-export const satisfactionText = ({ answers, satisfiedPercent, from, to }) =>
-  html`<small
-    >${
-      satisfiedPercent === undefined || answers < (rulebook().value?.rules.surveys.answersAtLeast ?? 0)
-        ? texts.tooFew(answers, satisfiedPercent)
-        : texts.satisfied(satisfiedPercent, answers, from ?? 0, to ?? 100)
-    }</small
-  >`;
-
-/**
- * Derives a unique ID for the circle's URL from its English name.
- * @param {string} name
- */
-function newCircleId(name) {
-  const short =
-    name
-      .toLowerCase()
-      .normalize('NFKD')
-      .replace(/[^a-z0-9]+/g, '-')
-      .replace(/^[^a-z]+|-+$/g, '')
-      .slice(0, 36) || 'circle';
-  const taken = new Set((circles().value ?? []).map(each => each.circleId));
-  let id = short.length > 1 ? short : `${short}-1`;
-  for (let number = 2; taken.has(id); number++) id = `${short}-${number}`;
-  return id;
-}
-
 /** @param {Circle} [circle] omitted for a new circle */
-function editCircle(circle) {
-  const place = placeInput(circle?.point);
-  openFormDialog({
-    title: circle ? localizedName(circle.name) : texts.newCircle,
-    text: () =>
-      html`<p>${texts.circleMeans}</p>
-        ${place.part()}`,
-    button: commonTexts.save,
-    successText: texts.isDrawn,
-    fields: [
-      { name: 'zh', label: texts.nameChinese, value: circle?.name.zh, max: 120 },
-      { name: 'en', label: texts.nameEnglish, value: circle?.name.en, max: 120 },
-      { name: 'minutes', label: texts.minutes, kind: 'number', value: circle?.minutes ?? 15, min: 1, max: 60 },
-      ...place.fields,
-    ],
-    run: async ({ zh = '', en = '', minutes, ...at }) => {
-      const id = circle?.circleId ?? newCircleId(en);
-      await requestWithRetry('PUT', `/v1/circles/${id}`, {
-        name: { zh, en },
-        minutes: Number(minutes),
-        point: placeOf(at),
-      });
-      await circles().reload();
-    },
-  });
+const edit = circle =>
+  runAction('circle', async () => (await queueImport(() => import('./circle-form.js'))).editCircle(circles(), circle));
+
+/** @param {Circle} circle */
+const nameOfCircle = circle => localizedName(circle.name);
+
+/** @param {Circle} circle */
+const openSurvey = ({ circleId }) =>
+  surveys().value?.find(survey => survey.circleId === circleId && Date.parse(survey.closesAt) > now());
+
+/** @param {Circle} circle */
+function surveyCell(circle) {
+  const open = openSurvey(circle);
+  if (!open && !circle.satisfaction) return noValue;
+  return html`<span class="prose"
+    >${circle.satisfaction && satisfactionText(circle.satisfaction)}${
+      open && html`<small>${texts.askedUntil(formatLongDay(localDate(open.closesAt)), open.answers)}</small>`
+    }</span
+  >`;
 }
 
 /** @param {Circle} circle */
-function row(circle) {
-  const grade = rulebook().value?.rules.grades.find(each => each.code === circle.grade);
-  const open = (surveys().value ?? []).find(
-    survey => survey.circleId === circle.circleId && Date.parse(survey.closesAt) > now(),
-  );
-  return html`<li>
-    <div class="grow">
-      <a href="/circle/?id=${circle.circleId}"><b>${localizedName(circle.name)}</b></a
-      ><small
-        >${grade ? localizedName(grade.name) : texts.noGrade} ·
-        ${texts.basics(circle.basicPresent, circle.basicOf)}</small
-      >
-      ${circle.satisfaction ? satisfactionText(circle.satisfaction) : nothing}${
-        open ? html`<small>${texts.askedUntil(formatLongDay(localDate(open.closesAt)), open.answers)}</small>` : nothing
-      }
-    </div>
-    <div class="row wrap">
-      ${
-        open
-          ? nothing
-          : html`<button
-              aria-label=${`${texts.askPeople}: ${localizedName(circle.name)}`}
-              @click=${() => startSurvey(circle)}
-            >
-              ${texts.askPeople}
-            </button>`
-      }<button
-        class="plain"
-        aria-label=${`${texts.edit}: ${localizedName(circle.name)}`}
-        @click=${() => editCircle(circle)}
-      >
-        ${texts.edit}
-      </button>
-    </div>
-  </li>`;
-}
+const buttons = circle =>
+  html`${
+      surveys().value && !openSurvey(circle)
+        ? html`<button aria-label=${`${texts.askPeople}: ${nameOfCircle(circle)}`} @click=${() => startSurvey(circle)}>
+            ${texts.askPeople}
+          </button>`
+        : nothing
+    }<button class="plain" aria-label=${`${texts.edit}: ${nameOfCircle(circle)}`} @click=${() => edit(circle)}>
+      ${texts.edit}
+    </button>`;
 
 export function circlesPage() {
-  rulebook();
+  const grades = rulebook().value?.rules.grades ?? [];
+  const rank = (/** @type {Circle} */ circle) => grades.findIndex(grade => grade.code === circle.grade);
   const items = circles().value;
-  if (!items) return html`<main>${loadingOrError(circles())}</main>`;
-  return html`<main class="narrow">
-    <h2 id="circles">${texts.circles} <span class="soft">${items.length}</span></h2>
-    ${
-      items.length
-        ? html`<ul class="card list plans" aria-labelledby="circles">
-            ${items.map(row)}
-          </ul>`
-        : html`<p class="soft">${texts.noCircles}</p>`
-    }
-    <div class="pair">
-      <button @click=${() => editCircle()}>${icon('plus')}${texts.newCircle}</button
-      ><button
-        ?disabled=${!items.length}
+  return html`<main>
+    <div class="page-actions">
+      <button
+        ?disabled=${!items?.length}
         @click=${() =>
-          runAction('form', () => import('./report.js').then(({ downloadReport }) => downloadReport(items)))}
+          runAction('form', () => import('./report.js').then(({ downloadReport }) => downloadReport(items ?? [])))}
       >
-        ${texts.form}
+        ${sign('download')}${texts.form}
       </button>
+      <button class="go" @click=${() => edit()}>${icon('plus')}${texts.newCircle}</button>
     </div>
+    ${dataTable({
+      label: texts.circles,
+      source: [circles(), surveys()].find(source => source.error),
+      rows: items,
+      key: circle => circle.circleId,
+      href: circle => `/circle/?id=${circle.circleId}`,
+      sort: 'name',
+      title: texts.circles,
+      search: { label: texts.formColumns.name, text: circle => `${circle.name.zh} ${circle.name.en}` },
+      empty: { icon: 'pin', text: texts.noCircles },
+      columns: [
+        { name: 'name', label: texts.formColumns.name, sortBy: nameOfCircle, cell: nameOfCircle },
+        {
+          name: 'grade',
+          label: texts.formColumns.grade,
+          sortBy: rank,
+          cell: circle => {
+            const grade = grades[rank(circle)];
+            return grade ? stateChip(localizedName(grade.name)) : stateChip(texts.noGrade, 'off');
+          },
+        },
+        {
+          name: 'basics',
+          label: texts.basicsPresent,
+          isNumber: true,
+          sortBy: circle => circle.basicPresent,
+          cell: circle => texts.of(circle.basicPresent, circle.basicOf),
+        },
+        {
+          name: 'satisfied',
+          label: texts.survey,
+          sortBy: circle => circle.satisfaction?.satisfiedPercent ?? -1,
+          cell: surveyCell,
+        },
+        actionsColumn(buttons),
+      ],
+    })}
   </main>`;
 }

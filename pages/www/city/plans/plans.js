@@ -1,24 +1,26 @@
-/// The lists of needs, projects and satisfied projects, and the residents' wishes that they come from.
-import { requestJson, requestWithRetry } from '../../shared/api.js';
+/// The needs and projects, and the residents' requests that they come from.
+import { requestWithRetry } from '../../shared/api.js';
 import { inLanguage } from '../../shared/names.js';
-import { viewLink } from '../../shared/url-state.js';
-import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
-import { html, icon, nothing, repeat } from '../../shared/render.js';
-import { polled } from '../../shared/polling.js';
+import { urlState, viewLink } from '../../shared/url-state.js';
+import { openFormDialog, runAction } from '../../shared/forms.js';
+import { html, nothing } from '../../shared/render.js';
 import { kindName, rulebook } from '../../shared/rules.js';
 import { localDate, formatLongDay } from '../../shared/i18n.js';
-import { openProjectDialog, recordNeed } from '../new-project.js';
+import { actionsColumn, dataTable, formatCount, noValue, stateChip } from '../../shared/table/table.js';
 import { pointParameter, projects } from '../missing/data.js';
-import { freshnessNote, loadingOrError } from '../parts.js';
-import { satisfactionText } from './circles.js';
+import { satisfactionText } from './satisfaction.js';
 import { texts } from './texts.js';
+import { openWishes, wishesTable } from './wishes.js';
 
 /** @typedef {import('../../types.js').CityProject} CityProject */
-/** @typedef {import('../../types.js').CityWish} CityWish */
 
-/** @type {() => import('../../shared/polling.js').Polled<CityWish[]>} */
-const wishes = polled(async () => (await requestJson('GET', '/v1/wishes?limit=200')).items, 10);
-const MAX_SHOWN = 20;
+/** The states in the order of the table. */
+const STATES = ['need', 'project', 'opened', 'satisfied', 'answered'];
+/**
+ * The states in each view.
+ * @type {Record<string, string[]>}
+ */
+const STATES_OF = { needs: ['need'], running: ['project', 'opened'], completed: ['satisfied'], declined: ['answered'] };
 
 /** @param {CityProject} project */
 const refuse = project =>
@@ -38,199 +40,120 @@ const refuse = project =>
 const onMap = project =>
   viewLink({ view: 'missing', kind: project.category, at: pointParameter(project.point), study: project.studyId }, {});
 
-/**
- * @param {CityProject} project
- * @param {import('../../shared/render.js').Template} more
- * @param {import('../../shared/render.js').Template} [actions]
- */
-const row = (project, more, actions = nothing) =>
-  html`<li>
-    <div class="grow">
-      <a href=${onMap(project)}><b>${inLanguage(project.title, project.secondTitle)}</b></a
-      ><small>${kindName(project.category)}${project.wishes ? ` · ${texts.wished(project.wishes)}` : ''}</small>${more}
-    </div>
-    ${actions}
-  </li>`;
+/** @param {CityProject} project */
+const takeUp = ({ title, projectId }) =>
+  runAction(`take up ${projectId}`, async () =>
+    (await import('../new-project.js')).openProjectDialog(title, async () => projectId),
+  );
 
 /** @param {CityProject} project */
-function needRow(project) {
-  const before = project.history.filter(change => change.state === 'opened').at(-1);
-  return row(
-    project,
-    before ? html`<small class="hot">${texts.didNotHelp}</small>` : nothing,
-    html`<div class="row wrap">
-      <button @click=${() => openProjectDialog(project.title, async () => project.projectId)}>${texts.takeUp}</button
-      ><button class="plain" @click=${() => refuse(project)}>${texts.refuse}</button>
-    </div>`,
-  );
+const titleOf = project => inLanguage(project.title, project.secondTitle);
+
+/** @param {CityProject} project */
+const chip = ({ state, isLate }) =>
+  state === 'project' && isLate
+    ? stateChip(texts.isLate, 'hot')
+    : stateChip(texts.states[state], state === 'need' ? 'hot' : STATES_OF.running?.includes(state) ? '' : 'off');
+
+/**
+ * What happened last, or what is due next.
+ * @param {CityProject} project
+ */
+function progress({ state, history, satisfaction, isLate, dueOn }) {
+  const last = history.at(-1);
+  switch (state) {
+    case 'need':
+      return history.some(change => change.state === 'opened') ? texts.didNotHelp : noValue;
+    case 'project':
+      return dueOn ? (isLate ? texts.late : texts.due)(formatLongDay(dueOn)) : noValue;
+    case 'opened':
+      return html`${texts.opened(formatLongDay(localDate(last?.at ?? 0)))}<small
+          >${satisfaction ? satisfactionText(satisfaction) : texts.askedLater}</small
+        >`;
+    case 'satisfied':
+      return satisfaction ? satisfactionText(satisfaction) : noValue;
+    default:
+      return texts.refusedSince(last?.reason ?? '');
+  }
 }
 
 /** @param {CityProject} project */
-const activeRow = project =>
-  row(
-    project,
-    html` ${
-      project.state === 'opened'
-        ? html`<small>${texts.opened(formatLongDay(localDate(project.history.at(-1)?.at ?? 0)))}</small>${
-              project.satisfaction ? satisfactionText(project.satisfaction) : html`<small>${texts.askedLater}</small>`
-            }`
-        : html`<small class=${project.isLate ? 'hot' : ''}
-            >${
-              project.dueOn ? (project.isLate ? texts.late : texts.due)(formatLongDay(project.dueOn)) : nothing
-            }${project.owner ? ` · ${project.owner}` : ''}</small
-          >`
-    }
-    ${project.promise ? html`<small>${project.promise}</small>` : nothing}`,
-    project.state === 'opened'
-      ? html`<span class="chip">${icon('check')}${texts.isOpen}</span>`
-      : project.isLate
-        ? html`<span class="chip hot">${texts.isLate}</span>`
-        : nothing,
-  );
+const buttons = project =>
+  project.state === 'need'
+    ? html`<button class="plain" @click=${() => refuse(project)}>${texts.refuse}</button
+        ><button @click=${() => takeUp(project)}>${texts.takeUp}</button>`
+    : nothing;
 
-/** @param {CityProject} project */
-const endedRow = project =>
-  row(
-    project,
-    project.state === 'satisfied'
-      ? project.satisfaction
-        ? satisfactionText(project.satisfaction)
-        : nothing
-      : html`<small>${texts.refusedSince(project.history.at(-1)?.reason ?? '')}</small>`,
-  );
+/** @param {string} view */
+const projectsIn = view => projects().value?.filter(project => STATES_OF[view]?.includes(project.state) ?? true);
 
 /**
- * @param {CityWish} one
- * @param {CityWish} other
+ * @param {string} show the current view
+ * @param {import('../../shared/table/table.js').View<unknown>[]} views
  */
-const isSameCategory = (one, other) => one !== other && one.category === other.category;
-
-/**
- * Merges a wish into another. Its votes move too, and the authors of both are notified.
- * @param {CityWish} wish
- * @param {CityWish[]} others
- */
-const merge = (wish, others) =>
-  openFormDialog({
-    title: wish.text,
-    text: () => texts.mergeMeans,
-    button: texts.merge,
-    successText: texts.isMerged,
-    fields: [
+const projectsTable = (show, views) =>
+  dataTable({
+    label: texts.projects,
+    source: projects(),
+    rows: projectsIn(show),
+    key: project => project.projectId,
+    href: onMap,
+    views,
+    sort: 'state',
+    search: {
+      label: texts.titleOrCategory,
+      text: project =>
+        `${project.title} ${project.secondTitle ?? ''} ${kindName(project.category)} ${project.owner ?? ''}`,
+    },
+    empty: { icon: 'pin', text: texts.noProjects, hint: texts.noNeeds },
+    columns: [
       {
-        name: 'into',
-        label: texts.mergeInto,
-        kind: 'choice',
-        options: others.map(other => /** @type {const} */ ([other.wishId, `${other.text} (${other.votes})`])),
+        name: 'title',
+        label: texts.project,
+        sortBy: titleOf,
+        cell: project =>
+          html`<span class="prose"
+            >${titleOf(project)}<small
+              >${[kindName(project.category), project.promise].filter(Boolean).join(' · ')}</small
+            ></span
+          >`,
       },
+      {
+        name: 'state',
+        label: texts.state,
+        sortBy: ({ state, dueOn = '' }) => `${STATES.indexOf(state)} ${dueOn}`,
+        cell: chip,
+      },
+      { label: texts.progress, cell: project => html`<span class="prose">${progress(project)}</span>` },
+      {
+        name: 'owner',
+        label: texts.owner,
+        sortBy: project => project.owner ?? '',
+        cell: project => (project.owner ? html`<span class="cut">${project.owner}</span>` : noValue),
+      },
+      {
+        name: 'votes',
+        label: texts.votes,
+        isNumber: true,
+        sortBy: project => project.wishes ?? 0,
+        cell: project => (project.wishes ? formatCount(project.wishes) : noValue),
+      },
+      actionsColumn(buttons),
     ],
-    run: async ({ into }) => {
-      await requestWithRetry('POST', `/v1/wishes/${wish.wishId}/merge`, { into });
-      await wishes().reload();
-    },
   });
-
-/** @param {CityWish} wish */
-const remove = wish =>
-  openFormDialog({
-    title: wish.text,
-    text: () => texts.removeWishMeans,
-    button: texts.removeWish,
-    isDestructive: true,
-    run: async () => {
-      await requestWithRetry('DELETE', `/v1/wishes/${wish.wishId}`);
-      await wishes().reload();
-    },
-  });
-
-/** @param {CityWish[]} open */
-const wishRow = open => (/** @type {CityWish} */ wish) =>
-  html`<li>
-    <b class="votes">${wish.votes}</b>
-    <div class="grow"><b>${wish.text}</b><small>${kindName(wish.category)}</small></div>
-    <button
-      ?disabled=${isRunning(`need ${wish.text}`)}
-      @click=${() =>
-        recordNeed({
-          category: wish.category,
-          title: wish.text.slice(0, 200),
-          point: { lat: wish.point.lat, lng: wish.point.lng },
-          wishId: wish.wishId,
-        }).then(() => runAction('wishes', () => wishes().reload()))}
-    >
-      ${texts.asNeed}
-    </button>
-    ${
-      open.some(other => isSameCategory(wish, other))
-        ? html`<button
-            class="plain"
-            aria-label=${`${texts.merge}: ${wish.text}`}
-            @click=${() =>
-              merge(
-                wish,
-                open.filter(other => isSameCategory(wish, other)),
-              )}
-          >
-            ${texts.merge}
-          </button>`
-        : nothing
-    }
-    <button class="plain" aria-label=${`${texts.removeWish}: ${wish.text}`} @click=${() => remove(wish)}>
-      ${texts.removeWish}
-    </button>
-  </li>`;
-
-/**
- * @param {string} id
- * @param {string} title
- * @param {CityProject[]} listed
- * @param {(project: CityProject) => import('../../shared/render.js').Template} renderRow
- * @param {string} empty
- */
-const list = (id, title, listed, renderRow, empty) =>
-  html`<h2 id=${id}>${title} <span class="soft">${listed.length}</span></h2>
-    ${
-      listed.length
-        ? html`<ul class="card list plans" aria-labelledby=${id}>
-            ${repeat(listed, project => project.projectId, renderRow)}
-          </ul>`
-        : html`<p class="soft">${empty}</p>`
-    }`;
 
 export function plansPage() {
   rulebook();
-  const source = projects();
-  if (!source.value) return html`<main>${loadingOrError(source)}</main>`;
-  const inStates = (/** @type {CityProject['state'][]} */ ...states) =>
-    (source.value ?? []).filter(project => states.includes(project.state));
-  const wishSource = wishes();
-  const open = (wishSource.value ?? []).filter(wish => wish.state === 'open' && !wish.projectId);
-  const active = inStates('project', 'opened').sort(
-    (a, b) => Number(b.isLate) - Number(a.isLate) || (a.dueOn ?? '').localeCompare(b.dueOn ?? ''),
-  );
-  const refused = inStates('answered');
-  return html`<main>
-    <div class="stack parts">
-      <section class="stack">
-        ${list('needs', texts.needs, inStates('need'), needRow, texts.noNeeds)}
-        <h2 id="wishes">${texts.wishes} <span class="soft">${open.length}</span></h2>
-        ${
-          open.length
-            ? html`<ul class="card list plans" aria-labelledby="wishes">
-                ${repeat(open.slice(0, MAX_SHOWN), wish => wish.wishId, wishRow(open))}
-              </ul>`
-            : html`<p class="soft">${texts.noWishes}</p>`
-        }
-      </section>
-      <section class="stack">${list('projects', texts.projects, active, activeRow, texts.noProjects)}</section>
-      <section class="stack">
-        ${list('satisfied', texts.satisfiedList, inStates('satisfied'), endedRow, texts.nobodySatisfied)}
-        ${refused.length ? list('refused', texts.refusedList, refused, endedRow, '') : nothing}
-      </section>
-    </div>
-    ${freshnessNote([
-      { name: texts.projects, source },
-      { name: texts.wishes, source: wishSource },
-    ])}
-  </main>`;
+  const { show = '' } = urlState();
+  /** @type {(name: string, label: string) => import('../../shared/table/table.js').View<unknown>} */
+  const view = (name, label) => ({ name, label, count: projectsIn(name)?.length ?? 0, isHot: name === 'needs' });
+  const views = [
+    view('', texts.all),
+    view('needs', texts.needs),
+    view('running', texts.states.project),
+    view('completed', texts.states.satisfied),
+    view('declined', texts.states.answered),
+    { name: 'requests', label: texts.wishes, count: openWishes()?.length ?? 0, isHot: true },
+  ];
+  return html`<main>${show === 'requests' ? wishesTable(views) : projectsTable(show, views)}</main>`;
 }

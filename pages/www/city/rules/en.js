@@ -6,7 +6,9 @@ export default {
   means:
     'The outlets that an area needs, their walking times and the grades. Changes apply immediately; earlier versions are kept.',
   tiers: { basic: 'Basics', quality: 'Quality of life' },
-  kind: (minutes, aliases) => `${minutes} min on foot · ${aliases} names in registers`,
+  all: 'All',
+  category: 'Category',
+  gradeName: 'Grade',
   newKind: 'Add a category',
   code: 'Code',
   codeHint: 'Lowercase letters, digits and _. It cannot be changed later',
@@ -35,7 +37,6 @@ export default {
   removeMeans: 'It no longer counts. Its outlets are kept.',
   edit: 'Edit',
   grades: 'Grades, from the lowest',
-  grade: (basics, quality) => `${basics} basics at least, and ${quality} more`,
   newGrade: 'Add a grade',
   basicAtLeast: 'Minimum basics',
   qualityAtLeast: 'Minimum quality-of-life categories',

@@ -1,5 +1,4 @@
 /// European Portuguese texts. The keys match those of zh.js.
-import { many } from '../../shared/texts/pt.js';
 
 export const isComplete = true;
 
@@ -9,7 +8,9 @@ export default {
   means:
     'Os estabelecimentos que um bairro deve ter, a que distância, e o que cada nível exige. As alterações aplicam-se de imediato; as versões anteriores mantêm-se.',
   tiers: { basic: 'Essenciais', quality: 'Complementares' },
-  kind: (minutes, aliases) => `${minutes} min a pé · ${many(aliases, 'designação', 'designações')} nos cadastros`,
+  all: 'Todos',
+  category: 'Tipo',
+  gradeName: 'Nível',
   newKind: 'Adicionar tipo',
   code: 'Código',
   codeHint: 'Minúsculas, dígitos e _; não pode ser alterado',
@@ -38,8 +39,6 @@ export default {
   removeMeans: 'Deixa de contar. Os estabelecimentos mantêm-se.',
   edit: 'Alterar',
   grades: 'Níveis, por ordem crescente',
-  grade: (basics, quality) =>
-    `Pelo menos ${many(basics, 'essencial', 'essenciais')} e ${many(quality, 'complementar', 'complementares')}`,
   newGrade: 'Adicionar nível',
   basicAtLeast: 'Mínimo de essenciais',
   qualityAtLeast: 'Mínimo de complementares',

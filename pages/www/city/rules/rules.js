@@ -6,6 +6,7 @@ import { html, icon, nothing, showToast } from '../../shared/render.js';
 import { polled } from '../../shared/polling.js';
 import { localizedName, rulebook } from '../../shared/rules.js';
 import { localDate, formatLongDay, commonTexts, UserError } from '../../shared/i18n.js';
+import { actionsColumn, dataTable } from '../../shared/table/table.js';
 import { loadingOrError } from '../parts.js';
 import { texts } from './texts.js';
 
@@ -123,32 +124,58 @@ const remove = (name, without) =>
     run: () => save(without),
   });
 
-/** @param {Category} kind */
-const kindRow = kind =>
-  html`<li>
-    <div class="grow">
-      <b>${localizedName(kind.name)}</b
-      ><small
-        >${texts.kind(kind.minutes, kind.aliases.length)}${kind.graded === false ? ` · ${texts.notGraded}` : ''}</small
-      >
-    </div>
-    <div class="row">
-      <button aria-label=${`${texts.edit}: ${localizedName(kind.name)}`} @click=${() => editKind(kind)}>
-        ${texts.edit}
-      </button>
-      <button
-        class="plain square"
-        aria-label=${`${texts.remove}: ${localizedName(kind.name)}`}
-        @click=${() =>
-          remove(localizedName(kind.name), rules => ({
-            ...rules,
-            categories: rules.categories.filter(each => each.code !== kind.code),
-          }))}
-      >
-        ${icon('close')}
-      </button>
-    </div>
-  </li>`;
+/**
+ * @param {string} name
+ * @param {() => void} edit
+ * @param {(rules: CityRules) => CityRules} without
+ */
+const buttons = (name, edit, without) =>
+  html`<button aria-label=${`${texts.edit}: ${name}`} @click=${edit}>${texts.edit}</button>
+    <button class="plain" aria-label=${`${texts.remove}: ${name}`} @click=${() => remove(name, without)}>
+      ${texts.remove}
+    </button>`;
+
+/** @param {Category | Grade} named */
+const titleOf = named => localizedName(named.name);
+
+/** @param {CityRules} rules */
+const kindsTable = ({ categories }) =>
+  dataTable({
+    label: texts.category,
+    rows: categories,
+    key: kind => kind.code,
+    views: [
+      { name: '', label: texts.all },
+      { name: 'basic', label: texts.tiers.basic, test: kind => kind.tier === 'basic' },
+      { name: 'quality', label: texts.tiers.quality, test: kind => kind.tier === 'quality' },
+    ],
+    search: { label: texts.category, text: kind => [kind.name.zh, kind.name.en, ...kind.aliases].join(' ') },
+    columns: [
+      { name: 'name', label: texts.category, sortBy: titleOf, cell: kind => html`<b>${titleOf(kind)}</b>` },
+      {
+        name: 'tier',
+        label: texts.tier,
+        sortBy: kind => kind.tier,
+        cell: kind =>
+          html`${texts.tiers[kind.tier]}${kind.graded === false ? html`<small>${texts.notGraded}</small>` : nothing}`,
+      },
+      {
+        name: 'minutes',
+        label: texts.minutes,
+        isNumber: true,
+        sortBy: kind => kind.minutes,
+        cell: kind => kind.minutes,
+      },
+      { label: texts.aliases, isNumber: true, cell: kind => kind.aliases.length },
+      actionsColumn(kind =>
+        buttons(
+          titleOf(kind),
+          () => editKind(kind),
+          rules => ({ ...rules, categories: rules.categories.filter(each => each.code !== kind.code) }),
+        ),
+      ),
+    ],
+  });
 
 /** @param {Grade} [grade] omitted for a new grade, which becomes the highest */
 const editGrade = grade =>
@@ -192,29 +219,28 @@ const editGrade = grade =>
       }),
   });
 
-/** @param {Grade} grade */
-const gradeRow = grade =>
-  html`<li>
-    <div class="grow">
-      <b>${localizedName(grade.name)}</b><small>${texts.grade(grade.basicAtLeast, grade.qualityAtLeast)}</small>
-    </div>
-    <div class="row">
-      <button aria-label=${`${texts.edit}: ${localizedName(grade.name)}`} @click=${() => editGrade(grade)}>
-        ${texts.edit}
-      </button>
-      <button
-        class="plain square"
-        aria-label=${`${texts.remove}: ${localizedName(grade.name)}`}
-        @click=${() =>
-          remove(localizedName(grade.name), rules => ({
-            ...rules,
-            grades: rules.grades.filter(each => each.code !== grade.code),
-          }))}
-      >
-        ${icon('close')}
-      </button>
-    </div>
-  </li>`;
+/** @param {CityRules} rules */
+const gradesTable = ({ grades }) =>
+  dataTable({
+    label: texts.grades,
+    title: texts.grades,
+    aside: html`<button @click=${() => editGrade()}>${icon('plus')}${texts.newGrade}</button>`,
+    isPlain: true,
+    rows: grades,
+    key: grade => grade.code,
+    columns: [
+      { label: texts.gradeName, cell: grade => html`<b>${titleOf(grade)}</b>` },
+      { label: texts.basicAtLeast, isNumber: true, cell: grade => grade.basicAtLeast },
+      { label: texts.qualityAtLeast, isNumber: true, cell: grade => grade.qualityAtLeast },
+      actionsColumn(grade =>
+        buttons(
+          titleOf(grade),
+          () => editGrade(grade),
+          rules => ({ ...rules, grades: rules.grades.filter(each => each.code !== grade.code) }),
+        ),
+      ),
+    ],
+  });
 
 /**
  * Each group's figures, with their minimum, maximum and step. Targets are optional.
@@ -339,6 +365,9 @@ export function rulesPage() {
     book: { rules, version, changedAt },
   } = source.value;
   return html`<main>
+    <div class="page-actions">
+      <button class="go" @click=${() => editKind()}>${icon('plus')}${texts.newKind}</button>
+    </div>
     <div>
       <h2>
         ${texts.title(rules.name, version)}${
@@ -347,61 +376,34 @@ export function rulesPage() {
       </h2>
       <p class="soft">${texts.means}</p>
     </div>
+    ${kindsTable(rules)}${gradesTable(rules)}
+    <h2>${texts.figures}</h2>
     <div class="stack parts">
-      ${
-        /** @type {const} */ (['basic', 'quality']).map(
-          tier =>
-            html`<section class="stack">
-              <h2 id=${tier}>
-                ${texts.tiers[tier]}
-                <span class="soft"
-                  >${rules.categories.filter(kind => kind.tier === tier && kind.graded !== false).length}</span
-                >
-              </h2>
-              <ul class="card list plans" aria-labelledby=${tier}>
-                ${rules.categories.filter(kind => kind.tier === tier).map(kindRow)}
-              </ul>
-              ${
-                tier === 'quality'
-                  ? html`<button @click=${() => editKind()}>${icon('plus')}${texts.newKind}</button>`
-                  : nothing
-              }
-            </section>`,
-        )
-      }
-      <section class="stack">
-        <h2 id="grades">${texts.grades}</h2>
-        <ul class="card list plans" aria-labelledby="grades">
-          ${rules.grades.map(gradeRow)}
+      ${GROUPS.map(group => figuresCard(rules, group))}
+      <div class="card">
+        <h3>${texts.file}</h3>
+        <p class="soft">${texts.fileMeans}</p>
+        <div class="pair">
+          <button @click=${() => download('rulebook.json', JSON.stringify(rules, null, 2), 'application/json')}>
+            ${texts.download}
+          </button>
+          <label class="button"
+            >${isRunning('rules') ? commonTexts.sending : texts.upload}<input
+              class="sr"
+              type="file"
+              accept=".json"
+              @change=${uploadRules}
+          /></label>
+        </div>
+      </div>
+      <div class="card">
+        <h3>${texts.sources}</h3>
+        <ul class="stack">
+          ${rules.sources.map(
+            each => html`<li>${each.url ? html`<a href=${each.url}>${each.title}</a>` : each.title}</li>`,
+          )}
         </ul>
-        <button @click=${() => editGrade()}>${icon('plus')}${texts.newGrade}</button>
-        <h2>${texts.figures}</h2>
-        ${GROUPS.map(group => figuresCard(rules, group))}
-        <div class="card">
-          <h3>${texts.file}</h3>
-          <p class="soft">${texts.fileMeans}</p>
-          <div class="pair">
-            <button @click=${() => download('rulebook.json', JSON.stringify(rules, null, 2), 'application/json')}>
-              ${texts.download}
-            </button>
-            <label class="button"
-              >${isRunning('rules') ? commonTexts.sending : texts.upload}<input
-                class="sr"
-                type="file"
-                accept=".json"
-                @change=${uploadRules}
-            /></label>
-          </div>
-        </div>
-        <div class="card">
-          <h3>${texts.sources}</h3>
-          <ul class="stack">
-            ${rules.sources.map(
-              each => html`<li>${each.url ? html`<a href=${each.url}>${each.title}</a>` : each.title}</li>`,
-            )}
-          </ul>
-        </div>
-      </section>
+      </div>
     </div>
   </main>`;
 }

@@ -3,8 +3,9 @@ export default {
   title: (/** @type {string} */ name, /** @type {number} */ version) => `${name}，第 ${version} 版`,
   means: '生活圈应有的业态、步行时间和评级标准。修改后立即重新评定，历史版本会保留。',
   tiers: { basic: '基本保障类', quality: '品质提升类' },
-  kind: (/** @type {number} */ minutes, /** @type {number} */ aliases) =>
-    `走 ${minutes} 分钟 · 登记表里 ${aliases} 种叫法`,
+  all: '全部',
+  category: '业态',
+  gradeName: '等级',
   newKind: '添加业态',
   code: '代码',
   codeHint: '小写字母、数字和 _，创建后不可修改',
@@ -33,8 +34,6 @@ export default {
   removeMeans: '此业态不再参与评定，已有网点会保留。',
   edit: '修改',
   grades: '等级，从低到高',
-  grade: (/** @type {number} */ basics, /** @type {number} */ quality) =>
-    `基本类至少 ${basics} 项，品质类至少 ${quality} 项`,
   newGrade: '添加等级',
   basicAtLeast: '基本保障类至少几项',
   qualityAtLeast: '品质提升类至少几项',

@@ -55,7 +55,7 @@ const circleAt = (all, point) =>
  * @param {string} name the value of the URL parameter `all` that expands this table
  * @param {string} title
  * @param {string} heading
- * @param {{name: string, href?: string, figures: Figures}[]} rows
+ * @param {{name: string, href: string, figures: Figures}[]} rows
  */
 function tableCard(name, title, heading, rows) {
   const shown = urlState().all === name ? rows : rows.slice(0, ROWS);
@@ -66,7 +66,7 @@ function tableCard(name, title, heading, rows) {
       shown.length < rows.length ? html`<a href=${viewLink({ all: name })}>${texts.showAll(rows.length)}</a>` : nothing,
     isPlain: true,
     rows: shown,
-    key: row => row.href ?? row.name,
+    key: row => row.href,
     href: row => row.href,
     columns: [
       { label: heading, cell: row => html`<span class="cut">${row.name}</span>` },
@@ -92,6 +92,7 @@ function districtsCard({ areas }) {
   }
   const rows = [...sums].map(([circle, figures]) => ({
     name: circle ? localizedName(circle.name) : texts.elsewhere,
+    href: circle ? `/circle/?id=${circle.circleId}` : viewLink({ view: 'circles' }, {}),
     figures,
   }));
   return rows.length

@@ -7,4 +7,5 @@ export default {
   previous: 'Previous page',
   next: 'Next page',
   showMore: count => `Show ${count} more`,
+  actions: 'Actions',
 };

@@ -9,4 +9,5 @@ export default {
   previous: 'Página anterior',
   next: 'Página seguinte',
   showMore: count => `Mostrar mais ${count}`,
+  actions: 'Ações',
 };

@@ -84,6 +84,18 @@ export const noValue = html`<span class="nil">–</span>`;
 export const stateChip = (text, tone = '') => html`<span class="chip dot ${tone}">${text}</span>`;
 
 /**
+ * The last column of a table, with each row's buttons.
+ * @template T
+ * @param {(row: T) => unknown} buttons
+ * @returns {Column<T>}
+ */
+export const actionsColumn = buttons => ({
+  label: texts.actions,
+  isLabelHidden: true,
+  cell: row => html`<div class="row">${buttons(row)}</div>`,
+});
+
+/**
  * Figures in one card. Each should link to the rows behind it.
  * @param {{label: string, value?: unknown, note?: unknown, href?: string, isBanner?: boolean}[]} figures
  */

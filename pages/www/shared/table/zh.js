@@ -5,4 +5,5 @@ export default {
   previous: '上一页',
   next: '下一页',
   showMore: (/** @type {number} */ count) => `展开其余 ${count} 项`,
+  actions: '操作',
 };
