@@ -37,6 +37,19 @@ public final class Browsers implements AutoCloseable {
             async tags => (await axe.run({ runOnly: { type: 'tag', values: tags }, resultTypes: ['violations'] }))
               .violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: [${node.target}] ${node.failureSummary}`))""";
 
+    /// Names the first elements that stick out of both the screen and their parent.
+    private static final String OVERFLOW = """
+            () => {
+              if (document.documentElement.scrollWidth <= innerWidth) return null;
+              const right = element => element.getBoundingClientRect().right;
+              const isClipped = element =>
+                element !== document.body && (getComputedStyle(element).overflowX !== 'visible' || isClipped(element.parentElement));
+              const names = [...document.querySelectorAll('body *')]
+                .filter(each => right(each) > Math.max(innerWidth, right(each.parentElement)) && !isClipped(each.parentElement))
+                .map(each => `${each.parentElement.localName}.${each.parentElement.className} > ${each.localName}.${each.className}`);
+              return `wider than the screen: ${[...new Set(names)].slice(0, 3).join(', ')}`;
+            }""";
+
     /// Each browser's clock is this far ahead of the platform's, as on a cheap tablet.
     private static final Duration CLOCK_OFFSET = Duration.ofMinutes(5);
 
@@ -136,9 +149,7 @@ public final class Browsers implements AutoCloseable {
         }
         Stream<String> found =
                 ((List<?>) page.evaluate(VIOLATIONS, RULES)).stream().map(String::valueOf);
-        Object wider = page.evaluate("document.documentElement.scrollWidth - innerWidth");
-        return Stream.concat(
-                        found, ((Number) wider).intValue() > 0 ? Stream.of("wider than the screen") : Stream.empty())
+        return Stream.concat(found, Stream.ofNullable((String) page.evaluate(OVERFLOW)))
                 .toList();
     }
 
