@@ -6,7 +6,7 @@ import { city } from './shared/city.js';
 import { redraw, html, icon, nothing, setTitle, showPage, showToast } from './shared/render.js';
 import { legalLinks, operatorLine } from './shared/legal/footer.js';
 import { languageSwitch } from './shared/languages.js';
-import { setTextSize, errorMessage, commonTexts, textSize } from './shared/i18n.js';
+import { cityName, setTextSize, errorMessage, commonTexts, textSize } from './shared/i18n.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./shared/api.js').Person} Person */
@@ -50,7 +50,7 @@ const findUnused = (name, path, kinds) =>
 const page = () =>
   html` <header class="bar">
       ${icon('mark', 'mark')}
-      <h1>${commonTexts.yike}${city.name && !city.brand?.name ? html`<small>${city.name}</small>` : nothing}</h1>
+      <h1>${commonTexts.yike}${cityName && !city.brand?.name ? html`<small>${cityName}</small>` : nothing}</h1>
       <button
         class="plain"
         @click=${() => {

@@ -17,6 +17,8 @@ trustedProxies: []
 city:
   # The name, country, currency, time zone and languages are required.
   name: ""
+  # The name that pages show in the city's other languages. Empty: the name.
+  secondName: ""
   country: ""
   # It cannot change after the first start.
   currency: ""

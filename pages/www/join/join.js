@@ -5,7 +5,7 @@ import { openFormDialog, isRunning, runAction, dialogView } from '../shared/form
 import { loadingPage, html, icon, nothing, repeat, setTitle, showPage } from '../shared/render.js';
 import { polled, startPolling, cachedResource } from '../shared/polling.js';
 import { languageSwitch } from '../shared/languages.js';
-import { errorMessage, commonTexts } from '../shared/i18n.js';
+import { cityName, errorMessage, commonTexts } from '../shared/i18n.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../target/types/identity-service').components['schemas']['JoinApplication']} Application */
@@ -131,7 +131,7 @@ const visitorPart = () =>
 const page = (person, content) =>
   html` <header class="bar">
       <a class="button plain square" href="/" aria-label=${commonTexts.back}>${icon('back')}</a>
-      <h1>${city.brand?.name || city.name || commonTexts.yike}</h1>
+      <h1>${city.brand?.name || cityName || commonTexts.yike}</h1>
       ${languageSwitch()}${
         person
           ? html`<button class="plain" @click=${() => runAction('out', logOut)}>${commonTexts.logOut}</button>`

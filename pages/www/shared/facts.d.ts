@@ -1,6 +1,8 @@
 /** The response of `GET /city.json`. Coordinates are in WGS 84. */
 export type Facts = {
   name: string;
+  /** The name in the city's other languages. Show the name with `cityName`. */
+  secondName?: string;
   country: string;
   currency: string;
   currencyDigits: number;

@@ -21,6 +21,8 @@ export const language =
   preferred.map(tag => tag?.split('-')[0] ?? '').find(code => city.languages.includes(code)) ??
   city.languages[0] ??
   'en';
+/** The city's name in the user's language. */
+export const cityName = (language !== city.languages[0] && city.secondName) || city.name;
 export const isChinese = language === 'zh';
 
 /**

@@ -1,7 +1,7 @@
 /// Renders a page as a function of its state, and has the components that all pages share.
 import { html, nothing, render, svg } from '../lib/lit/lit-html.js';
 import { city } from './city.js';
-import { commonTexts } from './i18n.js';
+import { cityName, commonTexts } from './i18n.js';
 
 export { html, nothing, svg };
 export { repeat } from '../lib/lit/directives/repeat.js';
@@ -54,7 +54,7 @@ export function redraw() {
  * @param {string} [text]
  */
 export function setTitle(text) {
-  document.title = [...new Set([text, !city.brand?.name && city.name, commonTexts.yike])].filter(Boolean).join(' · ');
+  document.title = [...new Set([text, !city.brand?.name && cityName, commonTexts.yike])].filter(Boolean).join(' · ');
 }
 
 /** @param {() => Template} next renders the page from now on */

@@ -14,6 +14,7 @@ that a migration needs.
       "YIKE_JWK_SET_URI" (print $identity "/oauth2/jwks")
       "YIKE_LOG_FORMAT" "ecs"
       "YIKE_CITY_NAME" $values.city.name
+      "YIKE_CITY_SECOND_NAME" $values.city.secondName
       "YIKE_COUNTRY" $values.city.country
       "YIKE_CURRENCY" $values.city.currency
       "YIKE_ZONE" $values.city.zone

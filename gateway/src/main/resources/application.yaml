@@ -122,6 +122,7 @@ logging:
 yike:
   city:
     name: ${YIKE_CITY_NAME:}
+    second-name: ${YIKE_CITY_SECOND_NAME:}
     country: ${YIKE_COUNTRY:CN}
     currency: ${YIKE_CURRENCY:CNY}
     zone: ${YIKE_ZONE:Asia/Shanghai}

@@ -1,7 +1,7 @@
 /// The console's frame: the sidebar, the top bar with the search, and each section's heading and tabs.
 import { logOut } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
-import { commonTexts } from '../../shared/i18n.js';
+import { cityName, commonTexts } from '../../shared/i18n.js';
 import { languageSwitch } from '../../shared/languages.js';
 import { lazyView } from '../../shared/lazy.js';
 import { html, icon, nothing, redraw, setTitle } from '../../shared/render.js';
@@ -69,7 +69,7 @@ const sidebar = current =>
   html`<nav class="side" id="menu" aria-label=${commonTexts.pages}>
     <div class="row">
       ${icon('mark', 'mark')}<span class="grow"
-        ><b>${city.brand?.name || city.name || commonTexts.yike}</b><small>${texts.city}</small></span
+        ><b>${city.brand?.name || cityName || commonTexts.yike}</b><small>${texts.city}</small></span
       >
     </div>
     ${SECTIONS.map(

@@ -3,7 +3,7 @@ import { viewLink } from '../../shared/url-state.js';
 import { city } from '../../shared/city.js';
 import { html, icon } from '../../shared/render.js';
 import { inFours } from '../../shared/subsidy.js';
-import { commonTexts } from '../../shared/i18n.js';
+import { cityName, commonTexts } from '../../shared/i18n.js';
 import { modulesOf } from './barcode.js';
 import { texts } from './texts.js';
 
@@ -28,7 +28,7 @@ function barcode(card) {
  */
 export const printedCard = ({ period }, { name, reference, card = '' }) =>
   html`<div class="member-card">
-    <p>${[city.brand?.name ?? city.name, texts.cardTitles[period], reference].filter(Boolean).join(' · ')}</p>
+    <p>${[city.brand?.name ?? cityName, texts.cardTitles[period], reference].filter(Boolean).join(' · ')}</p>
     <b>${name}</b>${barcode(card)}
     <p class="number">${inFours(card)}</p>
   </div>`;

@@ -1,6 +1,6 @@
 /// The operator's first page: a checklist, beside the delivery hours and the links to the editors of the city's site.
 import { viewLink, urlState } from '../../shared/url-state.js';
-import { city } from '../../shared/city.js';
+import { cityName } from '../../shared/i18n.js';
 import { lazyView } from '../../shared/lazy.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { deliveryHoursCard, deliveryHoursPage } from './delivery-hours.js';
@@ -50,7 +50,7 @@ export function checklistPage() {
   const expanded = urlState().step ?? (isLoading ? '' : all.find(step => step.isDone === false)?.name);
   return html`<main class="setup">
     <section class="stack" aria-labelledby="checklist">
-      <h2 class="say" id="checklist">${done === all.length ? texts.ready(city.name) : texts.heading(city.name)}</h2>
+      <h2 class="say" id="checklist">${done === all.length ? texts.ready(cityName) : texts.heading(cityName)}</h2>
       <p class="soft" role="status">${isLoading ? texts.checking : texts.progress(done, all.length)}</p>
       <svg class="gauge" aria-hidden="true" viewBox="0 0 100 8" preserveAspectRatio="none">
         <path d="M0 4h100"></path>

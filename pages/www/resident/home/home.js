@@ -6,7 +6,7 @@ import { city } from '../../shared/city.js';
 import { redraw, html, icon, nothing, repeat } from '../../shared/render.js';
 import { illustration, itemPicture } from '../../shared/goods.js';
 import { lazyView } from '../../shared/lazy.js';
-import { setTextSize, commonTexts, language, textSize } from '../../shared/i18n.js';
+import { cityName, setTextSize, commonTexts, language, textSize } from '../../shared/i18n.js';
 import { me, openPage, tabs } from '../shared/frame.js';
 import {
   errorNote,
@@ -66,7 +66,7 @@ function brandBar() {
   const text = (welcome.find(each => each.language === language) ?? welcome[0])?.text;
   return name || logoId || text
     ? html`<aside class="bar">
-        ${icon('mark', 'mark')}<b class="grow">${name ?? city.name}<small>${text}</small></b>
+        ${icon('mark', 'mark')}<b class="grow">${name ?? cityName}<small>${text}</small></b>
       </aside>`
     : nothing;
 }

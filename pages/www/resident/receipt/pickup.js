@@ -1,6 +1,6 @@
 /// The receipt of a recycling pickup. Items that the crew refused are neither charged nor credited.
 import { city } from '../../shared/city.js';
-import { formatMoney } from '../../shared/i18n.js';
+import { cityName, formatMoney } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { checkoutRows, fullTime, joined, sum } from './parts.js';
 import { texts } from './texts.js';
@@ -47,7 +47,7 @@ export function pickupReceipt(pickup, checkouts) {
   const unpaid = pickup.paymentState === 'capture_refused' ? sum(rows) : 0;
   return {
     currency: price.currency,
-    seller: { name: city.operator?.legalName || city.name || texts.recycling },
+    seller: { name: city.operator?.legalName || cityName || texts.recycling },
     facts: [
       [texts.pickup, address],
       [texts.date, fullTime(endedAt)],

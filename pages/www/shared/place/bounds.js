@@ -1,6 +1,6 @@
 /// Warns about a place outside the city, which is usually a mistake.
 import { city } from '../city.js';
-import { commonTexts, UserError } from '../i18n.js';
+import { cityName, commonTexts, UserError } from '../i18n.js';
 import { texts } from './texts.js';
 
 /** @typedef {{lat: number, lng: number}} Point WGS 84 */
@@ -68,6 +68,6 @@ export function cityCheck() {
       unit: 'kilometer',
       maximumSignificantDigits: 2,
     }).format(kilometres);
-    throw new UserError(texts.outside(city.name, distance) + (isTyped ? mistakeHints(point) : '') + texts.confirm);
+    throw new UserError(texts.outside(cityName, distance) + (isTyped ? mistakeHints(point) : '') + texts.confirm);
   };
 }

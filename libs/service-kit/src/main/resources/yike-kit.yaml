@@ -172,6 +172,7 @@ yike:
     "[YIKE_CLIENT_SECRET]": ${yike.services.client-secret}
   city:
     name: ${YIKE_CITY_NAME:}
+    second-name: ${YIKE_CITY_SECOND_NAME:}
     country: ${YIKE_COUNTRY:CN}
     currency: ${YIKE_CURRENCY:CNY}
     zone: ${YIKE_ZONE:Asia/Shanghai}

@@ -1,7 +1,6 @@
 /// The journal of the whole city for a range of days: its totals, and its download.
-import { city } from '../../../shared/city.js';
 import { download } from '../../../shared/csv.js';
-import { errorMessage, formatLongDay, formatMoney } from '../../../shared/i18n.js';
+import { cityName, errorMessage, formatLongDay, formatMoney } from '../../../shared/i18n.js';
 import { polledByKey } from '../../../shared/polling.js';
 import { html, icon, nothing, redraw } from '../../../shared/render.js';
 import { sign } from '../../../shared/signs.js';
@@ -41,7 +40,7 @@ let current;
  * @param {Blob} file
  * @param {string} [part]
  */
-const save = (range, file, part = '') => download(fileName([texts.journal, city.name, part], range), file);
+const save = (range, file, part = '') => download(fileName([texts.journal, cityName, part], range), file);
 
 /** @param {Range} range */
 async function downloadJournal(range) {
@@ -109,7 +108,7 @@ const namesOf = ({ ledger, accountKind, code }) => [
  */
 const downloadTotals = (range, totals) =>
   download(
-    fileName([texts.totals, city.name], range),
+    fileName([texts.totals, cityName], range),
     BYTE_ORDER_MARK +
       [
         [texts.ledger, texts.accountKind, texts.code, texts.debit, texts.credit, fileTexts.currency],

@@ -46,6 +46,7 @@ class PlaceProviderTest {
                 : new CityFacts.Bounds(41.1, -8.7, 41.2, -8.5);
         var facts = new CityFacts(
                 "City",
+                "",
                 "PT",
                 Currency.getInstance("EUR"),
                 ZoneOffset.UTC,

@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "up", description = "Starts everything, loads the demo city, shows one order, and keeps running.")
 public final class UpCommand implements AddedCommand {
 
-    private static final String CITY_NAME = "禾风 Hefeng";
+    private static final String CITY_NAME = "禾风";
+    private static final String CITY_SECOND_NAME = "Hefeng";
 
     @Mixin
     private DataOption data = new DataOption();
@@ -125,8 +126,9 @@ public final class UpCommand implements AddedCommand {
             environment.putIfAbsent("YIKE_LAST_STORE_WAIT", "10m");
             environment.putIfAbsent("YIKE_KEEP_OFFERS_OPEN", "true");
         }
-        if (!noCity) {
-            environment.putIfAbsent("YIKE_CITY_NAME", CITY_NAME);
+        if (!noCity && !environment.containsKey("YIKE_CITY_NAME")) {
+            environment.put("YIKE_CITY_NAME", CITY_NAME);
+            environment.putIfAbsent("YIKE_CITY_SECOND_NAME", CITY_SECOND_NAME);
         }
         if (!noCity && !exit) {
             var site = bindSite();

@@ -26,6 +26,7 @@ record DemoVariables(
             "YIKE_ISSUER_URI",
             "YIKE_OBJECTS_DIR",
             "YIKE_CITY_NAME",
+            "YIKE_CITY_SECOND_NAME",
             "YIKE_PAGES_DEMO_URL",
             "YIKE_LAST_STORE_WAIT",
             "YIKE_KEEP_OFFERS_OPEN");

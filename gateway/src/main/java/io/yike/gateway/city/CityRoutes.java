@@ -92,6 +92,9 @@ class CityRoutes {
             CityFacts city, List<String> languages, Optional<String> helpPhone, Brand.Details brand, PageFiles pages) {
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("name", city.name());
+        if (!city.secondName().isEmpty()) {
+            facts.put("secondName", city.secondName());
+        }
         facts.put("country", city.country());
         facts.put("currency", city.currency().getCurrencyCode());
         facts.put("currencyDigits", city.currencyDigits());

@@ -95,7 +95,7 @@ final class PageWriter {
         String language = language(request, response);
         templateValues.put("languageTag", tagOf(language));
         addCity(templateValues);
-        addBranding(templateValues);
+        addBranding(templateValues, language);
         String template = templates.translate(page, language).replace("<!--languages-->", languageLinks(language));
         response.setStatus(status.value());
         response.setContentType("text/html;charset=UTF-8");
@@ -120,9 +120,9 @@ final class PageWriter {
     }
 
     /// The gateway serves the logo, and the style sheet with the city's colour.
-    private void addBranding(Map<String, String> values) {
+    private void addBranding(Map<String, String> values, String language) {
         Branding branding = brandings.current().branding();
-        String name = Objects.requireNonNullElse(branding.name(), city.name());
+        String name = Objects.requireNonNullElse(branding.name(), city.nameIn(language));
         values.put(name.isEmpty() ? "noCity" : "city", name);
         values.put("mark", "/login/mark.svg");
         if (branding.colour() != null) {

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 
 /// The basic settings of one city, which are the same in every service and web app.
 /// @param name the name that the web apps show; empty if none is set
+/// @param secondName the name in the city's other languages; empty if it is the same
 /// @param country the ISO 3166-1 alpha-2 code, which also applies to phone numbers typed without a country code
 /// @param languages the ISO 639-1 codes, with the default language first
 /// @param centre the point at which maps open, in WGS 84
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
 /// @param datum the datum that forms and imports suggest for typed coordinates: `wgs84`, `gcj02` or `bd09`
 public record CityFacts(
         String name,
+        String secondName,
         String country,
         Currency currency,
         ZoneId zone,
@@ -54,14 +56,15 @@ public record CityFacts(
 
     /// Parses and validates the facts. Empty values get the defaults of earlier releases, which are China's.
     ///
-    /// @param settings returns the text of `name`, `country`, `currency`, `zone`, `languages`, `centre`, `bounds`
-    ///     and `datum`, or an empty string
+    /// @param settings returns the text of `name`, `second-name`, `country`, `currency`, `zone`, `languages`,
+    ///     `centre`, `bounds` and `datum`, or an empty string
     /// @throws InvalidSetting naming the key of the first invalid value
     public static CityFacts read(UnaryOperator<String> settings) {
         Optional<Bounds> bounds = text(settings, "bounds").map(CityFacts::bounds);
         String country = country(text(settings, "country").orElse("CN"));
         return new CityFacts(
                 text(settings, "name").orElse(""),
+                text(settings, "second-name").orElse(""),
                 country,
                 currency(text(settings, "currency").orElse("CNY")),
                 zone(text(settings, "zone").orElse("Asia/Shanghai")),
@@ -71,6 +74,11 @@ public record CityFacts(
                 // The default in mainland China is GCJ-02, because users copy coordinates from maps
                 // that use it.
                 datum(text(settings, "datum").orElse(country.equals("CN") ? "gcj02" : "wgs84")));
+    }
+
+    /// Returns the city's name for a reader of the language, which is given by its ISO 639-1 code.
+    public String nameIn(String language) {
+        return secondName.isEmpty() || language.equals(languages.getFirst()) ? name : secondName;
     }
 
     /// Digits of the currency's minor unit: 2 for EUR, 0 for JPY, 3 for KWD.

@@ -21,6 +21,15 @@ class CityFactsTest {
     }
 
     @Test
+    void namesTheCityInTheReadersLanguage() {
+        CityFacts city = read(Map.of("name", "Lisboa", "second-name", "Lisbon", "languages", "pt,en"));
+
+        assertThat(city.nameIn("pt")).isEqualTo("Lisboa");
+        assertThat(city.nameIn("en")).isEqualTo("Lisbon");
+        assertThat(read(Map.of("name", "Porto")).nameIn("en")).isEqualTo("Porto");
+    }
+
+    @Test
     void takesTheCentreFromTheBounds() {
         CityFacts city = read(Map.of("country", "jp", "currency", "jpy", "bounds", "35, 139, 36, 140"));
 

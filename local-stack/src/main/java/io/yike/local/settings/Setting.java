@@ -7,6 +7,12 @@ import java.util.Optional;
 /// from this table.
 public enum Setting {
     NAME("city.name", "YIKE_CITY_NAME", Check.TEXT, "", "Shown on pages and in messages."),
+    SECOND_NAME(
+            "city.second-name",
+            "YIKE_CITY_SECOND_NAME",
+            Check.TEXT,
+            "",
+            "The name that pages show in the city's other languages. Default: city.name."),
     COUNTRY(
             "city.country",
             "YIKE_COUNTRY",

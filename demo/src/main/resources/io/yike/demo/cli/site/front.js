@@ -1,7 +1,6 @@
 /// The demo's front page: the tour, and a login link for each role.
 import { circleIllustration } from '/0/circle-illustration.js';
-import { city } from '/0/shared/city.js';
-import { commonTexts, setTextSize, textSize } from '/0/shared/i18n.js';
+import { cityName, commonTexts, setTextSize, textSize } from '/0/shared/i18n.js';
 import { languageSwitch } from '/0/shared/languages.js';
 import { html, icon, nothing, redraw, setTitle, showPage } from '/0/shared/render.js';
 import { demo, demoIcon, isReachable, loginLink, texts } from './demo.js';
@@ -52,7 +51,7 @@ const page = () =>
       <div class="opening">
         <div class="stack">
           <h2 class="loud">${texts.slogan[0]}<br />${texts.slogan[1]}</h2>
-          <p class="lead">${texts.lead(city.name, demo.scene.stores, demo.scene.couriers)}</p>
+          <p class="lead">${texts.lead(cityName, demo.scene.stores, demo.scene.couriers)}</p>
           <section class="card start">
             <ol class="three">
               ${act('home', texts.acts[0])}${arrow}${act('shop', texts.acts[1])}${arrow}${act('scooter', texts.acts[2])}
