@@ -170,6 +170,14 @@ class CourierPageTest extends PageTest {
         press(page, "已致电，退回门店");
         assertThat(page.locator("main h2")).containsText("退回码");
         assertActionsSent("fail");
+        // An action that is still stored would be sent again after the reload, and fail the next delivery.
+        page.waitForCondition(() -> Integer.valueOf(0).equals(page.evaluate("""
+                new Promise(done => {
+                  indexedDB.open('yike').onsuccess = opened => {
+                    const count = opened.target.result.transaction('outbox').objectStore('outbox').count();
+                    count.onsuccess = () => done(count.result);
+                  };
+                })""")));
 
         platform.courier.assignDelivery("at_dropoff");
         page.reload();
