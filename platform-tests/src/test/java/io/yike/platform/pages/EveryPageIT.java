@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class EveryPageIT {
 
-    private static final Pattern SELECTED = Pattern.compile(Objects.requireNonNullElse(System.getProperty("yike.views"), ""));
+    private static final Pattern SELECTED =
+            Pattern.compile(Objects.requireNonNullElse(System.getProperty("yike.views"), ""));
     private static final String VISITOR = "visitor";
     private static final Set<String> PHONE_USERS = Set.of(VISITOR, "resident", "agent", "courier", "crew");
     private static final List<Display> DISPLAYS = List.of(
