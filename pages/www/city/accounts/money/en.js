@@ -53,6 +53,7 @@ export default {
   code: 'For',
   debit: 'Debit',
   credit: 'Credit',
+  subject: 'Description',
   otherAccount: 'Other account',
   reading: (count, day) => `${count} entries read, up to ${day}`,
   stop: 'Stop',

@@ -1,6 +1,6 @@
 /// Builds the city's journal: the postings of all ledgers by day and time, with one row per entry.
 import { localDate, localTime } from '../../../shared/i18n.js';
-import { storeNameIn } from '../../../shared/names.js';
+import { inLanguage, storeNameIn } from '../../../shared/names.js';
 import {
   amountCell,
   BYTE_ORDER_MARK,
@@ -32,7 +32,7 @@ const HEADER =
     ...[fileTexts.day, fileTexts.time, texts.posting, texts.ledger, fileTexts.event],
     ...[fileTexts.orderNumber, fileTexts.orderDay, fileTexts.store, fileTexts.reference],
     ...[texts.accountKind, fileTexts.account, texts.code, texts.debit, texts.credit, fileTexts.currency],
-    ...[texts.otherAccount, texts.accountId, fileTexts.id],
+    ...[texts.otherAccount, texts.accountId, fileTexts.id, texts.subject],
   ]);
 
 /** @param {string} account */
@@ -107,6 +107,9 @@ function rowsOf(posting, number, ledger, names) {
     ...[day, localTime(at), number, texts.ledgers[ledger.name], kindName(kind)],
     ...[orderNumber, orderPlacedAt && localDate(orderPlacedAt), storeNameIn(posting), referenceCell(reference, inCash)],
   ];
+  const { subjectName, subjectSecondName, subjectAt } = posting;
+  const description =
+    subjectAt && `${inLanguage(subjectName, subjectSecondName)} (${localDate(subjectAt)} ${localTime(subjectAt)})`;
   return entries.map((entry, index) =>
     sheetLine([
       ...shared,
@@ -118,6 +121,7 @@ function rowsOf(posting, number, ledger, names) {
       entries.length === 2 ? names.get(entries[1 - index]?.account ?? '') : '',
       entry.account.includes(':') ? entry.account.slice(entry.account.lastIndexOf(':') + 1) : '',
       subjectId,
+      description,
     ]),
   );
 }

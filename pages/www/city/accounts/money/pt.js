@@ -52,6 +52,7 @@ export default {
   code: 'Rubrica',
   debit: 'Débito',
   credit: 'Crédito',
+  subject: 'Descrição',
   otherAccount: 'Contrapartida',
   reading: (count, day) => `${count} linhas lidas, até ${day}`,
   stop: 'Parar',

@@ -51,6 +51,7 @@ export default {
   code: '科目',
   debit: '借方',
   credit: '贷方',
+  subject: '摘要',
   otherAccount: '对方账户',
   reading: (/** @type {string} */ count, /** @type {string} */ day) => `已读取 ${count} 条分录，至 ${day}`,
   stop: '停止',

@@ -146,7 +146,8 @@ const subtitle = order =>
   html`${order.storeId ? html`<a href=${recordLink('stores', order.storeId)}>${storeNameOf(order)}</a> · ` : nothing}${[
     texts.placedAt(timeText(order.placedAt)),
     order.kind === 'counter' ? texts.atCounter : organisationName(order.platformId),
-    order.reference,
+    // A resident's order has only the checkout's random key.
+    (order.platformId || order.kind === 'counter') && order.reference,
     order.sandbox && texts.testOrder,
   ]
     .filter(Boolean)

@@ -236,6 +236,17 @@ class MovesIT extends WithFakeProviders {
                         .param(party)
                         .query(String.class)
                         .single());
+        ApiResponse booking = keeper.get(paid.path);
+        String resource = keeper.get("/v1/resources/" + booking.text("/lines/0/resourceId"))
+                .text("/name");
+        assertThat(operator.get("/v1/services/booking-service/journal" + days + "&limit=2000")
+                        .json()
+                        .path("items"))
+                .filteredOn(
+                        posting -> paid.path.endsWith(posting.path("subjectId").asString()))
+                .extracting(posting -> posting.path("subjectName").asString() + " "
+                        + posting.path("subjectAt").asString())
+                .containsOnly(resource + " " + booking.text("/start"));
         assertThat(keeper.get(account + "/statement-export" + days).body().lines())
                 .hasSize(2)
                 .last()

@@ -196,7 +196,9 @@ class TodayPageTest extends PageTest {
         ledger.list("/v1/crews", List.of(Map.of("crewId", "1", "name", "=1+1, Ltd")));
         String day = ledger.today().toString();
         journal(ledger, "order", "10:00", Map.of("kind", "payout", "reference", "BANK-17"), STORE, "treasury");
-        journal(ledger, "booking", "11:00", Map.of("kind", "new_kind", "orderNumber", 12), "provider", "city");
+        Map<String, Object> booking = Map.of(
+                "kind", "new_kind", "orderNumber", 12, "subjectName", "Kitchen", "subjectAt", "2026-01-05T09:00:00Z");
+        journal(ledger, "booking", "11:00", booking, "provider", "city");
         journal(ledger, "recycling", "09:00", Map.of("kind", "payout", "inCash", true), "crew:1", "treasury");
         Page page = browsers.open(platform.uri() + "/city/?view=accounts&section=journal", 1280, "en");
         assertThat(page.locator("tfoot td.n")).hasText(new String[] {"€37.50", "€37.50"});
@@ -208,9 +210,9 @@ class TodayPageTest extends PageTest {
                 .hasSize(7)
                 .extracting(row -> row.replaceFirst("([^,]*,){2}", ""))
                 .containsSubsequence(
-                        "1,Recycling,Payout,,,,Paid in cash,Crew,\"'=1+1, Ltd\",Paid out,12.50,,EUR,The city’s treasury,1,s",
-                        "2,Orders,Payout,,,,BANK-17,The city’s treasury,The city’s treasury,Paid out,,12.50,EUR,Corner shop,,s",
-                        "3,Sharing,new kind,12,,,,Payment provider,Payment provider,new kind,12.50,,EUR,The city’s income and costs,,s");
+                        "1,Recycling,Payout,,,,Paid in cash,Crew,\"'=1+1, Ltd\",Paid out,12.50,,EUR,The city’s treasury,1,s,",
+                        "2,Orders,Payout,,,,BANK-17,The city’s treasury,The city’s treasury,Paid out,,12.50,EUR,Corner shop,,s,",
+                        "3,Sharing,new kind,12,,,,Payment provider,Payment provider,new kind,12.50,,EUR,The city’s income and costs,,s,Kitchen (2026-01-05 09:00)");
         assertThat(page.getByText("Entries in the journal: 6. Their sums equal the ledger."))
                 .isVisible();
         assertThat(Browsers.obstacles(page)).isEmpty();

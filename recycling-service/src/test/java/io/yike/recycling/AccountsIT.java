@@ -48,6 +48,12 @@ class AccountsIT extends RecyclingTestBase {
         assertThat(operator.get("/v1/recycling-accounts/city/statement-export" + days)
                         .body())
                 .contains(pickup.toString());
+        assertThat(operator.get("/v1/services/recycling-service/journal" + days + "&limit=2000")
+                        .json()
+                        .path("items"))
+                .filteredOn(posting -> posting.path("subjectId").asString().equals(pickup.toString()))
+                .extracting(posting -> posting.path("subjectName").asString())
+                .containsExactly(operator.get("/v1/pickups/" + pickup).text("/lines/0/name"));
         ApiResponse first = operator.get("/v1/recycling-accounts?limit=1");
         assertThat(first.text("/items/0/party")).isEqualTo("city");
         assertThat(operator.get("/v1/recycling-accounts?limit=200&cursor=" + first.text("/nextCursor"))

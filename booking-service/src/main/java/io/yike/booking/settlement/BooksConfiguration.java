@@ -7,6 +7,7 @@ import io.yike.kit.deadline.Recurring;
 import io.yike.kit.jdbc.Row;
 import io.yike.payments.ledger.AccountLine;
 import io.yike.payments.ledger.PartyAccounts;
+import io.yike.payments.ledger.SubjectLabels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,23 @@ class BooksConfiguration {
                 List.of(CashRefunds.REFUND),
                 lines -> byBooking(jdbc, lines));
         return new PartyAccounts(jdbc, transactions, chart, settings.currency());
+    }
+
+    /// Journals of earlier releases refer to the payment, not to its booking.
+    @Bean
+    SubjectLabels bookingLabels(JdbcClient jdbc) {
+        return SubjectLabels.fromQuery(jdbc, """
+                select s.id, lower(b.during) as at,
+                    string_agg(r.name || times, ', ' order by l.line) as name,
+                    string_agg(coalesce(r.second_name, r.name) || times, ', ' order by l.line) as second_name
+                from unnest(:ids::uuid[]) s (id)
+                left join payment p on p.id = s.id
+                join booking b on b.id = coalesce(p.booking_id, s.id)
+                join booking_line l on l.booking_id = b.id
+                join resource r on r.id = l.resource_id
+                cross join coalesce(' × ' || nullif(l.quantity, 1), '') times
+                group by s.id, b.id
+                """);
     }
 
     @Bean

@@ -21,9 +21,11 @@ class StoredOrderLabels implements OrderLabels {
 
     @Override
     public Map<String, Label> of(Collection<String> references) {
+        // The web app places a resident's order with a random key as its reference, which says nothing to a bookkeeper.
         return jdbc
                 .sql("""
-                select id, placed_at, reference, buyer_role || ':' || buyer_id as buyer,
+                select id, placed_at, buyer_role || ':' || buyer_id as buyer,
+                    case when buyer_role = 'platform' or reference !~ '^[0-9a-f]{32}$' then reference end as reference,
                     (detail #>> '{acceptance,number}')::integer as number,
                     detail #>> '{acceptance,storeName}' as store_name,
                     detail #>> '{acceptance,storeSecondName}' as store_second_name

@@ -3,6 +3,7 @@ package io.yike.recycling.settling;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.deadline.Recurring;
 import io.yike.payments.ledger.PartyAccounts;
+import io.yike.payments.ledger.SubjectLabels;
 import io.yike.recycling.RecyclingSettings;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,25 @@ class BooksConfiguration {
                 List.of("pickup_refunded", "pickup_lowered", "order_credit_refunded"),
                 lines -> lines);
         return new PartyAccounts(jdbc, transactions, chart, settings.currency());
+    }
+
+    @Bean
+    SubjectLabels pickupAndWeighInLabels(JdbcClient jdbc) {
+        return SubjectLabels.fromQuery(jdbc, """
+                SELECT p.pickup_id AS id, s.starts_at AS at,
+                    string_agg(l.name || times, ', ' ORDER BY l.line) AS name,
+                    string_agg(coalesce(l.second_name, l.name) || times, ', ' ORDER BY l.line) AS second_name
+                FROM pickup p
+                JOIN pickup_slot s USING (slot_id)
+                JOIN pickup_line l USING (pickup_id)
+                CROSS JOIN coalesce(' × ' || nullif(l.quantity, 1), '') times
+                WHERE p.pickup_id = ANY(:ids::uuid[])
+                GROUP BY p.pickup_id, s.starts_at
+                UNION ALL
+                SELECT w.weigh_in_id, w.weighed_at, r.name, coalesce(r.second_name, r.name)
+                FROM weigh_in w JOIN recycling_point r USING (point_id)
+                WHERE w.weigh_in_id = ANY(:ids::uuid[])
+                """);
     }
 
     @Bean

@@ -32,17 +32,20 @@ public class JournalController implements JournalApi {
     private final Journals journals;
     private final BankReferences bankReferences;
     private final OrderLabels orderLabels;
+    private final SubjectLabels subjectLabels;
     private final CurrentCaller caller;
     private final String ownName;
 
     JournalController(
             JdbcClient jdbc,
             ObjectProvider<OrderLabels> orderLabels,
+            ObjectProvider<SubjectLabels> subjectLabels,
             CurrentCaller caller,
             @Value("${spring.application.name}") String ownName) {
         this.journals = new Journals(jdbc);
         this.bankReferences = new BankReferences(jdbc);
         this.orderLabels = orderLabels.getIfAvailable(() -> _ -> Map.of());
+        this.subjectLabels = subjectLabels.getIfAvailable(() -> _ -> Map.of());
         this.caller = caller;
         this.ownName = ownName;
     }
@@ -55,9 +58,13 @@ public class JournalController implements JournalApi {
                 Page.of(limit, fetchLimit -> journals.list(range, Page.after(cursor), fetchLimit), Journals::cursor);
         List<String> references = page.map(Journal::reference);
         Map<String, OrderLabels.Label> orders = orderLabels.of(references);
+        Map<String, SubjectLabels.Label> subjects = subjectLabels.of(references);
         Map<String, BankReferences.Details> banks = bankReferences.of(references);
-        return ResponseEntity.ok(new LedgerPostingPageJson(page.map(
-                        journal -> posting(journal, orders.get(journal.reference()), banks.get(journal.reference()))))
+        return ResponseEntity.ok(new LedgerPostingPageJson(page.map(journal -> posting(
+                        journal,
+                        orders.get(journal.reference()),
+                        subjects.get(journal.reference()),
+                        banks.get(journal.reference()))))
                 .nextCursor(page.nextCursor()));
     }
 
@@ -87,7 +94,10 @@ public class JournalController implements JournalApi {
     }
 
     private static LedgerPostingJson posting(
-            Journal journal, OrderLabels.@Nullable Label order, BankReferences.@Nullable Details bank) {
+            Journal journal,
+            OrderLabels.@Nullable Label order,
+            SubjectLabels.@Nullable Label subject,
+            BankReferences.@Nullable Details bank) {
         var view = new LedgerPostingJson(
                 journal.id(),
                 journal.day(),
@@ -107,6 +117,11 @@ public class JournalController implements JournalApi {
                     .storeName(order.storeName())
                     .storeSecondName(order.storeSecondName())
                     .reference(order.reference());
+        }
+        if (subject != null) {
+            view.subjectName(subject.name())
+                    .subjectSecondName(subject.secondName().equals(subject.name()) ? null : subject.secondName())
+                    .subjectAt(WireValues.time(subject.at()));
         }
         if (bank != null) {
             view.reference(bank.reference()).inCash(bank.inCash() ? Boolean.TRUE : null);
