@@ -3963,6 +3963,7 @@ components:
         quantity: {type: integer, format: int32, minimum: 0, description: The number of units supplied.}
         unitPrice: {$ref: '#/components/schemas/Money', description: The unit price that the buyer pays. The total of all lines never exceeds the ordered total.}
         total: {$ref: '#/components/schemas/Money', description: 'The total of these units, if it is not quantity times unit price.'}
+        storePricePerKg: {$ref: '#/components/schemas/Money', description: "The store's price per kilogram of a weighed item. The buyer pays `unitPrice`, which a platform's own price or the ordered weight may limit."}
         weightGrams: {type: integer, format: int32, minimum: 1, description: 'The weight in the bag in grams; the ordered weight until the store has weighed it. Weight above the ordered one is free. Present only for an item that is sold by weight.'}
     Payment:
       type: object

@@ -1,13 +1,23 @@
 /// The receipt of an order. Payments, refunds and tax come from the order's money, which follows the ledger.
 import { formatMoney } from '../../shared/i18n.js';
 import { lineNameOf, storeNameIn } from '../../shared/names.js';
-import { weight } from '../../shared/weights.js';
+import { priceOfWeight, pricePerWeight, weight } from '../../shared/weights.js';
 import { fullTime, joined, sum } from './parts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Order} Order */
 /** @typedef {import('../../types.js').OrderMoney} OrderMoney */
 /** @typedef {import('./parts.js').Receipt} Receipt */
+
+/**
+ * Shows the store's price only if the amount follows from it. A platform's price or the ordered weight may set another.
+ * @param {number} grams
+ * @param {number} amount
+ * @param {import('../../types.js').Money} [pricePerKg]
+ */
+const weighed = (grams, amount, pricePerKg) =>
+  weight(grams) +
+  (pricePerKg && priceOfWeight(pricePerKg, grams).amount === amount ? ` × ${pricePerWeight(pricePerKg)}` : '');
 
 /**
  * @param {Order['lines'][number]} line
@@ -24,7 +34,7 @@ const lineRows = (line, hasDiscount) =>
     return {
       label: lineNameOf(isSubstitute ? part : line),
       note: joined(
-        weightGrams ? weight(weightGrams) : pieces,
+        weightGrams ? weighed(weightGrams, amount, part.storePricePerKg) : pieces,
         isSubstitute && texts.insteadOf(lineNameOf(line)),
         taxRate && texts.taxAt(texts.percent(Number(taxRate))),
       ),

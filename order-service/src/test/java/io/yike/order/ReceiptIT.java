@@ -30,7 +30,14 @@ class ReceiptIT extends MoneyJourney {
                 with(with(delivery(), "lines", List.of(TEA, PORK)), "discount", yuan(2220)),
                 List.of(
                         with(line(1, "tea", 2, "as_ordered", 1000), "taxRate", "13"),
-                        with(with(line(2, "pork", 1, "as_ordered", 1000), "weightGrams", 400), "taxRate", "9")));
+                        with(
+                                with(
+                                        with(line(2, "pork", 1, "as_ordered", 1000), "weightGrams", 400),
+                                        "pricePerKg",
+                                        yuan(2500)),
+                                "taxRate",
+                                "9")));
+        awaitField(orderId, "/lines/1/filled/storePricePerKg/amount", "2500");
         assertThat(money(orderId).has("taxes")).isFalse();
         deliver(UUID.randomUUID(), orderId);
         awaitField(orderId, "/payment/status", "captured");

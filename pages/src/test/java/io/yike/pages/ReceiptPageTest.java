@@ -34,7 +34,8 @@ class ReceiptPageTest extends PageTest {
                  'total': ¥1860, 'lines': [
                   {'sku': 'bun', 'name': '肉包', 'secondName': 'Pork bun', 'filled': {'outcome': 'substituted',
                    'name': '白粥', 'secondName': 'Congee', 'quantity': 2, 'unitPrice': ¥600, 'total': ¥500, 'taxRate': '6'}},
-                  {'sku': 'pear', 'name': '<b>梨</b>', 'filled': {'quantity': 1, 'weightGrams': 480, 'unitPrice': ¥960}},
+                  {'sku': 'pear', 'name': '<b>梨</b>', 'filled': {'quantity': 1, 'weightGrams': 480, 'unitPrice': ¥960,
+                   'storePricePerKg': ¥2000}},
                   {'sku': 'tea', 'name': '茶', 'filled': {'outcome': 'dropped', 'quantity': 0, 'unitPrice': ¥300}}]}""");
         stub("/v1/orders/o1/money", """
                 {'method': 'provider', 'paid': ¥1860, 'released': ¥340, 'refundDue': ¥0, 'unpaid': ¥0,
@@ -48,6 +49,7 @@ class ReceiptPageTest extends PageTest {
         assertThat(page.locator(".bill dt"))
                 .containsText(new String[] {"Congee", "<b>梨</b>", "Subsidy", "Price difference", "Late delivery"});
         assertThat(page.getByText("instead of Pork bun")).isVisible();
+        assertThat(page.getByText("480 g × ")).containsText("10.00/500 g");
         assertAmounts(page, "12.00", "9.60", "−7.00", "4.00", "18.60", "22.00", "−3.40", "−4.00", "14.60", "0.28");
         assertThat(Browsers.obstacles(page)).isEmpty();
         page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));

@@ -372,6 +372,7 @@ class OrderViews {
                 .category(substitute.category())
                 .taxRate(line.taxRate())
                 .weightGrams(line.weightGrams())
+                .storePricePerKg(Wire.moneyOrNull(line.storePricePerKg()))
                 .total(Wire.moneyOrNull(line.forAll()));
     }
 

@@ -138,6 +138,7 @@ class CounterStoreClient implements CounterStores {
                 price,
                 Listing.NONE,
                 null,
-                line.item().weightGrams());
+                line.item().weightGrams(),
+                null);
     }
 }

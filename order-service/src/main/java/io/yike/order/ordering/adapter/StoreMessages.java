@@ -224,7 +224,8 @@ class StoreMessages {
                 money(line.storeUnitPrice()),
                 new Listing(line.name(), line.secondName(), line.picture(), line.photoId(), line.category()),
                 line.taxRate(),
-                line.weightGrams());
+                line.weightGrams(),
+                line.pricePerKg() == null ? null : money(line.pricePerKg()));
     }
 
     private static StoreAnswer.Line line(ReservedLine line) {
@@ -236,6 +237,7 @@ class StoreMessages {
                 money(line.storeUnitPrice()),
                 new Listing(line.name(), line.secondName(), line.picture(), line.photoId(), line.category()),
                 line.taxRate(),
-                line.weightGrams());
+                line.weightGrams(),
+                line.pricePerKg() == null ? null : money(line.pricePerKg()));
     }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param weightGrams the weight in the bag; null for an item that is sold by the piece
 /// @param listing how the store lists the item; null in orders of earlier releases
 /// @param taxRate the rate of the tax that the price includes, in percent; null if the item has none
+/// @param storePricePerKg null for an item that is sold by the piece, and in orders of earlier releases
 public record FilledLine(
         int line,
         LineOutcome outcome,
@@ -27,7 +28,8 @@ public record FilledLine(
         @Nullable Money forAll,
         @Nullable Integer weightGrams,
         @Nullable Listing listing,
-        @Nullable String taxRate) {
+        @Nullable String taxRate,
+        @Nullable Money storePricePerKg) {
 
     public enum LineOutcome {
         AS_ORDERED,
@@ -52,7 +54,18 @@ public record FilledLine(
 
     FilledLine costing(Money total) {
         return new FilledLine(
-                line, outcome, sku, quantity, unitPrice, storeUnitPrice, name, total, weightGrams, listing, taxRate);
+                line,
+                outcome,
+                sku,
+                quantity,
+                unitPrice,
+                storeUnitPrice,
+                name,
+                total,
+                weightGrams,
+                listing,
+                taxRate,
+                storePricePerKg);
     }
 
     public Money storeTotal() {

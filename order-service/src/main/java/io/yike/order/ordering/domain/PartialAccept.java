@@ -162,7 +162,8 @@ final class PartialAccept {
                 null,
                 answer.quantity() == 0 ? null : answer.weightGrams(),
                 answer.listing().name() == null ? null : answer.listing(),
-                answer.taxRate());
+                answer.taxRate(),
+                answer.pricePerKg());
     }
 
     private static boolean permits(BasketLine item, StoreAnswer.Line answer) {

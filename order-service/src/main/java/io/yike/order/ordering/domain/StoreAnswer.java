@@ -78,6 +78,7 @@ public record StoreAnswer(
     /// @param sku the SKU in the bag
     /// @param taxRate the rate of the tax that the price includes, in percent; null if the item has none
     /// @param weightGrams the weight in the bag; null for an item that is sold by the piece
+    /// @param pricePerKg the store's price; null for an item that is sold by the piece
     public record Line(
             int line,
             String sku,
@@ -86,10 +87,11 @@ public record StoreAnswer(
             Money storeUnitPrice,
             Listing listing,
             @Nullable String taxRate,
-            @Nullable Integer weightGrams) {
+            @Nullable Integer weightGrams,
+            @Nullable Money pricePerKg) {
 
         public Line(int line, String sku, int quantity, FilledLine.LineOutcome outcome, Money storeUnitPrice) {
-            this(line, sku, quantity, outcome, storeUnitPrice, Listing.NONE, null, null);
+            this(line, sku, quantity, outcome, storeUnitPrice, Listing.NONE, null, null, null);
         }
     }
 }
