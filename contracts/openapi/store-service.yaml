@@ -2568,7 +2568,7 @@ components:
       required: [line, reason, text]
       properties:
         line: {type: integer, format: int64, description: 'The line number in the file, counted from 1.'}
-        reason: {type: string, description: 'For example `above_heading` or `repeated_heading`.'}
+        reason: {type: string, description: 'For example `above_heading`, `repeated_heading`, or `note` for a total.'}
         text: {type: string, description: The beginning of the row.}
     ImportChanges:
       type: object

@@ -82,6 +82,11 @@ export class Draft {
   async choose(choices) {
     if (!this.file) return;
     const requestNumber = ++this.requestNumber;
+    if (!this.file.size) {
+      Object.assign(this, { message: texts.problems.no_heading, isReading: false });
+      redraw();
+      return;
+    }
     Object.assign(this.choices, choices);
     Object.assign(this, { dryRun: null, problem: '', message: '', isReading: true });
     redraw();

@@ -17,6 +17,8 @@ const SHOWN_FIELDS = [
   'kind',
   'kinds',
   'people',
+  'taxRate',
+  'secondName',
   'community',
   'building',
   'communityPeople',
@@ -186,8 +188,12 @@ function choices(draft, reading) {
 export function preview(draft, formats = {}) {
   const { reading } = draft;
   if (!reading) return nothing;
+  // The column that names the coordinates' datum is read without being a field.
+  const datum = reading.fields.includes('latitude') && /^(datum|坐标系)$/i;
   const ignored = reading.columns.flatMap((column, index) =>
-    !column.field && (column.heading || column.example) ? [columnName(column, index)] : [],
+    !column.field && !(datum && datum.test(column.heading ?? '')) && (column.heading || column.example)
+      ? [columnName(column, index)]
+      : [],
   );
   return html`${
     draft.dryRun || draft.isReading

@@ -62,6 +62,7 @@ export default {
   categories: [
     'Vegetables',
     'Fruit',
+    'Fruit and vegetables',
     'Meat, eggs and fish',
     'Dairy and bakery',
     'Drinks',

@@ -64,6 +64,7 @@ export default {
   categories: [
     'Legumes',
     'Fruta',
+    'Frutas e legumes',
     'Carne, ovos e peixe',
     'Laticínios e padaria',
     'Bebidas',

@@ -39,7 +39,9 @@ public final class MapRegister {
     }
 
     private static @Nullable String cells(Map<String, String> tags, CategoryMatcher kinds) {
-        if (tags.getOrDefault("name", "").isBlank()) {
+        String name = tags.getOrDefault("name", "");
+        // The US gazetteer, which OpenStreetMap imported, marks places that no longer exist in their names.
+        if (name.isBlank() || name.endsWith("(historical)") || "yes".equals(tags.get("disused"))) {
             return null;
         }
         Optional<String> category = KIND_KEYS.stream()

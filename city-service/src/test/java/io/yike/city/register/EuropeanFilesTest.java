@@ -210,6 +210,8 @@ class EuropeanFilesTest {
                 .node(Map.of("amenity", "library", "name", "Municipal"), 41.152, -8.611)
                 .node(Map.of("highway", "bus_stop", "name", "Bolhão"), 41.153, -8.611)
                 .node(Map.of("amenity", "parking", "name", "Trindade"), 41.154, -8.611)
+                .node(Map.of("amenity", "school", "name", "Fell School (historical)"), 41.156, -8.611)
+                .node(Map.of("amenity", "pharmacy", "name", "Antiga", "disused", "yes"), 41.157, -8.611)
                 .node(Map.of("amenity", "pharmacy"), 41.155, -8.611)
                 .way(Map.of("leisure", "park", "name", "Covelo"), 41.16, -8.6, 41.16, -8.61, 41.17, -8.6, 41.16, -8.6)
                 .write(folder.resolve("city.osm.pbf"));

@@ -224,7 +224,17 @@ final class ItemColumns {
         aliases.put("secondDetails", List.of("英文详情", "英文描述", "english details"));
         // "Tax" and "VAT" are not aliases, because such a column may hold an amount or a code.
         aliases.put(
-                "taxRate", List.of("税率", "销项税率", "增值税率", "增值税税率", "vat rate", "gst rate", "taxa de iva", "taxa iva"));
+                "taxRate",
+                List.of(
+                        "税率",
+                        "销项税率",
+                        "增值税率",
+                        "增值税税率",
+                        "vat rate",
+                        "sales tax rate",
+                        "gst rate",
+                        "taxa de iva",
+                        "taxa iva"));
         aliases.put("price", PRICES);
         aliases.put(PRICE_IN_MAJOR, priceHeadingsWith("元", "yuan", "rmb", "cny", "eur", "euro", "euros"));
         aliases.put(PRICE_IN_MINOR, priceHeadingsWith("分", "fen", "cents", "cêntimos", "centavos"));

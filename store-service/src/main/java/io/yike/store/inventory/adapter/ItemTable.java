@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads items from a table that a user saved. The header names the fields. The price unit (major or minor)
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 final class ItemTable implements ImportLines {
 
     private static final int FIRST_PRICES = 1_000;
+    private static final Pattern TOTAL = Pattern.compile("(?i)(?:[合总小]计|(?:sub|grand )?totals?(?: geral)?)[:：]?");
+
     private static final Pattern GROUPED = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
 
     private final Table table;
@@ -217,6 +220,9 @@ final class ItemTable implements ImportLines {
         Optional.ofNullable(setting.statement().name()).ifPresent(name -> values.put("name", name));
         Optional.ofNullable(setting.statement().category()).ifPresent(category -> values.put("category", category));
         Optional.ofNullable(setting.statement().presentation().size()).ifPresent(size -> values.put("size", size));
+        Optional.ofNullable(setting.statement().presentation().secondName())
+                .ifPresent(name -> values.put("secondName", name));
+        Optional.ofNullable(setting.statement().taxRate()).ifPresent(rate -> values.put("taxRate", rate));
         Optional.ofNullable(setting.statement().price())
                 .map(Money::amount)
                 .ifPresent(price -> values.put("price", price.toString()));
@@ -230,6 +236,9 @@ final class ItemTable implements ImportLines {
     @Override
     public @Nullable Line next() throws IOException {
         TableRow row = table.next();
+        for (; row != null && isTotal(row); row = table.next()) {
+            table.log().skipped(row, "note");
+        }
         if (row == null) {
             return null;
         }
@@ -251,6 +260,17 @@ final class ItemTable implements ImportLines {
             table.log().used(row, () -> sample(validLine.setting()));
         }
         return line;
+    }
+
+    /// Whether the row sums up the table. An item that is called "Total" has a code besides that word.
+    private boolean isTotal(TableRow row) {
+        String first =
+                row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
+        return TOTAL.matcher(first).matches()
+                && Stream.of("sku", "barcode", "name")
+                        .allMatch(
+                                field -> row.fields().getOrDefault(field, first).equals(first))
+                && !isKnownSku.test(first);
     }
 
     /// Whether a new SKU such as `10.001` may be the number 10001 with a thousands separator.

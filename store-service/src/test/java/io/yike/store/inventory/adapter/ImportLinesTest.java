@@ -71,6 +71,13 @@ class ImportLinesTest {
     }
 
     @Test
+    void skipsTotalsButNotAnItemOfThatName() throws IOException {
+        assertThat(settings("name,sku,price\nTotal,a,1.50\nSubtotal:,,1.50\nTea,b,2.00\n,合计,3.50\n"))
+                .extracting(ItemSetting::sku)
+                .containsExactly("a", "b");
+    }
+
+    @Test
     void readsTaxRatesAsPercentagesOrFractions() throws IOException {
         assertThat(
                         settings(
