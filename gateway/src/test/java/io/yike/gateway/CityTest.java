@@ -137,8 +137,8 @@ class CityTest {
         String page = gateway.get("/resident/").body();
         String folder = page.replaceAll("(?s).*\"(/\\w+/)brand\\.css.*", "$1");
         JsonNode manifest = gateway.get("/store/app.webmanifest").json();
-        assertThat(page).contains("&lt;A&gt; &quot;$1</title>").doesNotContain("一刻");
-        assertThat(gateway.get(folder + "brand.css").body()).contains("--go:#1d4ed8", "logo.png");
+        assertThat(page).contains("<title>&lt;A&gt; &quot;$1</title>").doesNotContain("一刻");
+        assertThat(gateway.get(folder + "brand.css").body()).contains("--go:#1d4ed8", "--go-on-dark:#", "logo.png");
         assertThat(gateway.get(folder + "logo.png").header("Cache-Control")).contains("immutable");
         assertThat(gateway.get("/logo.png").header("Cache-Control")).isEqualTo("no-cache");
         assertThat(gateway.get("/icon.svg").body()).contains(png);

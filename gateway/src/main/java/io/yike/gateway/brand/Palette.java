@@ -23,8 +23,10 @@ public final class Palette {
 
     /// Returns the variables of `look.css` for both themes. `.around` is the illustration of walking times.
     public String css() {
-        String dark = "{--go:%s;--go-text:%s;--go-wash:%s}".formatted(within(0.148, 0.15), within(0.55, 1), at(0.03));
-        return ":root{--go:%s;--go-text:%s;--go-wash:%s}\n".formatted(action(), within(0, 0.1), at(0.83))
+        String onDark = within(0.148, 0.15);
+        String dark = "{--go:%s;--go-text:%s;--go-wash:%s}".formatted(onDark, within(0.55, 1), at(0.03));
+        return ":root{--go:%s;--go-text:%s;--go-wash:%s;--go-on-dark:%s}\n"
+                        .formatted(action(), within(0, 0.1), at(0.83), onDark)
                 + ".around{--near:%s;--walk:%s;--far:%s}\n".formatted(at(0.28), at(0.5), at(0.8))
                 + "@media (prefers-color-scheme:dark){:root:not([data-light=day])" + dark
                 + ":root:not([data-light=day]) .around" + darkRings() + "}\n"

@@ -27,6 +27,8 @@ final class BrandedFiles {
 
     private static final Pattern PRODUCT_NAME = Pattern.compile("一刻 · Yike|一刻|Yike");
 
+    private static final Pattern CHINESE_TITLE = Pattern.compile("<title>[^<]*一刻[^<]*</title>");
+
     /// The colour in the built-in icons and manifests.
     private static final String PINE_GREEN = "#0b5345";
 
@@ -35,6 +37,7 @@ final class BrandedFiles {
             + "border-radius:20%}svg.mark>use{display:none}\n";
 
     private final Brand brand;
+    private final boolean isChinese;
     private final @Nullable Palette palette;
     private final Map<String, PageFile> own = new HashMap<>();
     private final String fingerprint;
@@ -42,7 +45,9 @@ final class BrandedFiles {
     /// The changed files, by the ETag of their original.
     private final Map<String, PageFile> changed = new ConcurrentHashMap<>();
 
-    BrandedFiles(Brand brand) {
+    /// @param isChinese whether that is the city's first language
+    BrandedFiles(Brand brand, boolean isChinese) {
+        this.isChinese = isChinese;
         this.brand = brand;
         String colour = brand.details().colour();
         Brand.Logo logo = brand.logo();
@@ -97,7 +102,9 @@ final class BrandedFiles {
                 false);
     }
 
-    private String page(String html) {
+    private String page(String original) {
+        // Tabs show this title until the page's script sets one, and link previews always do.
+        String html = isChinese ? original : CHINESE_TITLE.matcher(original).replaceFirst("<title>Yike</title>");
         String name = brand.details().name();
         String named = name == null ? html : rename(html, HtmlUtils.htmlEscape(name, "UTF-8"));
         return palette == null && brand.logo() == null

@@ -1,5 +1,6 @@
 package io.yike.gateway.pages;
 
+import io.yike.facts.CityFacts;
 import io.yike.facts.LanguageFiles;
 import io.yike.gateway.brand.Brand;
 import io.yike.gateway.brand.SavedBrand;
@@ -45,14 +46,18 @@ public class PageRoutes {
 
     private final FirstPage firstPage;
     private final SavedBrand brand;
-    private volatile BrandedFiles branded = new BrandedFiles(Brand.NONE);
+    private final boolean isChinese;
+    private volatile BrandedFiles branded;
 
     /// @param photos the public URL of the object store for photos; empty if the gateway serves them
     PageRoutes(
             @Value("${yike.gateway.pages.photos:}") String photos,
             RasterTiles raster,
             FirstPage firstPage,
-            SavedBrand brand) {
+            SavedBrand brand,
+            CityFacts city) {
+        this.isChinese = city.languages().getFirst().equals("zh");
+        this.branded = new BrandedFiles(Brand.NONE, isChinese);
         this.brand = brand;
         this.firstPage = firstPage;
         this.policy = "default-src 'self'; img-src 'self' data: blob:" + sources(photos) + raster.imageSources()
@@ -98,7 +103,7 @@ public class PageRoutes {
         return brand.current().map(current -> {
             BrandedFiles files = branded;
             if (!files.isFor(current)) {
-                files = new BrandedFiles(current);
+                files = new BrandedFiles(current, isChinese);
                 branded = files;
             }
             return files;
