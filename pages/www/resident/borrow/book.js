@@ -131,6 +131,7 @@ const holdAndConfirm = wish =>
 /** @param {Wish} wish */
 const joinWaitingList = ({ resource, time, quantity, sign }) =>
   tryAction(async () => {
+    await recordConsent();
     await requestWithRetry('POST', '/v1/waiting-list', {
       resourceId: resource.resourceId,
       start: new Date(time.start).toISOString(),
@@ -221,5 +222,5 @@ export function bookButton(wish, beforeLogin = () => {}) {
         : me.id && nextStep(wish) === 'hold'
           ? html`<small>${texts.holdMeans}</small>`
           : nothing
-    }${me.id && isFree ? consentNote() : nothing}`;
+    }${me.id ? consentNote() : nothing}`;
 }

@@ -211,14 +211,14 @@ export function basketTotal() {
  */
 export function fillFromOrder(order) {
   basket.lines = [];
-  for (const { sku, name, quantity, unitPrice, substitution, weightGrams: grams } of order.lines) {
+  for (const ordered of order.lines) {
+    const { sku, name = sku, quantity, unitPrice, substitution, weightGrams: grams } = ordered;
     // A counter order has one line for each scale label.
     const existing = grams && basket.lines.find(line => line.sku === sku);
     if (existing) existing.grams = Math.min(MAX_GRAMS, (existing.grams ?? 0) + grams);
     else
       basket.lines.push({
-        sku,
-        name: name ?? sku,
+        ...articleOf({ ...ordered, name }),
         quantity,
         grams,
         price: grams ? { ...unitPrice, amount: Math.round((unitPrice.amount * 1000) / grams) } : unitPrice,

@@ -1,6 +1,7 @@
 /// Payment methods: the wallets that work in this browser first, then credit, then payment on delivery.
 import { html, icon, live, nothing } from '../../../shared/render.js';
 import { formatMoney } from '../../../shared/i18n.js';
+import { storeNameIn } from '../../../shared/names.js';
 import { saveStored, loadStored } from '../../offline.js';
 import { needsWeChat } from '../../pay/wechat-only.js';
 import { me } from '../../shared/frame.js';
@@ -31,7 +32,7 @@ function wallet(way) {
     way,
     icon: provider === 'wechat' ? 'help' : 'card',
     name: texts.wallets[provider],
-    hint: priced?.checkoutWays ? texts.paidTo(priced.storeName ?? '') : texts.payOnline,
+    hint: priced?.checkoutWays ? texts.paidTo(storeNameIn(priced)) : texts.payOnline,
   };
 }
 

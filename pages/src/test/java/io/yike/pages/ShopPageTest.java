@@ -129,6 +129,21 @@ class ShopPageTest extends PageTest {
     }
 
     @Test
+    void orderingAgainKeepsBothNamesAndThePicture() {
+        api.stub("GET /v1/orders/o0", """
+                {'fulfilment': 'delivery', 'lines': [{'sku': 'beer', 'name': '啤酒', 'secondName': 'Lager',
+                 'picture': 'goods/can/gold', 'quantity': 2, 'unitPrice': {'amount': 600, 'currency': 'CNY'}}]}""");
+
+        Page phone = open("/resident/shop/?again=o0", DOOR);
+
+        assertThat(phone.locator(".cart")).containsText("12");
+        assertThat(phone.evaluate(
+                        "() => Object.values(localStorage).find(stored => stored.includes('isAgeConfirmed'))"))
+                .asString()
+                .contains("Lager", "goods/can/gold");
+    }
+
+    @Test
     void groupsSizesAndShowsTheSeller() {
         Page phone = open("/resident/shop/", DOOR);
         assertThat(phone.locator(".ware")).containsText(new String[] {"250 ml / 1 L", "¥6.00", "已售罄"});
