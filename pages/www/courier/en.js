@@ -1,6 +1,10 @@
 /// English texts. The keys match those of zh.js.
 import { inMiles } from '../shared/miles.js';
 import { many } from '../shared/texts/en.js';
+import { usesPounds } from '../shared/weights.js';
+
+/** @param {number} kilograms */
+const loadWeight = kilograms => (usesPounds() ? `${(kilograms * 2.2046).toFixed(1)} lb` : `${kilograms.toFixed(1)} kg`);
 
 /** @type {typeof import('./zh.js').default} */
 export default {
@@ -71,7 +75,7 @@ export default {
     vehicle_broken: 'Vehicle problem',
   },
   load: (kilograms, isCold) =>
-    [kilograms ? `${kilograms.toFixed(1)} kg` : '', isCold ? 'chilled' : ''].filter(Boolean).join(' · '),
+    [kilograms ? loadWeight(kilograms) : '', isCold ? 'chilled' : ''].filter(Boolean).join(' · '),
   keepCold: 'Chilled items: use your cool box.',
   waitNear: store => `Wait near ${store}`,
   waitWhy: 'This area is busy and has few couriers.',

@@ -1,6 +1,7 @@
 /// A shop owner or courier applies to join, and follows the application.
 import { fetchAll, requestWithRetry, logIn, logOut, loadSession } from '../shared/api.js';
 import { city } from '../shared/city.js';
+import { formatPhone } from '../shared/phone.js';
 import { openFormDialog, isRunning, runAction, dialogView } from '../shared/forms.js';
 import { loadingPage, html, icon, nothing, repeat, setTitle, showPage } from '../shared/render.js';
 import { polled, startPolling, cachedResource } from '../shared/polling.js';
@@ -143,7 +144,7 @@ const page = (person, content) =>
       ${content}
       ${
         city.helpPhone
-          ? html`<p class="soft">${texts.help} <a href="tel:${city.helpPhone}">${city.helpPhone}</a></p>`
+          ? html`<p class="soft">${texts.help} <a href="tel:${city.helpPhone}">${formatPhone(city.helpPhone)}</a></p>`
           : nothing
       }
     </main>

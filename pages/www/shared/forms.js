@@ -62,7 +62,9 @@ export function formField(field) {
   }`;
   if (kind === 'tick')
     return html`<label class="tick"
-      ><input type="checkbox" name=${name} value="yes" ?checked=${Boolean(value)} /><span>${caption}</span></label
+      ><input type="checkbox" name=${name} value="yes" ?checked=${Boolean(value)} /><span class="grow"
+        >${caption}</span
+      ></label
     >`;
   if (kind === 'choice') {
     return html`<label class="field"

@@ -4,11 +4,16 @@ import { city } from './city.js';
 import { commonTexts, UserError } from './i18n.js';
 
 /**
- * Formats a phone number: as `138 0013 8000` in China, and with its country code elsewhere.
+ * Formats a phone number: as `138 0013 8000` in China, `(410) 555-0100` in the US and Canada, and with its country code
+ * elsewhere.
  * @param {string} number
  */
 export const formatPhone = number =>
-  city.country === 'CN' ? number.replace(/^\+86(1\d{2})(\d{4})(\d{4})$/, '$1 $2 $3') : number;
+  city.country === 'CN'
+    ? number.replace(/^\+86(1\d{2})(\d{4})(\d{4})$/, '$1 $2 $3')
+    : /US|CA/.test(city.country)
+      ? number.replace(/^\+1(\d{3})(\d{3})(\d{4})$/, '($1) $2-$3')
+      : number;
 
 /**
  * The gateway parses the number, so that pages and services accept the same ones.

@@ -3,6 +3,7 @@ import { fetchAll, requestJson, requestWithRetry } from '../../shared/api.js';
 import { viewLink } from '../../shared/url-state.js';
 import { copyableText } from '../../shared/copy.js';
 import { openFormDialog } from '../../shared/forms.js';
+import { formatPhone } from '../../shared/phone.js';
 import { html, icon, nothing, repeat } from '../../shared/render.js';
 import { polled, cachedResource } from '../../shared/polling.js';
 import { formatTime, localDate, formatDay } from '../../shared/i18n.js';
@@ -63,7 +64,7 @@ function openCard(application) {
       <span class="chip">${texts.kinds[kind]}</span>
     </div>
     ${address ? html`<p>${address}</p>` : nothing}
-    <p><a href="tel:${phone}">${phone}</a></p>
+    <p><a href="tel:${phone}">${formatPhone(phone)}</a></p>
     ${note ? html`<p>${note}</p>` : nothing}
     <p class="soft">
       ${[applicant, `${formatDay(localDate(createdAt))} ${formatTime(createdAt)}`].filter(Boolean).join(' · ')}

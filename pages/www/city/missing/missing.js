@@ -74,8 +74,9 @@ const radioGroup = (name, title, values, chosen, text) =>
 /**
  * @param {CategoryCoverage[]} kinds
  * @param {CategoryCoverage | undefined} chosenCoverage
+ * @param {boolean} hasPeople without a population, no share is known
  */
-function kindsPart(kinds, chosenCoverage) {
+function kindsPart(kinds, chosenCoverage, hasPeople) {
   const basics = new Set(
     (rulebook().value?.rules.categories ?? []).filter(each => each.tier === 'basic').map(each => each.code),
   );
@@ -97,7 +98,9 @@ function kindsPart(kinds, chosenCoverage) {
               name="kind"
               .checked=${live(each === chosenCoverage)}
               @change=${set({ kind: each.category, study: '', help: '' })}
-            /><span><b class="grow">${kindName(each.category)}</b>${each.reachedPercent} %</span></label
+            /><span
+              ><b class="grow">${kindName(each.category)}</b>${hasPeople ? `${each.reachedPercent} %` : nothing}</span
+            ></label
           >`,
       )}
     </fieldset>
@@ -183,14 +186,21 @@ export function missingPage() {
   const map = source.value;
   const worst = worstCells(map);
   const point = chosenPoint();
+  const hasPeople = covered.value?.people !== 0;
   return html`<main>
     <section class="stack" aria-label=${texts.whatToSee}>
-      <p class="figure">
-        <b>${chosenCoverage.reachedPercent} %</b><span>${texts.reach(kindName(kind), chosenCoverage.minutes)}</span>
-      </p>
+      ${
+        hasPeople
+          ? html`<p class="figure">
+              <b>${chosenCoverage.reachedPercent} %</b
+              ><span>${texts.reach(kindName(kind), chosenCoverage.minutes)}</span>
+            </p>`
+          : nothing
+      }
       ${chosenCoverage.unknown ? html`<p class="soft">${texts.unknownPeople(chosenCoverage.unknown)}</p>` : nothing}
       ${radioGroup('minutes', texts.minutes, MINUTES, minutes, value => value || texts.asRules)}
-      ${kindsPart(kinds, chosenCoverage)} ${radioGroup('days', texts.days, DAYS, days || DEFAULT_DAYS, value => value)}
+      ${kindsPart(kinds, chosenCoverage, hasPeople)}
+      ${radioGroup('days', texts.days, DAYS, days || DEFAULT_DAYS, value => value)}
       <label class="tick"
         ><input
           type="checkbox"

@@ -32,7 +32,7 @@ export default {
   change: 'Change',
   nearStreet: street => `Near ${street}`,
   address: 'Address',
-  detail: 'Flat, floor or unit',
+  detail: 'Apartment, floor or unit',
   detailExample: 'For example, apartment 3B',
   checking: 'Checking delivery…',
   arrives: minutes => `Arrives in about ${minutes} min`,

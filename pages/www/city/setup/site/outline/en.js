@@ -4,7 +4,7 @@
 export default {
   warning:
     '[[This outline is not legal advice. Have it checked for your country, complete every part in double brackets, and delete this line.]]',
-  operator: (name, contact) => `# Who we are\nThis service is operated by ${name}. Contact: ${contact}`,
+  operator: (name, contact) => `# Who we are\nOperator: ${name}\nContact: ${contact}`,
   noName: '[[your legal name]]',
   noContact: '[[your postal and email address]]',
   service:

@@ -5,7 +5,7 @@ export const isComplete = true;
 export default {
   warning:
     '[[Este esboço não é aconselhamento jurídico. Peça a sua revisão para o seu país, complete todas as partes entre parênteses retos duplos e apague esta linha.]]',
-  operator: (name, contact) => `# Quem somos\nEste serviço é explorado por ${name}. Contacto: ${contact}`,
+  operator: (name, contact) => `# Quem somos\nEntidade responsável: ${name}\nContacto: ${contact}`,
   noName: '[[a sua denominação legal]]',
   noContact: '[[a sua morada e email]]',
   service:

@@ -74,7 +74,7 @@ class AddressFormTest extends PageTest {
         assertThat(phone.locator("main")).containsText("Arrives in about 15 min · Delivery fee €2.50");
         assertThat(phone.getByLabel("Phone")).hasValue("+351912000002");
         assertThat(Browsers.obstacles(phone)).isEmpty();
-        phone.getByLabel("Flat, floor or unit").fill("2 Esq");
+        phone.getByLabel("Apartment, floor or unit").fill("2 Esq");
         phone.reload();
         assertThat(phone.getByLabel("Phone")).hasValue("+351912000002");
         save(phone).click();

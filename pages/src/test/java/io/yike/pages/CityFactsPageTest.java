@@ -131,6 +131,19 @@ class CityFactsPageTest extends PageTest {
     }
 
     @Test
+    void writesPhonesAndLoadsAsTheCountryDoes() {
+        String script = """
+                async () => {
+                  const { formatPhone } = await import('/0/shared/phone.js');
+                  const { load } = (await import('/0/courier/en.js')).default;
+                  return [...['+14105550100', '+351222000000'].map(formatPhone), load(2.5, false)].join('|');
+                }""";
+
+        assertThat(start(FakeCity.BALTIMORE, "en").evaluate(script)).isEqualTo("(410) 555-0100|+351222000000|5.5 lb");
+        assertThat(start(FakeCity.PORTO, "en").evaluate(script)).isEqualTo("+14105550100|+351222000000|2.5 kg");
+    }
+
+    @Test
     void writesDatesAsTheLanguageDoes() {
         String script = """
                 async () => {

@@ -54,7 +54,7 @@ class ClerkJourneyIT {
         keys.press("Enter");
         assertThat(storePage.locator(".suggestions button").first()).isFocused();
         keys.press("Enter");
-        field(storePage, "Flat, floor or unit").fill("501");
+        field(storePage, "Apartment, floor or unit").fill("501");
         keys.press("Tab");
         field(storePage, "Recipient").fill("Lin");
         keys.press("Tab");

@@ -56,7 +56,7 @@ class FirstOrderIT {
         assertThat(phone.getByLabel("Address", new Page.GetByLabelOptions().setExact(true)))
                 .not()
                 .isEmpty();
-        type(phone.getByLabel("Flat, floor or unit"), "501");
+        type(phone.getByLabel("Apartment, floor or unit"), "501");
         type(phone.getByLabel("Recipient"), "Zhou");
         assertThat(phone.locator("input[type=tel]")).not().isEmpty();
         tap(button(phone, "Save address"));

@@ -100,11 +100,12 @@ class MessageTexts implements BuiltInTexts {
             values.put("amount", money(notification.amount(), locale));
         }
         String clock = city.usesTwelveHourClock() && language.equals("en") ? "h:mm a" : "HH:mm";
+        String pattern = builtIn(language, TIME).replace("HH:mm", clock);
+        if (city.country().equals("US") && language.equals("en")) {
+            pattern = pattern.replace("d MMM", "MMM d");
+        }
         Map<String, String> bodyValues = new HashMap<>(values);
-        bodyValues.put(
-                "time",
-                DateTimeFormatter.ofPattern(builtIn(language, TIME).replace("HH:mm", clock), locale)
-                        .format(time));
+        bodyValues.put("time", DateTimeFormatter.ofPattern(pattern, locale).format(time));
         bodyValues.put("clock", DateTimeFormatter.ofPattern(clock, locale).format(time));
         String body = LanguageFiles.fill(find(language, key + ".body"), bodyValues);
         return new Text(language, title, body, find(language, "footer"), Map.copyOf(values));

@@ -91,7 +91,7 @@ class MessageTextsTest {
         assertThat(PORTO.write(parcel, "es").body())
                 .isEqualTo("Collect your delivery at $1 {time} by 4 Jul, 00:30. The code is in the app.");
         assertThat(texts("US", "USD", "America/New_York").write(parcel, "en").body())
-                .contains("3 Jul, 7:30 PM");
+                .contains("Jul 3, 7:30 PM");
         assertThat(texts("CN", "CNY", "Asia/Shanghai").write(parcel, "zh").values())
                 .containsEntry("time", "2026-07-04 07:30");
     }
