@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.data.Offset;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,9 +55,7 @@ class CollectingIT extends RecyclingTestBase {
                 .toInstant();
         clock.advance(Duration.between(city.now(), tomorrow));
         transactions.executeWithoutResult(_ -> {
-            jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('yike.recycling.plan'))")
-                    .query((_, _) -> true)
-                    .list();
+            lockPlanning();
             jdbc.sql("UPDATE stop SET state = 'dropped' WHERE state IN ('planned', 'arrived')")
                     .update();
             jdbc.sql("UPDATE collection_job SET not_before = :never WHERE state = 'open'")
@@ -96,6 +95,72 @@ class CollectingIT extends RecyclingTestBase {
         assertThat(before.entrySet().stream().filter(stop -> stop.getValue().equals(after.get(stop.getKey()))))
                 .as("stops that kept their crew and id")
                 .hasSizeGreaterThan(before.size() / 4);
+    }
+
+    /// The search time is 2 s, and the background gives it once for every 33 new jobs.
+    @Test
+    void searchesLongerInTheBackgroundOnlyWhileManyJobsAreNew() {
+        city.startedCrew(Map.of("shiftEnd", "22:00"));
+
+        BackgroundSearch many = planInTheBackground(132, false);
+        BackgroundSearch one = planInTheBackground(1, false);
+
+        assertThat(many.elapsed()).isGreaterThanOrEqualTo(Duration.ofSeconds(8));
+        assertThat(many.skipped()).isLessThan(Duration.ofSeconds(10));
+        assertThat(one.skipped()).isLessThan(Duration.ofSeconds(4));
+        assertThat(liveStops()).isNotEmpty();
+        assertThat(countJobsWithoutStopOrReason()).isZero();
+    }
+
+    @Test
+    void savesTheBestPlanSoFarWhenTheServiceStopsDuringALongSearch() {
+        city.startedCrew(Map.of("shiftEnd", "22:00"));
+
+        BackgroundSearch stopped = planInTheBackground(132, true);
+
+        assertThat(stopped.skipped()).isLessThan(Duration.ofSeconds(4));
+        assertThat(liveStops()).isNotEmpty();
+        assertThat(countJobsWithoutStopOrReason()).isZero();
+    }
+
+    /// @param elapsed the time by the service's clock
+    /// @param skipped the part of it that the test advanced, which a slow machine cannot increase
+    private record BackgroundSearch(Duration elapsed, Duration skipped) {}
+
+    /// Plans new jobs as the collecting loop does, but advances the clock by 100 ms for each step of the search. One
+    /// transaction hides the jobs from the real loop until they are planned.
+    private BackgroundSearch planInTheBackground(int newJobs, boolean isStopping) {
+        Duration step = Duration.ofMillis(100);
+        AtomicInteger steps = new AtomicInteger();
+        return Objects.requireNonNull(transactions.execute(_ -> {
+            lockPlanning();
+            insertJobs(newJobs);
+            Instant start = clock.instant();
+            planRoutes.planIfNeeded(() -> {
+                steps.incrementAndGet();
+                clock.advance(step);
+                return isStopping;
+            });
+            return new BackgroundSearch(Duration.between(start, clock.instant()), step.multipliedBy(steps.get()));
+        }));
+    }
+
+    private int countJobsWithoutStopOrReason() {
+        return jdbc.sql("""
+                SELECT count(*) FROM collection_job j
+                WHERE state = 'open' AND not_before <= :now AND unplanned IS NULL
+                  AND NOT EXISTS (SELECT FROM stop t WHERE t.job_id = j.job_id AND t.state = 'planned')
+                  AND point_id IN (SELECT point_id FROM recycling_point WHERE name = 'Gate')
+                """)
+                .param("now", Row.utc(city.now()))
+                .query(Integer.class)
+                .single();
+    }
+
+    private void lockPlanning() {
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('yike.recycling.plan'))")
+                .query((_, _) -> true)
+                .list();
     }
 
     private void insertJobs(int points) {
