@@ -5,7 +5,8 @@ import { openFormDialog } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { polled } from '../../shared/polling.js';
 import { nameOf } from '../../shared/names.js';
-import { UserError, commonTexts } from '../../shared/i18n.js';
+import { UserError, formatClock, commonTexts } from '../../shared/i18n.js';
+import { dataTable, stateChip } from '../../shared/table/table.js';
 import { loginsCard } from '../people.js';
 import { placeOf, placeInput } from '../place-input.js';
 import {
@@ -14,9 +15,9 @@ import {
   confirmRetire,
   detailHeading,
   editLatest,
-  heading,
+  introduction,
   linkTo,
-  list,
+  nameColumn,
   nameFields,
 } from './parts.js';
 import { plants, reload } from './sources.js';
@@ -147,7 +148,13 @@ function crewForm(crew, match) {
 }
 
 /** @param {Crew} crew */
-const shiftText = crew => `${crew.shiftStart}–${crew.shiftEnd} · ${texts.shiftStates[crew.shift]}`;
+const shiftHours = crew => `${formatClock(crew.shiftStart)}–${formatClock(crew.shiftEnd)}`;
+
+/** @param {Crew} crew */
+const plantName = crew =>
+  plants()
+    .value?.filter(plant => plant.plantId === crew.plantId)
+    .map(nameOf);
 
 /** @param {Crew} crew */
 const retire = crew =>
@@ -159,16 +166,12 @@ const retire = crew =>
 
 /** @param {Crew} crew */
 const crewDetails = crew =>
-  html`${detailHeading('crews', nameOf(crew), shiftText(crew))}
+  html`${detailHeading('crews', nameOf(crew), `${shiftHours(crew)} · ${texts.shiftStates[crew.shift]}`)}
     <section class="card">
       <dl class="bill">
         <div>
           <dt>${texts.unloadsAt}</dt>
-          <dd>
-            ${plants()
-              .value?.filter(plant => plant.plantId === crew.plantId)
-              .map(nameOf)}
-          </dd>
+          <dd>${plantName(crew)}</dd>
         </div>
         <div>
           <dt>${texts.vehicle}</dt>
@@ -193,23 +196,40 @@ const crewDetails = crew =>
     </section>
     ${loginsCard(`crew:${crew.crewId}`, 'crew')}`;
 
-/** @param {Crew} crew */
-const row = crew =>
-  html`<li>
-    ${icon('truck')}<span class="grow"
-      ><a href=${linkTo('crews', crew.crewId)}>${nameOf(crew)}</a><small>${shiftText(crew)}</small></span
-    >
-  </li>`;
+const crewsTable = () =>
+  dataTable({
+    label: texts.sections.crews,
+    source: crews(),
+    rows: crews().value,
+    key: crew => crew.crewId,
+    href: crew => linkTo('crews', crew.crewId),
+    sort: 'name',
+    empty: { icon: 'truck', text: texts.noCrews },
+    columns: [
+      nameColumn(),
+      {
+        name: 'state',
+        label: texts.status,
+        sortBy: crew => crew.shift,
+        cell: crew => stateChip(texts.shiftStates[crew.shift], crew.shift === 'started' ? '' : 'off'),
+      },
+      { name: 'shift', label: texts.shift, sortBy: crew => crew.shiftStart, cell: shiftHours },
+      { label: texts.unloadsAt, cell: plantName },
+      {
+        name: 'vehicle',
+        label: texts.vehicle,
+        isNumber: true,
+        sortBy: crew => crew.maxKilograms,
+        cell: crew => texts.weightAndVolume(crew.maxKilograms, crew.maxLitres),
+      },
+    ],
+  });
 
 export function crewsSection() {
   const opened = crews().value?.find(crew => crew.crewId === urlState().id);
   if (opened) return crewDetails(opened);
   const plantCount = plants().value?.length;
-  return html`${heading(
-    texts.sections.crews,
-    texts.aboutCrews,
-    plantCount ? addButton(texts.addCrew, () => crewForm()) : '',
-  )}
+  return html`${introduction(texts.aboutCrews, plantCount ? addButton(texts.addCrew, () => crewForm()) : '')}
   ${
     plantCount === 0
       ? html`<p class="note">
@@ -218,5 +238,5 @@ export function crewsSection() {
         </p>`
       : nothing
   }
-  ${list(crews(), texts.noCrews, row)}`;
+  ${crewsTable()}`;
 }

@@ -5,12 +5,11 @@ import { copyableText } from '../../shared/copy.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { nameOf } from '../../shared/names.js';
-import { formatTime, localDate, formatLongDay } from '../../shared/i18n.js';
-import { searchField } from '../../shared/table/table.js';
+import { formatTime, localDate, formatDay } from '../../shared/i18n.js';
+import { dataTable, noValue } from '../../shared/table/table.js';
 import { KINDS } from '../kinds.js';
-import { loadingOrError } from '../parts.js';
 import { devicesOf, disableClients } from './bin-devices.js';
-import { confirmRetire, detailHeading, heading, linkTo, list, rowButton } from './parts.js';
+import { actionsColumn, confirmRetire, detailHeading, introduction, linkTo, nameColumn, rowButton } from './parts.js';
 import { binChoice, connectSensor } from './sensors/connect.js';
 import { texts as sensorsTexts } from './sensors/texts.js';
 import { reload } from './sources.js';
@@ -19,8 +18,6 @@ import { texts } from './texts.js';
 /** @typedef {import('../../types.js').RecyclingPoint} Point */
 /** @typedef {Point['streams'][number]} Bin */
 /** @typedef {import('../../types.js').RecyclingDevice} Device */
-
-const MOST_ROWS = 100;
 
 const points = KINDS.points.list;
 
@@ -82,103 +79,95 @@ const retire = device =>
     },
   );
 
+/** @typedef {{bin: Bin, device?: Device}} BinRow */
+
+/** @param {BinRow} row */
+function deviceCell({ bin, device }) {
+  if (!device) return html`<span class="soft">${texts.noDevice}</span>`;
+  const { sensor, deviceId } = device;
+  if (sensor) return html`<a href=${linkTo('sensors', sensor.networkId)}>${sensorsTexts.sensor(sensor.externalId)}</a>`;
+  return html`${deviceId}${bin.hasDevice && !bin.opensByCode ? html`<small><a href=${linkTo('prices')}>${texts.needsPrice}</a></small>` : nothing}`;
+}
+
+/** @param {BinRow} row */
+function reportCell({ bin, device }) {
+  if (!device) return noValue;
+  const reportedAt = Date.parse(bin.lastReportedAt ?? '');
+  return html`${
+    reportedAt >= Date.parse(device.registeredAt)
+      ? `${formatDay(localDate(reportedAt))} ${formatTime(reportedAt)}`
+      : texts.noReport
+  }${bin.fillPercent === undefined ? nothing : html`<small>${sensorsTexts.fillLevel(Math.round(bin.fillPercent))}</small>`}`;
+}
+
 /**
  * @param {Point} point
- * @param {Bin} bin
- * @param {Device} [device]
+ * @param {BinRow} row
  */
-function binRow(point, bin, device) {
+function binButtons(point, { bin, device }) {
   const name = texts.materials[bin.material];
   const sensor = device?.sensor;
-  const sensorButton = rowButton(sensor ? sensorsTexts.editSensor : sensorsTexts.connectSensor, name, () =>
-    connectSensor([binChoice(point, bin)], sensor),
-  );
-  if (!device) {
-    return html`<li>
-      <b class="grow">${name}<small>${texts.noDevice}</small></b>
-      <span class="row wrap"
-        >${rowButton(texts.registerDevice, name, () => registerForm(point, bin))}${sensorButton}</span
-      >
-    </li>`;
-  }
-  const reportedAt = Date.parse(bin.lastReportedAt ?? '');
-  return html`<li>
-    <b class="grow"
-      >${name}<small
-        >${
-          sensor
-            ? html`<a href=${linkTo('sensors', sensor.networkId)}>${sensorsTexts.sensor(sensor.externalId)}</a>`
-            : device.deviceId
-        }</small
-      >
-      <small
-        >${
-          reportedAt >= Date.parse(device.registeredAt)
-            ? texts.lastReport(`${formatLongDay(localDate(reportedAt))} ${formatTime(reportedAt)}`)
-            : texts.noReport
-        }</small
-      >
-      ${
-        bin.fillPercent === undefined
-          ? nothing
-          : html`<small>${sensorsTexts.fillLevel(Math.round(bin.fillPercent))}</small>`
-      }
-      ${
-        bin.hasDevice && !bin.opensByCode && !sensor
-          ? html`<small><a href=${linkTo('prices')}>${texts.needsPrice}</a></small>`
-          : nothing
-      }</b
-    >
-    <span class="row wrap"
-      >${
-        sensor ? nothing : rowButton(texts.replaceDevice, name, () => registerForm(point, bin, device))
-      }${sensorButton}${rowButton(texts.retire, name, () => retire(device))}</span
-    >
-  </li>`;
+  return [
+    sensor
+      ? nothing
+      : rowButton(device ? texts.replaceDevice : texts.registerDevice, name, () => registerForm(point, bin, device)),
+    rowButton(sensor ? sensorsTexts.editSensor : sensorsTexts.connectSensor, name, () =>
+      connectSensor([binChoice(point, bin)], sensor),
+    ),
+    device ? rowButton(texts.retire, name, () => retire(device)) : nothing,
+  ];
 }
 
 /** @param {Point} point */
 function pointDetails(point) {
   const source = devicesOf(point.pointId);
+  const devices = source.value;
   return html`${detailHeading('devices', nameOf(point))}
-  ${
-    source.value
-      ? html`<ul class="card list plans">
-          ${point.streams.map(bin =>
-            binRow(
-              point,
-              bin,
-              source.value?.find(device => device.material === bin.material),
-            ),
-          )}
-        </ul>`
-      : loadingOrError(source)
-  }`;
+  ${dataTable({
+    label: texts.sections.devices,
+    source,
+    rows: devices && point.streams.map(bin => ({ bin, device: devices.find(each => each.material === bin.material) })),
+    key: row => row.bin.material,
+    isPlain: true,
+    columns: [
+      { label: texts.material, cell: row => html`<b>${texts.materials[row.bin.material]}</b>` },
+      { label: texts.device, cell: deviceCell },
+      { label: texts.latestReport, cell: reportCell },
+      actionsColumn(row => binButtons(point, row)),
+    ],
+  })}`;
 }
 
 /** @param {Point} point */
-const pointRow = ({ pointId, name, secondName, streams }) =>
-  html`<li>
-    ${icon('again')}<span class="grow"
-      ><a href=${linkTo('devices', pointId)}>${nameOf({ name, secondName })}</a>
-      <small>${texts.binsWithDevice(streams.filter(bin => bin.hasDevice).length, streams.length)}</small></span
-    >
-  </li>`;
+const countDevices = point => point.streams.filter(bin => bin.hasDevice).length;
 
 export function devicesSection() {
-  const { id, search = '' } = urlState();
   const source = points();
-  const opened = source.value?.find(point => point.pointId === id);
+  const opened = source.value?.find(point => point.pointId === urlState().id);
   if (opened) return pointDetails(opened);
-  const found = source.value?.filter(point =>
-    `${point.name}\n${point.secondName ?? ''}`.toLowerCase().includes(search.toLowerCase()),
-  );
-  return html`${heading(
-    texts.sections.devices,
+  return html`${introduction(
     texts.aboutDevices,
-    html`${source.value?.length ? searchField(texts.findPoint) : nothing}
-      <a class="button" href=${viewLink({ view: 'points', id: 'new' }, {})}>${icon('plus')}${texts.steps.point}</a>`,
+    html`<a class="button" href=${viewLink({ view: 'points', id: 'new' }, {})}>${icon('plus')}${texts.steps.point}</a>`,
   )}
-  ${list({ ...source, value: found?.slice(0, MOST_ROWS) ?? null }, texts.noPoints, pointRow)}
-  ${found && found.length > MOST_ROWS ? html`<p class="soft">${texts.onlyFirst(MOST_ROWS)}</p>` : nothing}`;
+  ${dataTable({
+    label: texts.sections.devices,
+    source,
+    rows: /** @type {Point[] | null} */ (source.value),
+    key: point => point.pointId,
+    href: point => linkTo('devices', point.pointId),
+    sort: 'name',
+    search: { label: texts.findPoint, text: point => `${point.name} ${point.secondName ?? ''}` },
+    empty: { icon: 'again', text: texts.noPoints },
+    columns: [
+      nameColumn(),
+      {
+        name: 'bins',
+        label: texts.bins,
+        isNumber: true,
+        sortBy: point => point.streams.length,
+        cell: point => point.streams.length,
+      },
+      { name: 'devices', label: texts.withDevice, isNumber: true, sortBy: countDevices, cell: countDevices },
+    ],
+  })}`;
 }

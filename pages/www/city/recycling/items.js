@@ -7,7 +7,18 @@ import { city, textLanguage } from '../../shared/city.js';
 import { itemPicture } from '../../shared/goods.js';
 import { nameOf } from '../../shared/names.js';
 import { UserError, formatMoney, commonTexts } from '../../shared/i18n.js';
-import { addButton, confirmRetire, editLatest, heading, inCityCurrency, list, nameFields, rowButton } from './parts.js';
+import { dataTable } from '../../shared/table/table.js';
+import {
+  actionsColumn,
+  addButton,
+  confirmRetire,
+  editLatest,
+  inCityCurrency,
+  introduction,
+  nameColumn,
+  nameFields,
+  rowButton,
+} from './parts.js';
 import { reload, services } from './sources.js';
 import { STARTER_ITEMS } from './starter-items.js';
 import { texts } from './texts.js';
@@ -19,13 +30,7 @@ const CONDITIONS = /** @type {const} */ (['working', 'broken']);
 const STARTER_CODES = /** @type {(keyof typeof STARTER_ITEMS)[]} */ (Object.keys(STARTER_ITEMS));
 
 /** @type {() => import('../../shared/polling.js').Polled<Item[]>} */
-const items = polled(
-  async () =>
-    (await requestJson('GET', '/v1/pickup-items')).items.sort((/** @type {Item} */ a, /** @type {Item} */ b) =>
-      nameOf(a).localeCompare(nameOf(b), commonTexts.language),
-    ),
-  30,
-);
+const items = polled(async () => (await requestJson('GET', '/v1/pickup-items')).items, 30);
 
 /**
  * @param {string} condition
@@ -190,41 +195,64 @@ const starterForm = () =>
     },
   });
 
-/** @param {Item['terms'][number]} terms */
-const termsText = ({ condition, price, credit }) =>
-  texts.actionOn(
-    texts.conditions[condition],
-    price.amount ? formatMoney(price) : credit.amount ? texts.earns(formatMoney(credit)) : texts.free,
-  );
+/**
+ * @param {typeof CONDITIONS[number]} condition
+ * @returns {import('../../shared/table/table.js').Column<Item>}
+ */
+const termsColumn = condition => ({
+  label: texts.conditions[condition],
+  isNumber: true,
+  cell: item => {
+    const terms = item.terms.find(each => each.condition === condition);
+    if (!terms) return texts.rules.refused;
+    const { price, credit } = terms;
+    return price.amount ? formatMoney(price) : credit.amount ? texts.earns(formatMoney(credit)) : texts.free;
+  },
+});
 
 /** @param {Item} item */
-function row(item) {
-  const { code, picture, terms } = item;
+function buttons(item) {
+  const path = `/v1/pickup-items/${item.code}`;
   const name = nameOf(item);
-  return html`<li>
-    ${itemPicture({ picture })}
-    <b class="grow"
-      >${name}<small>${terms.map(termsText).join(' · ')}</small> ${
-        services().value?.itemsWithoutCrew.includes(code)
+  return [
+    rowButton(texts.edit, name, () => editLatest(() => sendRequest('GET', path), itemForm)),
+    rowButton(texts.retire, name, () =>
+      confirmRetire(name, texts.retireItem, () =>
+        requestWithRetry('POST', `${path}/retire`).then(() => reload(items())),
+      ),
+    ),
+  ];
+}
+
+/** @param {Item} item */
+const nameCell = item =>
+  html`<span class="row"
+    >${itemPicture({ picture: item.picture })}<b
+      >${nameOf(item)}${
+        services().value?.itemsWithoutCrew.includes(item.code)
           ? html`<small class="hot">${texts.itemWithoutCrew}</small>`
           : nothing
       }</b
-    >
-    ${rowButton(texts.edit, name, () => editLatest(() => sendRequest('GET', `/v1/pickup-items/${code}`), itemForm))}
-    ${rowButton(texts.retire, name, () =>
-      confirmRetire(name, texts.retireItem, () =>
-        requestWithRetry('POST', `/v1/pickup-items/${code}/retire`).then(() => reload(items())),
-      ),
-    )}
-  </li>`;
-}
+    ></span
+  >`;
 
 export const itemsSection = () =>
-  html` ${heading(
-    texts.sections.items,
+  html`${introduction(
     texts.aboutItems,
-    html`${
-      startersLeft().length ? addButton(texts.addStarterItems, starterForm) : nothing
-    }${addButton(texts.addItem, () => itemForm())}`,
+    html`${startersLeft().length ? addButton(texts.addStarterItems, starterForm) : nothing}${addButton(texts.addItem, () => itemForm())}`,
   )}
-  ${list(items(), texts.noItems, row)}`;
+  ${dataTable({
+    label: texts.sections.items,
+    source: items(),
+    rows: items().value,
+    key: item => item.code,
+    sort: 'name',
+    search: { label: texts.findItem, text: item => [item.name, item.secondName, item.keywords].join(' ') },
+    empty: { icon: 'box', text: texts.noItems },
+    columns: [
+      { ...nameColumn(), cell: nameCell },
+      { name: 'kind', label: texts.kind, sortBy: item => item.kind, cell: item => texts.kinds[item.kind] },
+      ...CONDITIONS.map(termsColumn),
+      actionsColumn(buttons),
+    ],
+  })}`;

@@ -2,9 +2,9 @@
 import { viewLink } from '../../shared/url-state.js';
 import { city } from '../../shared/city.js';
 import { openFormDialog, runAction } from '../../shared/forms.js';
+import { nameOf } from '../../shared/names.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { commonTexts } from '../../shared/i18n.js';
-import { loadingOrError } from '../parts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../shared/render.js').Template} Template */
@@ -39,13 +39,13 @@ export function nameFields(record) {
 export const linkTo = (section, id) => viewLink({ view: 'recycling', section, id }, {});
 
 /**
- * @param {string} title
+ * A section's buttons and its explanation.
  * @param {string} explanation
  * @param {Template} [buttons]
  */
-export const heading = (title, explanation, buttons) =>
-  html`<h2>${title}<small>${explanation}</small></h2>
-    ${buttons ? html`<div class="row wrap">${buttons}</div>` : nothing}`;
+export const introduction = (explanation, buttons) =>
+  html`${buttons ? html`<div class="page-actions">${buttons}</div>` : nothing}
+    <p class="soft">${explanation}</p>`;
 
 /**
  * The heading of one crew or point.
@@ -66,7 +66,7 @@ export const detailHeading = (section, title, detail) =>
 export const addButton = (label, add) => html`<button @click=${add}>${icon('plus')}${label}</button>`;
 
 /**
- * A button in a list. Its accessible name includes the row's subject.
+ * A button in a row. Its accessible name includes the row's subject.
  * @param {string} label
  * @param {string} subject
  * @param {() => void} act
@@ -75,23 +75,19 @@ export const rowButton = (label, subject, act) =>
   html`<button class="plain" aria-label=${texts.actionOn(label, subject)} @click=${act}>${label}</button>`;
 
 /**
- * A list with its loading, error and empty states.
+ * A table's last column, with each row's buttons.
  * @template T
- * @param {import('../../shared/polling.js').Polled<T[]>} source
- * @param {string} emptyText
- * @param {(item: T) => Template} row
+ * @param {(row: T) => unknown} cell
+ * @returns {import('../../shared/table/table.js').Column<T>}
  */
-export function list(source, emptyText, row) {
-  if (!source.value) return loadingOrError(source);
-  return source.value.length
-    ? html`<ul class="card list plans">
-        ${source.value.map(row)}
-      </ul>`
-    : html`<div class="card empty">
-        ${icon('again')}
-        <p><b>${emptyText}</b></p>
-      </div>`;
-}
+export const actionsColumn = cell => ({ label: texts.actions, isLabelHidden: true, isNumber: true, cell });
+
+/**
+ * The sortable column of a record's name.
+ * @template {{name: string, secondName?: string}} T
+ * @returns {import('../../shared/table/table.js').Column<T>}
+ */
+export const nameColumn = () => ({ name: 'name', label: commonTexts.name, sortBy: nameOf, cell: nameOf });
 
 /**
  * Opens a form on the latest version of something. Saving with its ETag cannot overwrite another operator's edit.

@@ -4,8 +4,18 @@ import { openFormDialog } from '../../shared/forms.js';
 import { html, icon } from '../../shared/render.js';
 import { nameOf } from '../../shared/names.js';
 import { commonTexts } from '../../shared/i18n.js';
+import { dataTable } from '../../shared/table/table.js';
 import { placeOf, placeInput } from '../place-input.js';
-import { addButton, confirmRetire, editLatest, heading, list, nameFields, rowButton } from './parts.js';
+import {
+  actionsColumn,
+  addButton,
+  confirmRetire,
+  editLatest,
+  introduction,
+  nameColumn,
+  nameFields,
+  rowButton,
+} from './parts.js';
 import { plants, reload } from './sources.js';
 import { texts } from './texts.js';
 
@@ -34,24 +44,34 @@ function plantForm(plant, match) {
 }
 
 /** @param {Plant} plant */
-function row(plant) {
-  const { plantId, place } = plant;
+function buttons(plant) {
+  const path = `/v1/plants/${plant.plantId}`;
   const name = nameOf(plant);
-  return html`<li>
-    ${icon('city')}<b class="grow">${name}<small>${place.lat.toFixed(5)}, ${place.lng.toFixed(5)}</small></b>
-    ${rowButton(texts.edit, name, () => editLatest(() => sendRequest('GET', `/v1/plants/${plantId}`), plantForm))}
-    ${rowButton(texts.retire, name, () =>
+  return [
+    rowButton(texts.edit, name, () => editLatest(() => sendRequest('GET', path), plantForm)),
+    rowButton(texts.retire, name, () =>
       confirmRetire(name, texts.retirePlant, () =>
-        requestWithRetry('POST', `/v1/plants/${plantId}/retire`).then(() => reload(plants())),
+        requestWithRetry('POST', `${path}/retire`).then(() => reload(plants())),
       ),
-    )}
-  </li>`;
+    ),
+  ];
 }
 
 export const plantsSection = () =>
-  html`${heading(
-    texts.sections.plants,
+  html`${introduction(
     texts.aboutPlants,
     addButton(texts.addPlant, () => plantForm()),
   )}
-  ${list(plants(), texts.noPlants, row)}`;
+  ${dataTable({
+    label: texts.sections.plants,
+    source: plants(),
+    rows: plants().value,
+    key: plant => plant.plantId,
+    sort: 'name',
+    empty: { icon: 'city', text: texts.noPlants },
+    columns: [
+      nameColumn(),
+      { label: texts.coordinates, cell: ({ place }) => `${place.lat.toFixed(5)}, ${place.lng.toFixed(5)}` },
+      actionsColumn(buttons),
+    ],
+  })}`;

@@ -4,9 +4,9 @@ import { openFormDialog } from '../../shared/forms.js';
 import { html, nothing } from '../../shared/render.js';
 import { polled } from '../../shared/polling.js';
 import { localDate, formatLongDay, formatMoney, commonTexts } from '../../shared/i18n.js';
+import { dataTable } from '../../shared/table/table.js';
 import { KINDS } from '../kinds.js';
-import { loadingOrError } from '../parts.js';
-import { MATERIALS, heading, inCityCurrency, rowButton } from './parts.js';
+import { MATERIALS, actionsColumn, inCityCurrency, introduction, rowButton } from './parts.js';
 import { reload } from './sources.js';
 import { texts } from './texts.js';
 
@@ -57,32 +57,40 @@ const priceForm = (material, price) =>
 const priceText = ({ perKilogram, perPiece }) =>
   [texts.aKilogram(formatMoney(perKilogram)), ...(perPiece ? [texts.aPiece(formatMoney(perPiece))] : [])].join(' · ');
 
-/** @param {Material} material */
-function row(material) {
+/**
+ * Returns a material's price in force, and those that start later.
+ * @param {Material} material
+ */
+function pricesOf(material) {
   const { value, at } = prices();
   const history = (value ?? []).filter(price => price.material === material);
   const scheduled = history.filter(price => Date.parse(price.validFrom) > at + CLOCK_SLACK);
-  const current = history[scheduled.length];
-  return html`<li>
-    <b class="grow"
-      >${texts.materials[material]}<small>${current ? priceText(current) : texts.noPrice}</small> ${scheduled.map(
-        price => html`<small>${texts.fromDay(formatLongDay(localDate(price.validFrom)), priceText(price))}</small>`,
-      )}</b
-    >
-    ${
-      scheduled.length
-        ? nothing
-        : rowButton(texts.setPrice, texts.materials[material], () => priceForm(material, current))
-    }
-  </li>`;
+  return { material, scheduled, current: history.at(scheduled.length) };
 }
 
 export const pricesSection = () =>
-  html`${heading(texts.sections.prices, texts.aboutPrices)}
-  ${
-    prices().value
-      ? html`<ul class="card list plans">
-          ${MATERIALS.map(row)}
-        </ul>`
-      : loadingOrError(prices())
-  }`;
+  html`${introduction(texts.aboutPrices)}
+  ${dataTable({
+    label: texts.sections.prices,
+    source: prices(),
+    rows: prices().value && MATERIALS.map(pricesOf),
+    key: row => row.material,
+    isPlain: true,
+    columns: [
+      { label: texts.material, cell: row => html`<b>${texts.materials[row.material]}</b>` },
+      {
+        label: texts.credit,
+        cell: ({ current, scheduled }) => [
+          current ? priceText(current) : html`<span class="soft">${texts.noPrice}</span>`,
+          scheduled.map(
+            price => html`<small>${texts.fromDay(formatLongDay(localDate(price.validFrom)), priceText(price))}</small>`,
+          ),
+        ],
+      },
+      actionsColumn(({ material, current, scheduled }) =>
+        scheduled.length
+          ? nothing
+          : rowButton(texts.setPrice, texts.materials[material], () => priceForm(material, current)),
+      ),
+    ],
+  })}`;

@@ -32,5 +32,6 @@ const NAMES = /** @type {(keyof typeof SECTIONS)[]} */ (Object.keys(SECTIONS));
 
 export function recyclingPage() {
   const chosen = NAMES.find(name => name === urlState().section) ?? 'checklist';
-  return html`<main class="narrow">${SECTIONS[chosen]()}</main>`;
+  const isNarrow = chosen === 'checklist' || (urlState().id && chosen !== 'devices');
+  return html`<main class=${isNarrow ? 'narrow' : ''}>${SECTIONS[chosen]()}</main>`;
 }

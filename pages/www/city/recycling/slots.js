@@ -4,7 +4,8 @@ import { openFormDialog } from '../../shared/forms.js';
 import { html, nothing, showToast } from '../../shared/render.js';
 import { polled } from '../../shared/polling.js';
 import { UserError, formatTime, localDate, formatDay, commonTexts } from '../../shared/i18n.js';
-import { addButton, heading, list, rowButton } from './parts.js';
+import { dataTable, stateChip } from '../../shared/table/table.js';
+import { actionsColumn, addButton, introduction, rowButton } from './parts.js';
 import { reload, services } from './sources.js';
 import { texts } from './texts.js';
 
@@ -77,23 +78,37 @@ const slotForm = slot =>
   });
 
 /** @param {Slot} slot */
-const row = slot =>
-  html`<li class=${slot.closed ? 'over' : ''}>
-    <b class="grow"
-      >${slotName(slot)}<small>${texts.booked(slot.capacity - slot.free, slot.capacity)}</small> ${
-        !slot.closed && services().value?.slotsWithoutCrew.includes(slot.slotId)
-          ? html`<small class="hot">${texts.slotWithoutCrew}</small>`
-          : nothing
-      }</b
-    >
-    ${slot.closed ? html`<span class="chip off">${texts.closed}</span>` : nothing}${rowButton(
-      texts.edit,
-      slotName(slot),
-      () => slotForm(slot),
-    )}
-  </li>`;
+function stateCell(slot) {
+  if (slot.closed) return stateChip(texts.closed, 'off');
+  if (services().value?.slotsWithoutCrew.includes(slot.slotId)) return stateChip(texts.slotWithoutCrew, 'hot');
+  return slot.free ? stateChip(texts.offered) : stateChip(texts.fullyBooked, 'off');
+}
 
 export const slotsSection = () =>
-  html`${heading(texts.sections.slots, texts.aboutSlots, addButton(texts.addSlots, weeklyForm))}
-  ${list(slots(), texts.noSlots, row)}
+  html`${introduction(texts.aboutSlots, addButton(texts.addSlots, weeklyForm))}
+  ${dataTable({
+    label: texts.sections.slots,
+    source: slots(),
+    rows: slots().value,
+    key: slot => slot.slotId,
+    sort: 'time',
+    empty: { icon: 'clock', text: texts.noSlots },
+    columns: [
+      {
+        name: 'time',
+        label: texts.slot,
+        sortBy: slot => Date.parse(slot.window.start),
+        cell: slot => html`<b>${slotName(slot)}</b>`,
+      },
+      { label: texts.status, cell: stateCell },
+      {
+        name: 'booked',
+        label: texts.bookings,
+        isNumber: true,
+        sortBy: slot => slot.capacity - slot.free,
+        cell: slot => texts.booked(slot.capacity - slot.free, slot.capacity),
+      },
+      actionsColumn(slot => rowButton(texts.edit, slotName(slot), () => slotForm(slot))),
+    ],
+  })}
   ${slots().value?.length === MOST_LISTED ? html`<p class="soft">${texts.onlyFirst(MOST_LISTED)}</p>` : nothing}`;

@@ -13,6 +13,7 @@ export default {
   },
   staleAfter: 'A reading is valid for (minutes)',
   staleHint: 'Use about three times the sensors’ reporting interval.',
+  sensors: 'Sensors',
   sensorCount: count => `Sensors in bins: ${count}`,
 
   enterInServer: 'Enter these in the network server',

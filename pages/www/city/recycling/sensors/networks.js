@@ -4,9 +4,10 @@ import { sendRequest } from '../../../shared/api.js';
 import { copyableText } from '../../../shared/copy.js';
 import { html, icon, nothing } from '../../../shared/render.js';
 import { formatTime, localDate, formatLongDay } from '../../../shared/i18n.js';
+import { dataTable } from '../../../shared/table/table.js';
 import { KINDS } from '../../kinds.js';
 import { loadingOrError } from '../../parts.js';
-import { addButton, detailHeading, editLatest, heading, linkTo, list, rowButton } from '../parts.js';
+import { addButton, detailHeading, editLatest, introduction, linkTo, nameColumn, rowButton } from '../parts.js';
 import { texts as recyclingTexts } from '../texts.js';
 import { binChoice, connectSensor } from './connect.js';
 import { createForm, editForm, httpSettings, removeForm, rotateForm } from './forms.js';
@@ -119,20 +120,31 @@ const details = network =>
     </div>
     ${lastMessageCard(network)}${unknownDevicesCard(network)}${connectionCards(network)}`;
 
-/** @param {Network} network */
-const row = network =>
-  html`<li>
-    ${icon('send')}<span class="grow"
-      ><a href=${linkTo('sensors', network.networkId)}>${network.name}</a><small>${summary(network)}</small>
-      <small
-        >${
-          network.lastMessage
-            ? recyclingTexts.actionOn(texts.lastMessage, when(network.lastMessage.receivedAt))
-            : texts.noMessage
-        }</small
-      ></span
-    >
-  </li>`;
+const networksTable = () =>
+  dataTable({
+    label: recyclingTexts.sections.sensors,
+    source: networks(),
+    rows: networks().value,
+    key: network => network.networkId,
+    href: network => linkTo('sensors', network.networkId),
+    sort: 'name',
+    empty: { icon: 'send', text: texts.noNetworks },
+    columns: [
+      nameColumn(),
+      { label: texts.preset, cell: network => texts.presets[network.preset] },
+      {
+        label: texts.lastMessage,
+        cell: ({ lastMessage }) => (lastMessage ? when(lastMessage.receivedAt) : texts.noMessage),
+      },
+      {
+        name: 'sensors',
+        label: texts.sensors,
+        isNumber: true,
+        sortBy: network => network.sensorCount,
+        cell: network => network.sensorCount,
+      },
+    ],
+  });
 
 export function sensorsSection() {
   const { id } = urlState();
@@ -140,6 +152,5 @@ export function sensorsSection() {
     const source = networkOf(encodeURIComponent(id));
     return source.value ? details(source.value) : loadingOrError(source);
   }
-  return html`${heading(recyclingTexts.sections.sensors, texts.aboutNetworks, addButton(texts.addNetwork, createForm))}
-  ${list(networks(), texts.noNetworks, row)}`;
+  return html`${introduction(texts.aboutNetworks, addButton(texts.addNetwork, createForm))} ${networksTable()}`;
 }

@@ -15,6 +15,7 @@ export default {
   },
   staleAfter: 'Validade de uma leitura (minutos)',
   staleHint: 'Use cerca do triplo do intervalo de envio dos sensores.',
+  sensors: 'Sensores',
   sensorCount: count => `Sensores em contentores: ${count}`,
 
   enterInServer: 'Introduza estes dados no servidor de rede',

@@ -11,6 +11,7 @@ export default {
   },
   staleAfter: '读数有效期（分钟）',
   staleHint: '建议设为传感器上报间隔的三倍左右。',
+  sensors: '传感器',
   sensorCount: (/** @type {number} */ count) => `已接入 ${count} 个传感器`,
 
   enterInServer: '请填入网络服务器',

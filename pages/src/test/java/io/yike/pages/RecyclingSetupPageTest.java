@@ -87,8 +87,8 @@ class RecyclingSetupPageTest extends PageTest {
         recycling.lists("/v1/pickup-items", FakeRecycling.item("sofa", "Sofá"));
         recycling.offers("{'itemsWithoutCrew': ['sofa']}");
         Page page = open("items", 1280);
-        assertThat(page.locator("main li")).containsText("€12.50");
-        assertThat(page.locator("main li")).containsText("Hidden from residents");
+        assertThat(page.locator("main tbody tr")).containsText("€12.50");
+        assertThat(page.locator("main tbody tr")).containsText("Hidden from residents");
         isAccessible(page);
 
         List.of("mattress", "bed", "wardrobe", "table", "chair", "fridge", "washer", "cooker", "television")
@@ -135,11 +135,11 @@ class RecyclingSetupPageTest extends PageTest {
 
         assertThat(recycling.received("POST /v1/pickup-slots/open-weekly"))
                 .isEqualTo(json("{'days': ['sat'], 'start': '09:00', 'end': '13:00', 'capacity': 8, 'weeks': 4}"));
-        assertThat(page.locator("main li")).containsText("2 of 8 booked");
+        assertThat(page.locator("main tbody tr")).containsText("2 of 8 booked");
         isAccessible(page);
 
         recycling.stub("PUT /v1/pickup-slots/first", slot);
-        page.locator("main li button").click();
+        page.locator("main tbody tr button").click();
         field(page, "Closed to new bookings").check();
         press(page, "Save");
 
