@@ -228,6 +228,8 @@ export default {
   single: 'Units',
   singleWhy: 'Each has a number. Damaged ones are not lent',
   addOne: 'Add a unit',
+  unitCount: 'How many do you have? Each gets a number',
+  noUnits: 'Residents cannot book this until it has a usable unit.',
   unitCode: 'Number on the unit',
   conditionOf: code => `Condition of ${code}`,
   takeAwayOne: code => `Retire ${code}`,

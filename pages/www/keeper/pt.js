@@ -228,6 +228,8 @@ export default {
   single: 'Unidades',
   singleWhy: 'Cada uma tem o seu número; as danificadas não são emprestadas',
   addOne: 'Nova unidade',
+  unitCount: 'Quantas unidades tem? Cada uma recebe um número',
+  noUnits: 'Os moradores só podem reservar quando houver uma unidade utilizável.',
   unitCode: 'Número inscrito na unidade',
   conditionOf: code => `Estado de ${code}`,
   takeAwayOne: code => `Retirar ${code}`,

@@ -221,6 +221,8 @@ export default {
   single: '单件管理',
   singleWhy: '每件标有编号，损坏的不再借出',
   addOne: '添加一件',
+  unitCount: '数量（每件会自动编号）',
+  noUnits: '至少有一件可用的，居民才能预约。',
   unitCode: '物品上的编号',
   conditionOf: (/** @type {string} */ code) => `${code} 的状况`,
   takeAwayOne: (/** @type {string} */ code) => `停用 ${code}`,

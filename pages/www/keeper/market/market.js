@@ -11,6 +11,7 @@ import { UserError, formatDay, addDays, commonTexts } from '../../shared/i18n.js
 import { saveOrAsk } from '../closure.js';
 import { facilityState, readResources, saveHours, today } from '../facility.js';
 import { resourceRow } from '../resources.js';
+import { addNumberedUnits } from '../units.js';
 import { texts as keeperTexts } from '../texts.js';
 import { texts } from './texts.js';
 
@@ -64,14 +65,12 @@ async function addStalls({ name = '', count, fee, deposit }) {
       rules: RULES,
       pricing: perBooking || held ? { perBooking, deposit: held } : undefined,
     }));
-  const taken = new Set([...facilityState.units.values()].map(unit => unit.code));
+  const existing = kind.units.filter(unit => !unit.retired).length;
   try {
-    for (let done = kind.units.filter(unit => !unit.retired).length, code = 1; done < Number(count); code++) {
-      if (taken.has(String(code))) continue;
-      await requestWithRetry('POST', `/v1/resources/${kind.resourceId}/units`, { code: String(code) });
-      progress = texts.progress(++done, Number(count));
+    await addNumberedUnits(kind.resourceId, Number(count) - existing, added => {
+      progress = texts.progress(existing + added, Number(count));
       redraw();
-    }
+    });
   } finally {
     progress = '';
     await Promise.all([readResources(), listed().reload()]);

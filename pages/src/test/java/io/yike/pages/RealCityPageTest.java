@@ -216,6 +216,25 @@ class RealCityPageTest extends PageTest {
     }
 
     @Test
+    void aNewToolGetsNumberedUnits() {
+        platform.party = "facility:f";
+        platform.stubs.put("POST /v1/facilities/f/resources", _ -> Map.of("resourceId", "drill"));
+        platform.stubs.put("POST /v1/resources/drill/units", body -> {
+            sent.add(new HashMap<>(body));
+            return body;
+        });
+        Page desk = open("/keeper/#/things");
+
+        press(desk, "Add a tool");
+        desk.getByLabel("Name").fill("Berbequim");
+        desk.getByLabel("How many").fill("2");
+        press(desk, "Add");
+
+        desk.waitForURL("**/things/drill");
+        assertThat(sent).containsExactly(Map.of("code", "1"), Map.of("code", "2"));
+    }
+
+    @Test
     void setsTheFirstPriceInTheCitysCurrency() {
         platform.party = "facility:f";
         platform.stubs.put("PUT /v1/resources/k", body -> {

@@ -1,0 +1,119 @@
+/// The form for a room's or tool's name, booking rules and prices.
+import { groupFields, tickedGroups } from '../shared/care/groups.js';
+import { texts as careTexts } from '../shared/care/texts.js';
+import { city } from '../shared/city.js';
+import { formValuesOf, formField, parseFormValues } from '../shared/forms.js';
+import { html, icon, nothing, repeat } from '../shared/render.js';
+import { isStall } from '../shared/features.js';
+import { commonTexts } from '../shared/i18n.js';
+import { isRunning, runAction } from './actions.js';
+import { descriptionFields, descriptionOf } from './description.js';
+import { facilityState } from './facility.js';
+import { checkbox, edit, editing, fail, field, fieldReader } from './resource-forms.js';
+import { texts } from './texts.js';
+
+/** @typedef {import('../types.js').Resource} Resource */
+
+const PRICES = /** @type {const} */ (['perHour', 'perBooking', 'deposit']);
+/** The capacity of a room for which none was set. */
+const NO_LIMIT = 10_000;
+const APPROVAL_HOURS = 48;
+
+/**
+ * @param {SubmitEvent} event
+ * @param {Resource} resource
+ */
+function save(event, resource) {
+  const text = fieldReader(event);
+  const minutes = (/** @type {string} */ name) => Math.round(Number(text(name)) * 60);
+  const currency = currencyOf();
+  const typed = { perHour: text('perHour'), perBooking: text('perBooking'), deposit: text('deposit') };
+  const rules = {
+    ...resource.rules,
+    minMinutes: Number(text('min')),
+    maxMinutes: minutes('max'),
+    leadMinutes: minutes('lead'),
+    horizonDays: Number(text('ahead')),
+    capacity: Number(text('people')) || NO_LIMIT,
+    approvalHours: text('asks') ? (resource.rules.approvalHours ?? APPROVAL_HOURS) : undefined,
+    overnight: !!text('overnight'),
+    perWeek: Number(text('perWeek')) || undefined,
+    perResident: Number(text('perResident')) || undefined,
+    groups: tickedGroups(formValuesOf(event)),
+  };
+  runAction(
+    resource.resourceId,
+    async () => {
+      const amounts = await parseFormValues(priceFields(resource), typed);
+      const [perHour, perBooking, deposit] = PRICES.map(name =>
+        Number(amounts[name]) ? { amount: Number(amounts[name]), currency } : undefined,
+      );
+      await edit(resource, {
+        name: text('name'),
+        ...descriptionOf(resource, text),
+        rules,
+        pricing: perHour || perBooking || deposit ? { ...resource.pricing, perHour, perBooking, deposit } : undefined,
+      });
+    },
+    fail,
+  );
+}
+
+/**
+ * @param {Resource} resource
+ * @returns {import('../shared/forms.js').Field[]}
+ */
+const priceFields = ({ pricing }) =>
+  PRICES.map(name => ({
+    name,
+    label: texts.prices[name],
+    kind: 'money',
+    value: pricing?.[name]?.amount || '',
+    currency: currencyOf(),
+    isOptional: true,
+  }));
+
+/** The currency of existing prices, or else the city's. */
+const currencyOf = () =>
+  [...facilityState.resources.values()]
+    .flatMap(({ pricing }) => [pricing?.perHour, pricing?.perBooking, pricing?.deposit])
+    .find(Boolean)?.currency ?? city.currency;
+
+/** @param {Resource} resource */
+export function rulesForm(resource) {
+  const { rules } = resource;
+  const isRoom = resource.kind === 'room';
+  return html`<form class="card" @submit=${(/** @type {SubmitEvent} */ event) => save(event, resource)}>
+    <p><a class="button plain" href="#/things">${icon('back')}${texts.allThings}</a></p>
+    ${field(commonTexts.name, 'name', resource.name, { type: 'text', isNeeded: true })} ${descriptionFields(resource)}
+    ${isRoom ? field(texts.holds, 'people', rules.capacity === NO_LIMIT ? '' : rules.capacity, { step: '1' }) : nothing}
+    <div class="pair">
+      ${field(texts.shortest, 'min', rules.minMinutes, { step: '5', min: 5, isNeeded: true })}${field(
+        texts.longest,
+        'max',
+        rules.maxMinutes / 60,
+        { isNeeded: true },
+      )}
+    </div>
+    <div class="pair">
+      ${field(texts.atLeastBefore, 'lead', (rules.leadMinutes ?? 0) / 60)}${field(
+        texts.atMostAhead,
+        'ahead',
+        rules.horizonDays ?? 60,
+        { step: '1', min: 1, isNeeded: true },
+      )}
+    </div>
+    <div class="pair">${priceFields(resource).map(formField)}</div>
+    ${field(careTexts.perWeek, 'perWeek', rules.perWeek, { step: '1', min: 1 })}
+    ${resource.kind === 'items' ? field(isStall(resource) ? texts.stallsPerResident : texts.unitsPerResident, 'perResident', rules.perResident, { step: '1', min: 1 }) : nothing}
+    <fieldset>
+      <legend>${careTexts.whoMay}</legend>
+      ${repeat(groupFields(rules.groups ?? []), each => `${resource.resourceId} ${each.name} ${each.value}`, formField)}
+    </fieldset>
+    ${checkbox(texts.asksMe, 'asks', !!rules.approvalHours)}${checkbox(texts.overnight, 'overnight', !!rules.overnight)}
+    <p class="wrong" role="alert">${editing.adding ? '' : editing.error}</p>
+    <button class="go" ?disabled=${isRunning(resource.resourceId)}>
+      ${isRunning(resource.resourceId) ? commonTexts.sending : commonTexts.save}
+    </button>
+  </form>`;
+}
