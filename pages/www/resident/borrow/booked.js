@@ -82,7 +82,7 @@ const openDoor = booking =>
 /**
  * @param {string} title
  * @param {string} code
- * @param {string} hint
+ * @param {import('../../shared/render.js').Template} hint
  * @param {import('../../shared/render.js').Template} [more]
  */
 const card = (title, code, hint, more = nothing) =>
@@ -126,10 +126,11 @@ function deskHint(booking) {
 export function codeCard(booking) {
   if (booking.dueAtCounter) {
     const deposit = booking.charges?.deposit;
+    const payHint = deposit?.amount ? texts.withDeposit(formatMoney(deposit)) : texts.payOnArrival;
     return card(
       texts.payAtCounter(formatMoney(booking.dueAtCounter)),
       booking.deskCode ?? '',
-      deposit?.amount ? texts.withDeposit(formatMoney(deposit)) : texts.payOnArrival,
+      html`${payHint}<br />${deskHint(booking)}`,
     );
   }
   const access = accessOf(booking);

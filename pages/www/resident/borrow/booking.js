@@ -1,8 +1,7 @@
-/// One booking's page: the ten-minute hold, approval, access code, changes and cancellation.
-import { ApiError, requestJson, requestWithRetry, now } from '../../shared/api.js';
+/// One booking's page: the ten-minute hold, approval, access code and details.
+import { now } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
-import { countdownDial, redraw, html, icon, nothing, modal, showToast } from '../../shared/render.js';
-import { isStall } from '../../shared/features.js';
+import { countdownDial, html, icon, nothing } from '../../shared/render.js';
 import { lazyView } from '../../shared/lazy.js';
 import { nameOf } from '../../shared/names.js';
 import { localDate, formatMoney, commonTexts } from '../../shared/i18n.js';
@@ -11,65 +10,20 @@ import { tryAction, actionState, actionError } from '../shared/action.js';
 import { agentScript, me } from '../shared/frame.js';
 import { cachedGet, loadErrorOf, withData } from '../shared/cache.js';
 import { payingPage } from '../shared/wallet.js';
-import { dayAndSpan, formatDuration, minutesTo, dayAndTime } from '../shared/time-text.js';
+import { dayAndSpan, minutesTo, dayAndTime } from '../shared/time-text.js';
 import { facilityLabel } from './about.js';
-import {
-  amountDue,
-  cacheBooking,
-  confirmBooking,
-  canPayFor,
-  needsOtherBrowser,
-  payment,
-  showOrPay,
-  unpaidPaymentOf,
-} from './book.js';
+import { amountDue, confirmBooking, needsOtherBrowser, showOrPay, unpaidPaymentOf } from './book.js';
 import { accessOf, bookedHeader, codeCard, hasLoaded, nextSteps } from './booked.js';
+import { bookingPath, isOfStall, paymentsOf, resourceIdOf } from './booking-facts.js';
+import { cancel, cancelDialog, changeRows, isCancelling } from './cancel.js';
 import { damagePart } from './damage.js';
+import { extendPart } from './extend.js';
 import { isOpen, bookingSummary } from './my-bookings.js';
 import { moveStatusText, movePart } from './move.js';
 import { useFacilityClock } from './time-picker.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
-/**
- * @typedef {{
- *   refund: import('../../types.js').Money,
- *   kept: import('../../types.js').Money,
- *   deposit: import('../../types.js').Money,
- *   changesAt?: string,
- * }} Terms
- */
-
-/**
- * The refund terms, while the cancellation dialog is open.
- * @type {Terms | null}
- */
-let terms = null;
-/**
- * The price of an extension, once the server has quoted it.
- * @type {import('../../types.js').Money | null}
- */
-let surcharge = null;
-addEventListener('hashchange', () => {
-  terms = null;
-  surcharge = null;
-});
-
-/**
- * @param {Booking} booking
- * @param {string} [more]
- */
-const path = (booking, more = '') => `/v1/bookings/${booking.bookingId}${more}`;
-
-/**
- * The first line's resource, which is usually the only one.
- * @param {Booking} booking
- * @returns {string}
- */
-const resourceIdOf = booking => booking.lines[0]?.resourceId ?? '';
-
-/** @param {Booking} booking */
-const isOfStall = booking => isStall(cachedGet(`/v1/resources/${resourceIdOf(booking)}`));
 
 const checkouts = lazyView(
   () => import('../pay/notes.js'),
@@ -94,95 +48,12 @@ function moneyPart(booking) {
       html`${deposit ? heldDeposit(deposit.amount) : nothing}${
         booking.state === 'requested' ? nothing : laterRefund({ ...fee, amount: surplus })
       }
-      ${refundsOf(path(booking), paid.map(each => each.state).join())}`,
+      ${refundsOf(bookingPath(booking), paid.map(each => each.state).join())}`,
   );
 }
 
 /** @param {Booking} booking */
 const confirm = booking => tryAction(async () => showOrPay(await confirmBooking(booking)));
-
-/** @param {Booking} booking */
-const loadCancelTerms = booking =>
-  tryAction(async () => {
-    terms = await requestJson('GET', `/v1/bookings/${booking.bookingId}/cancellation-terms`);
-  });
-
-/**
- * @param {Booking} booking
- * @param {Terms} [agreed]
- */
-const cancel = (booking, agreed) =>
-  tryAction(async () => {
-    try {
-      cacheBooking(
-        await requestWithRetry(
-          'POST',
-          `/v1/bookings/${booking.bookingId}/cancel`,
-          agreed ? { keptAtMost: agreed.kept } : {},
-        ),
-      );
-      terms = null;
-      showToast(texts.cancelled);
-    } catch (failure) {
-      if (failure instanceof ApiError && failure.code === 'terms_changed')
-        terms = await requestJson('GET', `/v1/bookings/${booking.bookingId}/cancellation-terms`);
-      throw failure;
-    }
-  });
-
-/**
- * @param {Booking} booking
- * @param {Terms} shownTerms
- */
-const cancelSheet = (booking, shownTerms) =>
-  modal(
-    texts.cancelIt(bookingSummary(booking)),
-    html` <dl class="bill">
-        ${
-          shownTerms.refund.amount || shownTerms.kept.amount
-            ? html`<div class="sum">
-                <dt>${texts.comesBack}</dt>
-                <dd>${formatMoney(shownTerms.refund)}</dd>
-              </div>`
-            : html`<div><dt>${texts.costsNothing}</dt></div>`
-        }
-        ${
-          shownTerms.kept.amount
-            ? html`<div>
-                <dt>${texts.isKept}</dt>
-                <dd>${formatMoney(shownTerms.kept)}</dd>
-              </div>`
-            : nothing
-        }
-        ${
-          shownTerms.deposit.amount
-            ? html`<div>
-                <dt>${texts.depositBack}</dt>
-                <dd>${formatMoney(shownTerms.deposit)}</dd>
-              </div>`
-            : nothing
-        }
-      </dl>
-      ${actionError()}
-      <button class="hot" ?disabled=${actionState.isBusy} @click=${() => cancel(booking, shownTerms)}>
-        ${texts.cancelNow}
-      </button>`,
-    () => {
-      terms = null;
-      redraw();
-    },
-  );
-
-/**
- * The state of the matching payments. A payment with `until` is for more time; the others are for the booking itself.
- * @param {Booking} booking
- * @param {(payment: NonNullable<Booking['payments']>[number]) => boolean} matches
- */
-function paymentsOf(booking, matches) {
-  const states = (booking.payments ?? []).filter(each => matches(each) && !each.checkout).map(each => each.state);
-  const isPaying = states.includes('pending');
-  return { isPaying, isRefused: !isPaying && states.includes('refused') };
-}
 
 /** @param {Booking} booking */
 function heldCard(booking) {
@@ -303,71 +174,6 @@ function detailsCard(booking) {
     : nothing;
 }
 
-/**
- * Extends the booking if the resource is free. If that costs more, the price is shown first.
- * @param {Booking} booking
- * @param {number} minutes
- */
-const extend = (booking, minutes) =>
-  tryAction(async () => {
-    const time = { start: booking.start, end: new Date(Date.parse(booking.end) + minutes * 60_000).toISOString() };
-    try {
-      /** @type {Booking} */
-      const next = await requestWithRetry(
-        'PUT',
-        `/v1/bookings/${booking.bookingId}/time`,
-        surcharge ? { ...time, payment: payment(booking), costsAtMost: surcharge } : time,
-      );
-      showOrPay(next);
-      // A paid extension takes effect once the payment is authorised.
-      if (!unpaidPaymentOf(next)) showToast(Date.parse(next.end) < Date.parse(time.end) ? texts.paying : texts.longer);
-      surcharge = null;
-    } catch (failure) {
-      const costs =
-        failure instanceof ApiError
-          ? /** @type {{code: string, message?: string}[]} */ (failure.fields).find(each => each.code === 'costs_now')
-          : undefined;
-      if (!costs) throw failure;
-      surcharge = { amount: Number(costs.message), currency: booking.charges?.fee.currency ?? city.currency };
-    }
-  });
-
-/**
- * What a cancellation would refund, and until when.
- * @param {Booking} booking
- */
-function refundText(booking) {
-  if (!amountDue(booking) || booking.dueAtCounter) return texts.costsNothing;
-  /** @type {Terms | undefined} */
-  const current = cachedGet(path(booking, '/cancellation-terms'));
-  // A space keeps the line's height while the terms load.
-  if (!current) return '\u00a0';
-  const sum = formatMoney({ ...current.refund, amount: current.refund.amount + current.deposit.amount });
-  return texts.refundOf(sum, dayAndTime(current.changesAt ?? booking.start), !current.kept.amount);
-}
-
-/**
- * The rows for changing and cancelling a booking that has not begun.
- * @param {Booking} booking
- */
-const changeRows = booking =>
-  html`<ul class="card list changes">
-    ${
-      isOfStall(booking)
-        ? nothing
-        : html`<li>
-            <a class="grow" href="#/booking/${booking.bookingId}/time"><b>${texts.changeTime}</b></a
-            >${icon('go')}
-          </li>`
-    }
-    <li>
-      <span class="grow"
-        ><button ?disabled=${actionState.isBusy} @click=${() => loadCancelTerms(booking)}>${texts.cancel}</button
-        ><small>${refundText(booking)}</small></span
-      >${icon('go')}
-    </li>
-  </ul>`;
-
 /** @param {Booking} booking */
 const chargesLine = ({ charges }) =>
   charges
@@ -382,49 +188,9 @@ const chargesLine = ({ charges }) =>
     : nothing;
 
 /** @param {Booking} booking */
-function actionButtons(booking) {
-  const resourceId = resourceIdOf(booking);
-  const step = cachedGet(`/v1/resources/${resourceId}`)?.rules.stepMinutes ?? 30;
-  const extraMinutes = Math.ceil(30 / step) * step;
-  const { isPaying, isRefused } = paymentsOf(
-    booking,
-    each => !!each.until && Date.parse(each.until) > Date.parse(booking.end),
-  );
-  return html`${terms ? nothing : actionError()}${
-    isRefused && booking.state === 'in_use'
-      ? html`<p class="wrong" role="alert">${icon('warn')}${texts.notPaid}</p>`
-      : nothing
-  }
-  ${
-    surcharge && !canPayFor(booking)
-      ? html`<p role="status">
-          ${needsOtherBrowser(booking) ? texts.payElsewhere : texts.longerCosts(formatMoney(surcharge))}
-        </p>`
-      : nothing
-  }
-  ${
-    surcharge && !canPayFor(booking)
-      ? needsOtherBrowser(booking)
-        ? nothing
-        : html`<a class="button go" href="#/thing/${resourceId}">${texts.bookMoreTime}</a>`
-      : booking.state === 'in_use' && !isOfStall(booking)
-        ? html`<button
-            ?disabled=${actionState.isBusy || isPaying}
-            class=${surcharge ? 'go' : ''}
-            @click=${() => extend(booking, extraMinutes)}
-          >
-            ${
-              isPaying
-                ? texts.paying
-                : surcharge
-                  ? texts.payLonger(formatMoney(surcharge), formatDuration(extraMinutes))
-                  : texts.keepLonger(formatDuration(extraMinutes))
-            }
-          </button>`
-        : nothing
-  }
+const actionButtons = booking =>
+  html`${isCancelling() ? nothing : actionError()}${extendPart(booking)}
   ${['requested', 'confirmed'].includes(booking.state) ? changeRows(booking) : nothing}${chargesLine(booking)}`;
-}
 
 /** @param {Booking} booking */
 function unpaidChange(booking) {
@@ -518,7 +284,7 @@ export function bookingView(id, subview) {
             isOpen(loaded) && loaded.state !== 'held' ? html`${detailsCard(loaded)}${actionButtons(loaded)}` : nothing
           }${moneyPart(loaded)}
           ${!me.isAgent && ['in_use', 'overdue', 'completed'].includes(loaded.state) ? damagePart(loaded) : nothing}
-          ${terms ? cancelSheet(loaded, terms) : nothing}`,
+          ${cancelDialog(loaded)}`,
     ),
   };
 }

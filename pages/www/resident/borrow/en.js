@@ -100,7 +100,7 @@ export default {
     'You cannot pay in this browser. Open this booking in another browser or on another device, and pay there. In WeChat, tap ··· and choose “Open in Browser”.',
   bookAndPayThere: 'Book and pay at the counter',
   payAtCounter: sum => `Booked. Pay ${sum} at the counter`,
-  payOnArrival: 'Pay in cash when you arrive',
+  payOnArrival: 'Pay in cash when you arrive.',
   withDeposit: sum => `In cash, when you arrive. This includes a deposit of ${sum}.`,
   longerCosts: sum => `More time costs ${sum}. Book it separately and pay at the counter.`,
   bookMoreTime: 'Book more time',

@@ -110,7 +110,7 @@ export default {
     'Não é possível pagar neste navegador. Abra esta reserva noutro navegador ou dispositivo e pague aí. No WeChat, toque em ··· e escolha «Abrir no navegador».',
   bookAndPayThere: 'Reservar e pagar ao balcão',
   payAtCounter: sum => `Reservado. Pague ${sum} ao balcão`,
-  payOnArrival: 'Em dinheiro, à chegada',
+  payOnArrival: 'Em dinheiro, à chegada.',
   withDeposit: sum => `Em dinheiro, à chegada. Inclui ${sum} de caução.`,
   longerCosts: sum => `Prolongar custa ${sum}. Faça outra reserva e pague ao balcão.`,
   bookMoreTime: 'Reservar mais tempo',

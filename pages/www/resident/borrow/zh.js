@@ -98,7 +98,7 @@ export default {
     '当前浏览器无法付款。请换一个浏览器或设备打开这个预约再付款。在微信里，请点右上角“···”，选择“在浏览器打开”。',
   bookAndPayThere: '确认预约，到前台付款',
   payAtCounter: (/** @type {string} */ sum) => `已预约，请到前台付 ${sum}`,
-  payOnArrival: '到场时现金支付',
+  payOnArrival: '到场时现金支付。',
   withDeposit: (/** @type {string} */ sum) => `到场时付现金，其中押金 ${sum}。`,
   longerCosts: (/** @type {string} */ sum) => `延长需另付 ${sum}。请另行预约，到前台付款。`,
   bookMoreTime: '再约一段时间',

@@ -7,6 +7,7 @@ export default {
   tomorrow: 'Tomorrow',
   minutesLong: count => `${count} min`,
   hoursLong: count => `${count} h`,
+  dayAtTime: (day, time) => `${day} ${time}`,
   daysLong: count => many(count, 'day', 'days'),
   walk: minutes => `${minutes} min walk`,
   older: 'Show more',

@@ -9,6 +9,7 @@ export default {
   tomorrow: 'Amanhã',
   minutesLong: count => `${count} min`,
   hoursLong: count => `${count.toLocaleString('pt-PT')} h`,
+  dayAtTime: (day, time) => `${day} às ${time}`,
   daysLong: count => many(count, 'dia', 'dias'),
   walk: minutes => `${minutes} min a pé`,
   older: 'Ver mais',

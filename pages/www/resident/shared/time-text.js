@@ -58,7 +58,7 @@ export const shortTime = at => formatTime(at).replace(/^0/, '');
  * Formats an instant as `Thu 31 Dec 9:00`.
  * @param {string | number} at
  */
-export const dayAndTime = at => `${dayInSentence(localDate(at))} ${shortTime(at)}`;
+export const dayAndTime = at => texts.dayAtTime(dayInSentence(localDate(at)), shortTime(at));
 
 /**
  * Formats a time range. An end at midnight is shown as 24:00.

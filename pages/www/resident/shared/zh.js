@@ -4,6 +4,7 @@ export default {
   tomorrow: '明天',
   minutesLong: (/** @type {number} */ count) => `${count} 分钟`,
   hoursLong: (/** @type {number} */ count) => `${count} 小时`,
+  dayAtTime: (/** @type {string} */ day, /** @type {string} */ time) => `${day} ${time}`,
   daysLong: (/** @type {number} */ count) => `${count} 天`,
   walk: (/** @type {number} */ minutes) => `步行 ${minutes} 分钟`,
   older: '加载更多',
