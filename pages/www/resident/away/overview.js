@@ -12,7 +12,7 @@ import { dayAndTime } from '../shared/time-text.js';
 import { binsPart, binsPaths } from './bins.js';
 import { cost, creditPath, emptyCard, haveSettled, placeholder } from './parts.js';
 import { isOpen, pickupRow, pickupsPath } from './pickups.js';
-import { offeredItems, offeredSlots, services, withServices } from './services.js';
+import { offeredItems, offeredSlots, pickupsEarnCredit, services, withServices } from './services.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../shared/render.js').Template} Template */
@@ -29,7 +29,7 @@ const history = lazyView(
 function purse({ dropOffs, pickups }) {
   const path = creditPath();
   const credit = path && cachedGet(path);
-  if (!dropOffs && !pickups && !credit?.balance?.amount) return nothing;
+  if (!dropOffs && !(pickups && pickupsEarnCredit()) && !credit?.balance?.amount) return nothing;
   if (!me.id)
     return html`<section class="card row purse">
       <p class="grow"><b>${texts.earnCredit}</b><small>${texts.spendIt}</small></p>

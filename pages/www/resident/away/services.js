@@ -16,6 +16,9 @@ export const offeredItems = () =>
     (/** @type {{code: string}} */ item) => !services()?.itemsWithoutCrew.includes(item.code),
   );
 
+/** Whether any item that residents can book earns credit. Many cities only charge for pickups. */
+export const pickupsEarnCredit = () => offeredItems().some(item => item.terms.some(each => each.credit.amount));
+
 /** @returns {import('../../types.js').PickupSlot[]} the slots on sale, full ones included; empty while loading */
 export const offeredSlots = () =>
   (cachedGet('/v1/pickup-slots')?.items ?? []).filter(

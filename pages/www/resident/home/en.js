@@ -8,7 +8,7 @@ export default {
   borrow: { name: 'Borrow', what: 'Tools, rooms' },
   buy: { name: 'Shop', what: 'Groceries' },
   help: { name: 'Get help', what: 'Repairs, support' },
-  away: { name: 'Recycle', what: 'Pickups, bins' },
+  away: { name: 'Recycle', what: 'Pickups, bins', pickupsOnly: 'Bulky pickups' },
   orderAgain: 'Order again',
   addAll: 'Reorder all',
   seeAll: 'See all',

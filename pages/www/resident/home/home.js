@@ -111,7 +111,11 @@ function services() {
     ${SERVICES.filter(([name]) => isOffered[name]).map(
       ([name, path, shape, colour]) =>
         html` <a href=${path}
-          ><span class="grow"><b>${texts[name].name}</b><small>${texts[name].what}</small></span
+          ><span class="grow"
+            ><b>${texts[name].name}</b
+            ><small
+              >${name === 'away' && !canRecycle(['points']) ? texts.away.pickupsOnly : texts[name].what}</small
+            ></span
           >${illustration(shape, colour)}</a
         >`,
     )}

@@ -10,7 +10,7 @@ export default {
   borrow: { name: 'Reservar', what: 'Ferramentas, salas' },
   buy: { name: 'Comprar', what: 'Mercearia' },
   help: { name: 'Ajuda', what: 'Reparações, apoio' },
-  away: { name: 'Reciclar', what: 'Recolhas, ecopontos' },
+  away: { name: 'Reciclar', what: 'Recolhas, ecopontos', pickupsOnly: 'Recolha em casa' },
   orderAgain: 'Repetir encomenda',
   addAll: 'Repetir tudo',
   seeAll: 'Ver tudo',

@@ -23,18 +23,22 @@ export function termsText({ price, credit }) {
 
 /**
  * @param {Terms | undefined} terms undefined while they are not known
- * @param {string} creditNote
+ * @param {string | null} creditNote null leaves the credit out, where none can be earned
  * @param {string} priceNote
  */
 export const bothAmounts = (terms, creditNote, priceNote) =>
   html`<dl class="both" aria-live="polite">
-    <div>
-      <dt>${texts.youGet}</dt>
-      <dd>
-        <span class="gain">${terms ? cost(terms.credit) : html`<span class="cost">–</span>`}</span
-        ><small>${creditNote}</small>
-      </dd>
-    </div>
+    ${
+      creditNote === null
+        ? nothing
+        : html`<div>
+            <dt>${texts.youGet}</dt>
+            <dd>
+              <span class="gain">${terms ? cost(terms.credit) : html`<span class="cost">–</span>`}</span
+              ><small>${creditNote}</small>
+            </dd>
+          </div>`
+    }
     <div>
       <dt>${texts.youPay}</dt>
       <dd>${terms ? cost(terms.price) : html`<span class="cost">–</span>`}<small>${priceNote}</small></dd>

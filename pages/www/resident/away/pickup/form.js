@@ -7,7 +7,7 @@ import { goTo, lazyPage, me } from '../../shared/frame.js';
 import { errorNote, withData } from '../../shared/cache.js';
 import { importAddresses } from '../../shop/addresses.js';
 import { creditPath, emptyCard, haveSettled, placeholder } from '../parts.js';
-import { offeredItems, services, withServices } from '../services.js';
+import { offeredItems, pickupsEarnCredit, services, withServices } from '../services.js';
 import { texts as awayTexts } from '../texts.js';
 import { bothAmounts } from './amounts.js';
 import { accountPath, album, pickupDraft, quoteState, requote } from './draft.js';
@@ -82,7 +82,7 @@ function dock(at) {
   const { quote, isCurrent, failure } = quoteState();
   const isWaiting = at === LAST_STEP && (actionState.isBusy || album.isSending || !isCurrent);
   return html`<footer class="dock">
-    ${failure ? errorNote(failure, requote) : bothAmounts(quote, texts.afterPickup, priceNote(at, quote))}${actionError()}
+    ${failure ? errorNote(failure, requote) : bothAmounts(quote, pickupsEarnCredit() ? texts.afterPickup : null, priceNote(at, quote))}${actionError()}
     <button class="go big" form="pickup" ?disabled=${isWaiting}>${buttonLabel(at, quote)}</button>
   </footer>`;
 }

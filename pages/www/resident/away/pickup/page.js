@@ -66,7 +66,7 @@ const priceNote = ({ payment: way, price }) => (way && way !== 'nothing' && pric
 
 /** @param {Pickup} pickup */
 const creditNote = ({ credit, state }) =>
-  credit.amount ? (state === 'collected' ? texts.credited : texts.afterPickup) : '';
+  credit.amount ? (state === 'collected' ? texts.credited : texts.afterPickup) : null;
 
 /**
  * The address, the items and both amounts.

@@ -21,13 +21,14 @@ function options(price) {
   /** @type {Money | undefined} */
   const balance = cachedGet(path)?.balance;
   const isEnough = Boolean(balance && balance.amount >= price.amount);
+  const credit = {
+    way: /** @type {Payment} */ ('credit'),
+    detail: balance ? (isEnough ? texts.balance : texts.notEnough)(formatMoney(balance)) : '',
+    isDisabled: !isEnough,
+  };
   return [
     { way: 'at_door', detail: texts.atThePickup },
-    {
-      way: 'credit',
-      detail: balance ? (isEnough ? texts.balance : texts.notEnough)(formatMoney(balance)) : '',
-      isDisabled: !isEnough,
-    },
+    ...(balance?.amount === 0 ? [] : [credit]),
     ...(canPayOnline(operatorWays()) ? [{ way: /** @type {Payment} */ ('provider'), detail: texts.inAdvance }] : []),
   ];
 }

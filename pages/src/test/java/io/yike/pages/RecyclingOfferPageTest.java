@@ -155,6 +155,20 @@ class RecyclingOfferPageTest extends PageTest {
         assertThat(platform.requests).doesNotContain("POST /v1/pickups/first/confirm");
     }
 
+    @Test
+    void aCityThatOnlyChargesForPickupsMentionsNoCredit() {
+        offerPickups();
+        recycling.lists("/v1/pickup-items", FakeRecycling.item("sofa", "Sofa"));
+        Page phone = open("");
+
+        assertThat(phone.getByText("Book a pickup")).isVisible();
+        assertThat(phone.locator(".purse")).hasCount(0);
+        phone.getByText("Book a pickup").click();
+        phone.locator(".bulky").getByText("Sofa").click();
+
+        assertThat(phone.locator(".both .cost")).hasText(new String[] {"€12.50"});
+    }
+
     private void offerPickups() {
         recycling.offers("{'pickups': true, 'itemsWithoutCrew': ['piano'], 'slotsWithoutCrew': ['night']}");
         recycling.lists(
