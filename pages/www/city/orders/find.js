@@ -1,4 +1,5 @@
-/// Finds orders by what a caller can say: a short number, a whole phone number, an order ID or a platform's reference.
+/// Finds orders by what a caller can say: a short number, a whole phone number, an email address, an order ID or a
+/// platform's reference.
 import { ApiError, requestJson } from '../../shared/api.js';
 import { UserError } from '../../shared/i18n.js';
 import { readPhone } from '../../shared/phone.js';
@@ -7,6 +8,7 @@ import { polledByKey } from '../../shared/polling.js';
 /** @typedef {{items: import('../../types.js').Order[], nextCursor?: string}} Page */
 
 const ORDER_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+const EMAIL = /^[^\s@]+@[^\s@]+\.[^\s@.]{2,}$/;
 const MAX_REFERENCE_LENGTH = 64;
 
 /**
@@ -25,8 +27,22 @@ function nullIfNotFound(failure) {
 }
 
 /**
+ * @param {{phone: string} | {email: string}} contact
+ * @returns {Promise<{residentId: string} | null>} the resident who has verified it
+ */
+const residentWith = contact => requestJson('POST', '/v1/resident-lookups', { body: contact }).catch(nullIfNotFound);
+
+/**
+ * @param {{residentId: string}} resident
+ * @param {string} paging
+ * @returns {Promise<Page>}
+ */
+const ordersOf = ({ residentId }, paging) =>
+  requestJson('GET', `/v1/orders?contacts=false&residentId=${residentId}&${paging}`);
+
+/**
  * Finds the orders with this recipient or payer. The first page also has the orders of the resident who logs in with
- * the number, because an order for collection names no recipient.
+ * the number, because an order for collection may name no recipient.
  * @param {string} phone
  * @param {string} paging
  * @returns {Promise<Page>}
@@ -35,13 +51,10 @@ async function byPhone(phone, paging) {
   /** @type {[Page, {residentId: string} | null]} */
   const [page, resident] = await Promise.all([
     requestJson('POST', `/v1/order-lookups?${paging}`, { body: { phone } }),
-    paging.includes('cursor')
-      ? null
-      : requestJson('POST', '/v1/resident-lookups', { body: { phone } }).catch(nullIfNotFound),
+    paging.includes('cursor') ? null : residentWith({ phone }),
   ]);
   if (!resident) return page;
-  /** @type {Page} */
-  const own = await requestJson('GET', `/v1/orders?contacts=false&residentId=${resident.residentId}&${paging}`);
+  const own = await ordersOf(resident, paging);
   const oldest = (page.nextCursor && page.items[page.items.length - 1]?.placedAt) || '';
   const all = new Map(
     [...own.items.filter(order => order.placedAt >= oldest), ...page.items].map(order => [order.orderId, order]),
@@ -60,6 +73,10 @@ async function find(text, paging, filters) {
     const order = await requestJson('GET', `/v1/orders/${text}`).catch(nullIfNotFound);
     return { items: order ? [order] : [] };
   }
+  if (EMAIL.test(text)) {
+    const resident = await residentWith({ email: text });
+    return resident ? ordersOf(resident, paging) : { items: [] };
+  }
   const phone = looksLikePhone(text) && (await readPhone(text).catch(nullIfNotFound));
   if (phone) return byPhone(phone, paging);
   if (text.length > MAX_REFERENCE_LENGTH) return { items: [] };
@@ -75,7 +92,7 @@ const searches = polledByKey(key => {
 /**
  * @param {string} text
  * @param {string} paging `limit` and `cursor`, as a query
- * @param {string} [filters] those of `GET /v1/orders`; a search by phone or ID ignores them
+ * @param {string} [filters] those of `GET /v1/orders`; a search by phone, email or ID ignores them
  */
 export const foundOrders = (text, paging, filters = '') =>
   searches(JSON.stringify([text, paging, looksLikePhone(text) ? '' : filters]));

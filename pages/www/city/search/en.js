@@ -9,5 +9,5 @@ export default {
   allOrders: 'Show all matching orders',
   points: 'Recycling points',
   organisations: 'Chains, fleets and platforms',
-  hint: 'Type a whole phone number to find a buyer’s orders. Such lookups are logged.',
+  hint: 'Type a whole phone number or email address to find a buyer’s orders. Lookups by phone are logged.',
 };

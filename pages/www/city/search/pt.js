@@ -11,5 +11,5 @@ export default {
   allOrders: 'Ver todas as encomendas encontradas',
   points: 'Pontos de reciclagem',
   organisations: 'Cadeias, frotas e plataformas',
-  hint: 'Escreva um telefone completo para ver as encomendas de um comprador. A consulta fica registada.',
+  hint: 'Escreva um telefone ou email completo para ver as encomendas de um comprador. A consulta por telefone fica registada.',
 };

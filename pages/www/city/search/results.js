@@ -83,7 +83,8 @@ const peopleGroup = text => ({
     href: recordLink('people', id),
     icon: 'user',
     title: displayName || username,
-    note: username,
+    // A resident who logs in with codes has a generated user name.
+    note: /^resident-[\da-f-]{36}$/.test(username) ? undefined : username,
   })),
 });
 

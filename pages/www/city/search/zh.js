@@ -7,5 +7,5 @@ export default {
   allOrders: '查看全部匹配的订单',
   points: '回收点',
   organisations: '连锁、车队和平台',
-  hint: '输入完整手机号可查顾客的订单，查询会记入日志。',
+  hint: '输入完整的手机号或邮箱可查顾客的订单，按手机号查询会记入日志。',
 };

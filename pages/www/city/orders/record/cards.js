@@ -7,12 +7,14 @@ import { formatPhone } from '../../../shared/phone.js';
 import { cachedResource } from '../../../shared/polling.js';
 import { html, icon, nothing } from '../../../shared/render.js';
 import { weight } from '../../../shared/weights.js';
+import { viewLink } from '../../../shared/url-state.js';
 import { timeText } from '../../figures.js';
 import { findStore, organisationName, recordLink, storeNameOf } from '../../lists.js';
 import { memoized } from '../../parts.js';
 import { callButton, recordMap, titledCard } from '../../records/layout.js';
 import { itemCount, paymentText } from '../state.js';
 import { texts as listTexts } from '../texts.js';
+import { accessLog } from './access-log.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./order.js').OrderRecord} OrderRecord */
@@ -100,7 +102,9 @@ const goodsAndMoney = ({ order, money }) =>
                 timeText(refund.requestedAt),
                 formatMoney(refund.amount),
                 refund.reason && texts.refundReasons[refund.reason],
-                texts.refundStates[refund.status],
+                refund.status === 'pending' && order.payment?.method === 'cash'
+                  ? texts.cashRefundWaits
+                  : texts.refundStates[refund.status],
               ]
                 .filter(Boolean)
                 .join(' · ')}
@@ -113,6 +117,7 @@ const goodsAndMoney = ({ order, money }) =>
 /** @param {OrderRecord} record */
 export const mainCards = record =>
   html`${goodsAndMoney(record)} ${record.order.kind === 'routed' ? routing(m => m.routingCard(record.order)) : nothing}
+    ${record.order.recipient || record.order.payer ? accessLog(record.order.orderId) : nothing}
     <p class="soft">
       ${record.order.recipient || record.order.payer ? texts.readIsLogged : ''} ${texts.orderId}
       <span class="id">${record.order.orderId}</span>
@@ -161,7 +166,7 @@ const personRow = (iconName, title, notes, action) =>
  * @param {Order} order
  * @param {import('../../../types.js').Courier} [courier]
  */
-function peopleCard({ recipient, payer, destination, storeId, storeName }, courier) {
+function peopleCard({ recipient, payer, destination, storeId, storeName, residentId }, courier) {
   /** @type {(role: string, person?: {name: string, phone: string}) => unknown} */
   const contact = (role, person) =>
     person && personRow('user', person.name, [role, formatPhone(person.phone)], callButton(person.phone, person.name));
@@ -169,6 +174,12 @@ function peopleCard({ recipient, payer, destination, storeId, storeName }, couri
   const rows = [
     contact(texts.recipient, recipient),
     contact(texts.payer, payer),
+    residentId &&
+      personRow(
+        'bag',
+        html`<a href=${viewLink({ view: 'orders', resident: residentId, day: 'all' }, {})}>${texts.buyersOrders}</a>`,
+        [],
+      ),
     destination?.address && personRow('pin', destination.address, [recipient?.note]),
     storeId && personRow('shop', store, [listTexts.store], callButton(findStore(storeId)?.phone, store)),
     courier &&

@@ -132,7 +132,7 @@ export function refund({ order, money: { kept } }, reload) {
       },
     ],
     button: texts.refund,
-    successText: texts.refundRecorded,
+    successText: order.payment?.method === 'cash' ? texts.cashRefundRecorded : texts.refundRecorded,
     run: ({ amount, reason, fault }) =>
       requestWithRetry('POST', `/v1/orders/${order.orderId}/refunds`, {
         reason,

@@ -32,7 +32,7 @@ function distance({ roadMetres, distanceMetres }) {
 }
 
 /** @param {import('../../../types.js').Order} order */
-export function routingCard({ orderId, number, endedAt, onlyStoreId }) {
+export function routingCard({ orderId, number, endedAt, onlyStoreId, fulfilment }) {
   /** @type {import('../../../types.js').Routing | undefined} */
   const routing = cachedResource(`/v1/orders/${orderId}/routing`, number || endedAt ? DECIDED_MS : ROUTING_MS);
   const rows = relevant(
@@ -56,8 +56,9 @@ export function routingCard({ orderId, number, endedAt, onlyStoreId }) {
       },
       { label: texts.distance, isNumber: true, cell: distance },
       minutesColumn(texts.packing, 'preparationSeconds'),
-      minutesColumn(texts.courierThere, 'courierSeconds'),
-      minutesColumn(texts.ride, 'travelSeconds'),
+      ...(fulfilment === 'pickup'
+        ? []
+        : [minutesColumn(texts.courierThere, 'courierSeconds'), minutesColumn(texts.ride, 'travelSeconds')]),
       { label: texts.result, cell: verdict },
     ],
   });

@@ -9,7 +9,7 @@ import { onlinePayment, payingPage } from '../../shared/wallet.js';
 import { refresh } from '../../shared/cache.js';
 import { me } from '../../shared/frame.js';
 import { basket, emptyBasket, isPrepaid, openBasket, pieceCount, scope, pendingOrderKey } from '../basket.js';
-import { currentAddress, deliveryPlace } from '../addresses.js';
+import { currentAddress, deliveryPlace, savedAddresses } from '../addresses.js';
 import { hasMachines, skipsMachines } from './machines.js';
 import { isLoadingProgrammes, laterLines, orderLines, programmeFields } from '../programmes/allowances.js';
 
@@ -174,6 +174,15 @@ export async function placeOrder() {
   else await submitOrder();
 }
 
+/**
+ * The buyer's name and phone number, if a saved address has them. With them an operator finds an order for collection
+ * by phone, also where residents log in by email.
+ */
+function ownContact() {
+  const own = savedAddresses().find(each => each.name === me.name);
+  return own && { name: own.name, phone: own.phone };
+}
+
 async function submitOrder() {
   openBasket();
   const { quote } = quoteState;
@@ -199,7 +208,7 @@ async function submitOrder() {
             destination: { point: address.point, address: address.address },
             recipient: { name: address.name, phone: address.phone, note },
           }
-        : { destination: { point: point() } }),
+        : { destination: { point: point() }, recipient: ownContact() }),
       ...(basket.invoice ? { invoice: basket.invoice } : {}),
       ...(quote.ageRestricted ? { ageConfirmed: basket.isAgeConfirmed } : {}),
       ...(isDelivery && isPrepaid() && basket.isLeft && !quote.ageRestricted ? { unreachable: 'leave_at_door' } : {}),

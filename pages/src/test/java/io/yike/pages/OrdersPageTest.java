@@ -80,6 +80,26 @@ class OrdersPageTest extends PageTest {
     }
 
     @Test
+    void findsTheOrdersOfAResidentByEmailAndShowsWhoSawThem() {
+        String operator = "01937f3c-0000-7000-8000-0000000000c1";
+        api.stub("POST /v1/resident-lookups", "{'residentId': 'ana'}");
+        api.lists("/v1/orders?contacts=false&residentId=ana&limit=50", order("completed", "captured", 2500));
+        api.lists("/v1/recipient-readings", "{'reader': '%s', 'readAt': '%s'}".formatted(operator, AT));
+        api.stub("GET /v1/users/" + operator, "{'displayName': 'Rita'}");
+        Page page = open("?view=orders", 320);
+
+        page.getByLabel("Number or phone").fill("ana@example.org");
+        page.getByText("Delivered").click();
+        page.getByText("Who has seen the contact details").click();
+
+        assertThat(page.locator("details li")).containsText("Rita");
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        assertThat(api.received("POST /v1/resident-lookups").path("email").asString())
+                .isEqualTo("ana@example.org");
+        assertThat(platform.requests).noneMatch(request -> request.contains("example.org"));
+    }
+
+    @Test
     void pagesByCursorAndKeepsTheFilterInTheUrl() {
         String completed = "/v1/orders?contacts=false&limit=50%s&state=completed";
         String items = "'items': [%s]".formatted(order("completed", "captured", 2500));

@@ -321,6 +321,20 @@ class ShopPageTest extends PageTest {
     }
 
     @Test
+    void aPickupCarriesTheBuyersOwnPhoneNumberAndNobodyElses() {
+        String own = ",{" + PLACE + ",\"name\":\"李\",\"phone\":\"+8613900139000\"}]";
+        Page phone = open("/resident/shop/", DOOR.replaceFirst("]$", own));
+        press(phone, "加入购物车：啤酒");
+        press(phone, "去结算");
+        press(phone, "到店自提");
+        assertThat(phone.getByLabel("到店付款")).isChecked();
+        press(phone, "提交订单 ¥10.00");
+
+        assertThat(api.received("POST /v1/orders").at("/recipient/phone").asString())
+                .isEqualTo("+8613900139000");
+    }
+
+    @Test
     void showsGoodsOnTheFirstScreenInTheLargestType() {
         Page phone = open("/resident/shop/", DOOR, "size=eldest");
         press(phone, "加入购物车：啤酒");
