@@ -1,7 +1,7 @@
 /// Disposal plants, where crews unload.
 import { requestWithRetry, sendRequest } from '../../shared/api.js';
 import { openFormDialog } from '../../shared/forms.js';
-import { html, icon } from '../../shared/render.js';
+import { html } from '../../shared/render.js';
 import { nameOf } from '../../shared/names.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { dataTable } from '../../shared/table/table.js';

@@ -87,7 +87,7 @@ export const pricesSection = () =>
           ),
         ],
       },
-      actionsColumn(({ material, current, scheduled }) =>
+      actionsColumn((/** @type {ReturnType<typeof pricesOf>} */ { material, current, scheduled }) =>
         scheduled.length
           ? nothing
           : rowButton(texts.setPrice, texts.materials[material], () => priceForm(material, current)),
