@@ -18,9 +18,7 @@ public final class JavaProgram {
             SystemProperty.get("os.name").equals("Linux") ? "-XX:+UseTransparentHugePages" : "-XX:-UseLargePages";
 
     /// Added to the flags of a process that runs for long: C2 as well as C1, and on Linux large pages. C1 waits for
-    /// five
-    /// times the usual number of calls, so that code which only the start runs takes no memory for its compiled
-    form.
+    /// five times the usual number of calls, so that code which runs only at the start is not compiled.
     public static final List<String> OPTIMISED = List.of(
             "-XX:TieredStopAtLevel=4",
             "-XX:Tier3InvocationThreshold=1000",
