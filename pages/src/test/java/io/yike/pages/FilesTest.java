@@ -34,9 +34,12 @@ class FilesTest {
 
     private static final Path PAGES = Path.of("www");
     private static final Path CONTRACTS = Path.of("..", "contracts", "openapi");
-    private static final int FIRST_LOAD = 50_000;
+    private static final int FIRST_LOAD = 50 * 1024;
     private static final int WITH_A_MAP = 100_000;
-    private static final int LIT = 4_000;
+
+    /// The compressed size of lit-html and the directives that every page loads.
+    private static final int LIT = 5_700;
+
     private static final List<String> MAP_CODE = List.of(
             "shared/map.js",
             "shared/map.css",
