@@ -41,11 +41,17 @@ const draft = new Draft(
   { earlier: earlierReadings, lacksColumn },
 );
 
+const CLOCK_STEP_MS = 10_000;
+
 /**
- * Returns the time of the file's stock counts: when the file was last saved, by the server's clock.
+ * Returns the time of the file's stock counts: when the file was last saved, by the server's clock. The offset of that
+ * clock varies with each response and is rounded, so that a second import of the file does not seem older.
  * @returns {string}
  */
-const countedAt = () => new Date(Math.min(now(), (draft.file?.lastModified ?? 0) + now() - Date.now())).toISOString();
+function countedAt() {
+  const offset = Math.round((now() - Date.now()) / CLOCK_STEP_MS) * CLOCK_STEP_MS;
+  return new Date(Math.min(now(), (draft.file?.lastModified ?? 0) + offset)).toISOString();
+}
 
 /** @param {number} amount in minor units */
 const price = amount => formatMoney({ amount, currency: city.currency });
