@@ -40,9 +40,10 @@ class InterruptionsTest extends PageTest {
         Page storePage = browsers.open(platform.uri() + "/store/#/stock", 1024, "zh-CN");
         assertThat(storePage.getByRole(AriaRole.SEARCHBOX)).isVisible();
 
+        // A network change makes the page send its requests again at once. The timer is set first, because the
+        // page may leave for the login as soon as that is lost.
+        storePage.evaluate("setInterval(() => dispatchEvent(new Event('online')), 500)");
         platform.login = Login.LOST;
-        // A network change makes the page send its requests again at once.
-        storePage.evaluate("dispatchEvent(new Event('online'))");
 
         platform.waitFor("GET /session/start?to=%2Fstore%2F");
         assertThat(storePage.getByRole(AriaRole.SEARCHBOX)).isVisible();
