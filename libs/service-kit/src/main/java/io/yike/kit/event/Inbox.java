@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -355,8 +356,10 @@ final class Inbox {
                 .update();
     }
 
-    /// Truncates the error for display. The log has the full details.
+    /// Truncates the error for display. The log has the full details. A database error is described by its cause,
+    /// because its own message begins with the whole statement.
     static String describe(Throwable failure) {
-        return Characters.first(1000, String.valueOf(failure));
+        Throwable shown = failure instanceof DataAccessException database ? database.getMostSpecificCause() : failure;
+        return Characters.first(1000, String.valueOf(shown));
     }
 }
