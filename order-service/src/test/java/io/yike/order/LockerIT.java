@@ -219,6 +219,25 @@ class LockerIT extends Journey {
     }
 
     @Test
+    void releasesTheCellOnceIfTheDeliveryEndsAfterTheCancellation() {
+        UUID orderId = accepted(toLocker());
+        UUID holdId = awaitCellRequest(orderId, 1);
+        grant(holdId, orderId);
+        awaitField(orderId, "/locker/state", "held");
+        asPlatform().post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "changed_mind"));
+        published.await("cell.release_requested.v1", holdId);
+
+        UUID deliveryId = UUID.randomUUID();
+        assignAndPickUp(deliveryId, orderId);
+        deliver(deliveryId, orderId);
+        awaitField(orderId, "/delivery/state", "delivered");
+        // Events are published in order, so a second release would precede this one.
+        awaitCellRequest(accepted(toLocker()), 1);
+
+        assertThat(published.all("cell.release_requested.v1", holdId)).hasSize(1);
+    }
+
+    @Test
     void keepsTheCellOfABagThatIsOnItsWayThoughTheOrderIsCancelled() {
         UUID orderId = accepted(toLocker());
         UUID holdId = awaitCellRequest(orderId, 1);

@@ -131,10 +131,17 @@ public class LockerDrops {
                         .residentId(order.buyer().residentId())));
     }
 
-    /// Publishes that a cell is no longer needed, in the caller's transaction.
+    /// Publishes that a cell is no longer needed, in the caller's transaction. It does so once for each hold, although
+    /// the end of the order and a late end of its delivery both release the cell.
     public void publishRelease(UUID orderId, UUID holdId, Instant at) {
-        outbox.append(new OutgoingEvent(
-                CellReleaseRequested.TYPE, holdId.toString(), 2, new CellReleaseRequested(holdId, orderId, at)));
+        int marked = jdbc.sql("""
+                        update locker_drop set released_hold_id = :hold
+                        where order_id = :id and released_hold_id is distinct from :hold
+                        """).param("hold", holdId).param("id", orderId).update();
+        if (marked > 0) {
+            outbox.append(new OutgoingEvent(
+                    CellReleaseRequested.TYPE, holdId.toString(), 2, new CellReleaseRequested(holdId, orderId, at)));
+        }
     }
 
     private static LockerDrop drop(Row row) throws SQLException {
