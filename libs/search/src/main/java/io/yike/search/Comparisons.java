@@ -17,13 +17,29 @@ final class Comparisons {
     /// How one term of a searched text matches the terms of the query.
     ///
     /// @param covers a bit for each query term that a match beginning here may include
+    /// @param coversUnspelt the same without `spellings`
     /// @param qualities the match quality for each query term
     /// @param spellings for each query term, how it may be a spelling, such as pinyin, that begins here
     /// @param replacements the synonyms that begin with this term, each with its position in the query
     @SuppressWarnings(
             "ArrayRecordComponent") // The array is read in the innermost loop, and the record is never compared.
     record Comparison(
-            int covers, float[] qualities, @Nullable SpellingStart[] spellings, List<Start> replacements) {}
+            int covers,
+            int coversUnspelt,
+            float[] qualities,
+            @Nullable SpellingStart[] spellings,
+            List<Start> replacements) {
+
+        /// Returns `covers` without the spellings that these letters cannot complete.
+        int coversWith(int letters) {
+            int possible = coversUnspelt;
+            for (int left = covers & ~coversUnspelt; left != 0; left &= left - 1) {
+                SpellingStart spelling = spellings[Integer.numberOfTrailingZeros(left)];
+                possible |= spelling != null && spelling.canBeSpeltWith(letters) ? Integer.lowestOneBit(left) : 0;
+            }
+            return possible;
+        }
+    }
 
     record Start(int position, Replacement replacement) {}
 
@@ -40,7 +56,7 @@ final class Comparisons {
     private final float[] scratch;
 
     /// By term: the query terms that it covers in the low half, and those that it matches in the high half. The array
-    /// is flat, because it is read for every term of every index.
+    /// is flat, because it is read for every term of every candidate.
     private long[] masks = new long[Term.count()];
 
     private @Nullable Comparison[] byTerm = new @Nullable Comparison[Term.count()];
@@ -57,7 +73,8 @@ final class Comparisons {
         }
         startsByInitial.keySet().forEach(initial -> initialBits |= 1L << initial);
         this.scratch = new float[query.length];
-        this.noMatch = new Comparison(0, new float[query.length], new @Nullable SpellingStart[query.length], List.of());
+        this.noMatch =
+                new Comparison(0, 0, new float[query.length], new @Nullable SpellingStart[query.length], List.of());
     }
 
     Comparison of(int token) {
@@ -105,6 +122,7 @@ final class Comparisons {
 
     private Comparison compare(Term term) {
         int covers = 0;
+        int spelt = 0;
         @Nullable SpellingStart[] spellings = noMatch.spellings();
         List<Start> replacements = List.of();
         for (int i = 0; i < query.length; i++) {
@@ -113,7 +131,7 @@ final class Comparisons {
             if (query[i].mayBeSpeltFrom(term)) {
                 spellings = spellings.clone();
                 spellings[i] = new SpellingStart(query[i], term, lenient);
-                covers |= 1 << i;
+                spelt |= 1 << i;
             }
         }
         List<Start> starts = (initialBits >>> term.first & 1) == 0 ? null : startsByInitial.get(term.first);
@@ -125,7 +143,9 @@ final class Comparisons {
                 covers |= ((1 << start.replacement().length()) - 1) << start.position();
             }
         }
-        return covers == 0 ? noMatch : new Comparison(covers, scratch.clone(), spellings, replacements);
+        return (covers | spelt) == 0
+                ? noMatch
+                : new Comparison(covers | spelt, covers, scratch.clone(), spellings, replacements);
     }
 
     static boolean isSame(Term one, Term other) {

@@ -14,6 +14,7 @@ import static io.yike.search.SearchText.TAIL;
 final class Placement {
 
     static final int BITS = 11;
+    static final int MASK = (1 << BITS) - 1;
 
     /// The otherwise unused field value, for the part of a name after its main part.
     private static final int NAME_TAIL = 3;

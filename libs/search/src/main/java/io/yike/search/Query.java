@@ -92,7 +92,7 @@ public final class Query {
             if (word.term.kind == Kind.WORD && word.mayHaveTypo() && !synonyms.knows(List.of(word.term))) {
                 char first = word.term.text.charAt(0);
                 List<List<Term>> intendedWords = synonyms.words(
-                        known -> known.first == first && word.typos().run(known.text));
+                        known -> known.first == first && word.typos().accepts(known.text));
                 addSynonymsOf(i, i + 1, intendedWords, QueryTerm.TYPO);
             }
         }

@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import org.apache.lucene.util.automaton.CharacterRunAutomaton;
-import org.apache.lucene.util.automaton.LevenshteinAutomata;
 import org.jspecify.annotations.Nullable;
 
 /// One term of a query, and how well it matches a term of a text.
@@ -38,7 +36,7 @@ final class QueryTerm {
     /// The synonyms of the phrases that begin with this term.
     final List<Replacement> replacements = new ArrayList<>();
 
-    private @Nullable CharacterRunAutomaton typos;
+    private @Nullable Typos typos;
 
     /// A phrase that may stand for `length` terms of the query.
     record Replacement(int length, Alternative alternative, float quality) {
@@ -46,7 +44,9 @@ final class QueryTerm {
         static Replacement of(List<Term> typed, Alternative alternative) {
             // A narrower term such as whole milk counts as a full match for milk. Soy milk only contains the word.
             boolean containsTyped = Collections.indexOfSubList(alternative.terms(), typed) >= 0;
-            float quality = !alternative.narrower() ? SYNONYM : containsTyped ? EXACT : NARROWER;
+            // A synonym that only leaves out a word is less certain: `chips` for `potato chips` may be banana chips.
+            float synonym = Collections.indexOfSubList(typed, alternative.terms()) >= 0 ? NARROWER : SYNONYM;
+            float quality = !alternative.narrower() ? synonym : containsTyped ? EXACT : NARROWER;
             return new Replacement(typed.size(), alternative, quality);
         }
     }
@@ -64,7 +64,9 @@ final class QueryTerm {
     }
 
     boolean mayHaveTypo() {
-        return term.kind == Kind.CHARACTER || (term.kind == Kind.WORD && term.text.length() >= MIN_LENGTH_FOR_TYPO);
+        int length = term.text.length();
+        return term.kind == Kind.CHARACTER
+                || (term.kind == Kind.WORD && length >= MIN_LENGTH_FOR_TYPO && length <= Typos.MAX_LENGTH);
     }
 
     /// Returns how well this query term matches a term of a text, from 0 for no match to 1 for the same term.
@@ -93,13 +95,11 @@ final class QueryTerm {
         if (!lenient || !mayHaveTypo()) {
             return 0;
         }
-        // A quick test rules out most words: beyond typos and its ending, the typed word has no letter that they lack.
-        int allowance = Math.max(maxTypos(), typed.length() - term.stem().length());
-        if (Integer.bitCount(term.letters() & ~other.letters()) > allowance) {
+        if (Integer.bitCount(term.letters() & ~other.letters()) > maxMissingLetters()) {
             return 0;
         }
         if (Math.abs(typed.length() - other.text.length()) <= 3
-                && (typos().run(other.text) || typos().run(other.stem()))) {
+                && (typos().accepts(other.text) || typos().accepts(other.stem()))) {
             // People rarely mistype the first letter, and more often swap letters than replace one.
             return TYPO
                     + (typed.charAt(0) == other.text.charAt(0) ? 0 : -0.06f)
@@ -127,14 +127,24 @@ final class QueryTerm {
         return false;
     }
 
+    /// Whether a match of this quality counts only next to another: a Chinese character that merely sounds alike.
+    boolean needsNeighbour(float quality) {
+        return term.kind == Kind.CHARACTER && quality > 0 && quality < OTHER_FORM;
+    }
+
+    /// Returns how many letters of this word a matching word may lack, through typos or another ending.
+    int maxMissingLetters() {
+        return Math.max(maxTypos(), term.text.length() - term.stem().length());
+    }
+
     int maxTypos() {
         return term.text.length() >= MIN_LENGTH_FOR_TWO_TYPOS ? 2 : 1;
     }
 
     /// Returns an automaton that accepts the words within one edit of this one, or two edits for a long word.
-    CharacterRunAutomaton typos() {
+    Typos typos() {
         if (typos == null) {
-            typos = new CharacterRunAutomaton(new LevenshteinAutomata(term.text, true).toAutomaton(maxTypos()));
+            typos = new Typos(term.text, maxTypos());
         }
         return typos;
     }

@@ -215,8 +215,7 @@ final class Scorer {
             sum += next;
             length++;
         }
-        // A single Chinese character that only sounds alike does not count as a match.
-        if (length > 1 || query[position].term.kind != Kind.CHARACTER || sum > 0.9f) {
+        if (length > 1 || !query[position].needsNeighbour(sum)) {
             offer(length, from, from + length, sum / length);
         }
     }

@@ -1,7 +1,6 @@
 package io.yike.search;
 
 import io.yike.search.Term.Kind;
-import org.apache.lucene.util.automaton.CharacterRunAutomaton;
 
 /// Matches one typed word with several terms of a text: `kele`, `kel` and `kl` with `可乐`, or `cocacola`
 /// with `Coca-Cola`.
@@ -33,7 +32,7 @@ final class Spelling {
         steps = 0;
         follow(0, from, 0, 0, false);
         if (quality < QueryTerm.TYPO && lenient && word.mayHaveTypo()) {
-            followWithTypo(word.typos(), 0, from, 0);
+            followWithTypo(word.typos(), word.typos().start(), from, 0);
         }
     }
 
@@ -83,28 +82,19 @@ final class Spelling {
         }
     }
 
-    private void followWithTypo(CharacterRunAutomaton typos, int state, int at, int count) {
+    private void followWithTypo(Typos typos, Typos.State state, int at, int count) {
         if (++steps > 2 * MAX_STEPS || !isInField(at, count == 0)) {
             return;
         }
         for (String spelling : term(at).spellings()) {
-            int next = step(typos, state, spelling);
-            if (next >= 0) {
-                if (count > 0 && typos.isAccept(next)) {
+            Typos.State next = typos.step(state, spelling);
+            if (next != null) {
+                if (count > 0 && typos.isAccepted(next)) {
                     offer(QueryTerm.TYPO - 0.02f, at + 1);
                 }
                 followWithTypo(typos, next, at + 1, count + 1);
             }
         }
-    }
-
-    /// Returns the automaton's state after the spelling, or a negative number if it rejects it.
-    static int step(CharacterRunAutomaton typos, int state, String spelling) {
-        int next = state;
-        for (int i = 0; i < spelling.length() && next >= 0; i++) {
-            next = typos.step(next, spelling.charAt(i));
-        }
-        return next;
     }
 
     static boolean isInitial(String spelling, int length) {

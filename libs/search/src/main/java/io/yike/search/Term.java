@@ -20,6 +20,9 @@ final class Term {
         CHARACTER
     }
 
+    /// Every [#letterBit].
+    static final int ALL_LETTERS = (1 << 27) - 1;
+
     private static final Map<String, Term> BY_TEXT = new ConcurrentHashMap<>();
     private static volatile @Nullable Term[] byId = new @Nullable Term[1024];
 

@@ -22,6 +22,9 @@ public final class TextIndex {
 
     final int[] firstGroup;
 
+    /// For each term, the [#letters] of all its postings.
+    final int[] termLetters;
+
     /// For each group, the following term and its [Term#initials].
     final int[] nextTerms;
 
@@ -36,6 +39,9 @@ public final class TextIndex {
     /// For each posting, the [Term#letters] from that term to the end of its field.
     final int[] letters;
 
+    /// For each posting, the [Term#initials] of the terms after the following one, until the end of the field.
+    final int[] laterInitials;
+
     public TextIndex(List<SearchText> all) {
         if (all.size() > MAX_TEXTS) {
             throw new IllegalArgumentException("An index holds at most " + MAX_TEXTS + " texts");
@@ -45,6 +51,7 @@ public final class TextIndex {
         int count = occurrences.length;
         postings = new int[count];
         letters = new int[count];
+        laterInitials = new int[count];
         int[] termIds = new int[count];
         int[] groupStarts = new int[count + 1];
         int[] followers = new int[count];
@@ -74,6 +81,8 @@ public final class TextIndex {
         firstGroup = Arrays.copyOf(groupStarts, termCount + 1);
         nextTerms = Arrays.copyOf(followers, groupCount);
         firstPosting = Arrays.copyOf(postingStarts, groupCount + 1);
+        termLetters = new int[termCount];
+        Arrays.setAll(termLetters, this::lettersOfPostings);
         nextInitials = Arrays.stream(nextTerms)
                 .map(id -> id == NO_TERM ? 0 : Term.byId(id).initials())
                 .toArray();
@@ -107,13 +116,36 @@ public final class TextIndex {
         int at = offsetAndText >>> TEXT_BITS;
         int[] tokens = texts[text].tokens;
         postings[posting] = (text << Placement.BITS) | Placement.of(tokens, at);
-        do {
-            letters[posting] |= Term.byId(tokens[at++] >>> SearchText.FLAG_BITS).letters();
-        } while (continuesField(tokens, at));
+        for (int each = at; each == at || continuesField(tokens, each); each++) {
+            Term term = Term.byId(tokens[each] >>> SearchText.FLAG_BITS);
+            letters[posting] |= term.letters();
+            laterInitials[posting] |= each > at + 1 ? term.initials() : 0;
+        }
+    }
+
+    private int lettersOfPostings(int term) {
+        return Arrays.stream(letters, firstPosting[firstGroup[term]], firstPosting[firstGroup[term + 1]])
+                .reduce(0, (all, each) -> all | each);
     }
 
     private static boolean continuesField(int[] tokens, int at) {
         return at < tokens.length && (tokens[at] & SearchText.FIRST) == 0;
+    }
+
+    /// Searches [#terms] from a place on, and returns what [Arrays#binarySearch] does. The next wanted term is usually
+    /// near, so the range doubles until it must hold the term.
+    int find(int id, int from) {
+        int low = from;
+        int step = 1;
+        while (low + step < terms.length && terms[low + step] <= id) {
+            low += step;
+            step *= 2;
+        }
+        return Arrays.binarySearch(terms, low, Math.min(terms.length, low + step), id);
+    }
+
+    int postingCount(int term) {
+        return firstPosting[firstGroup[term + 1]] - firstPosting[firstGroup[term]];
     }
 
     public int size() {

@@ -156,6 +156,12 @@ class TextSearchTest {
     }
 
     @Test
+    void aSynonymThatLeavesOutAWordRanksLower() {
+        assertThat(find("potato chips", List.of("Banana chips", "Salted crisps")))
+                .containsExactly("Salted crisps", "Banana chips");
+    }
+
+    @Test
     void aBlockRulesOutNoTextThatMatches() {
         TextSearch search = TextSearch.everyday();
         List<String> names =
