@@ -27,6 +27,8 @@ public final class LeasedSteps<S> extends Loop {
     /// The upper bound of the poll backoff while no step is due.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(50);
+
     private final String name;
     private final Pace pace;
     private final IntFunction<? extends Collection<S>> lease;
@@ -109,7 +111,8 @@ public final class LeasedSteps<S> extends Loop {
         }
         if (startedCount > 0) {
             emptyPolls = 0;
-            return Duration.ZERO;
+            // Few due steps remain if slots are still free, and a quick step's end wakes the loop anyway.
+            return startedCount < freeSlotCount ? SHORTEST_PAUSE : Duration.ZERO;
         }
         // Back off while idle. Retries of failed steps also back off exponentially, so a poll finds one within
         // twice its retry delay.
