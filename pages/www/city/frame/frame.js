@@ -88,8 +88,8 @@ const sidebar = current =>
  */
 function sectionHead({ name, tabs }, key) {
   const siblings = tabs.find(pages => pages.includes(key)) ?? [];
-  return html`<div class="section-head">
-    <h1>${SECTION_NAMES[name]}</h1>
+  return html`<section class="section-head" aria-labelledby="section-name">
+    <h1 id="section-name">${SECTION_NAMES[name]}</h1>
     ${
       tabs.length > 1
         ? html`<nav class="sections" aria-label=${texts.tabs}>
@@ -104,7 +104,7 @@ function sectionHead({ name, tabs }, key) {
           </div>`
         : nothing
     }
-  </div>`;
+  </section>`;
 }
 
 /**
