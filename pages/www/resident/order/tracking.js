@@ -19,7 +19,7 @@ import {
   etaText,
 } from '../orders.js';
 import { agentScript, me } from '../shared/frame.js';
-import { errorNote, cachedGet, loadErrorOf } from '../shared/cache.js';
+import { errorNote, cachedGet, forget, loadErrorOf } from '../shared/cache.js';
 import { storeNameOf } from '../shared/order-store.js';
 import { payingPage } from '../shared/wallet.js';
 import { texts } from './texts.js';
@@ -133,6 +133,7 @@ export function trackedOrder(id) {
   const order = cachedGet(`/v1/orders/${id}`) ?? stored?.order;
   if (!order) return null;
   const path = codePath(order);
+  if (stored?.path && stored.path !== path) forget(stored.path);
   /** @type {TrackedOrder} */
   const next = {
     order,

@@ -95,6 +95,12 @@ export async function refresh(pathPart = '') {
   await Promise.all(due.map(([path, entry]) => load(path, entry)));
 }
 
+/**
+ * Stops refreshing a path that the current view no longer needs.
+ * @param {string} path
+ */
+export const forget = path => entries.delete(path);
+
 /** The minimum delay before a failed read is retried. */
 const RETRY_MS = 3000;
 
