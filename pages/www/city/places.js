@@ -6,6 +6,7 @@ import { now } from '../shared/api.js';
 import { pin } from '../shared/map-pins.js';
 import { map } from '../shared/map.js';
 import { formatTime, localDate, commonTexts } from '../shared/i18n.js';
+import { topDown } from '../shared/top-down.js';
 import { LAYERS } from './layers.js';
 import { freshnessNote, memoized } from './parts.js';
 import { texts } from './texts.js';
@@ -276,6 +277,18 @@ const table = places =>
     ${places.length > ROWS ? html`<p class="soft">${texts.moreInFile(places.length - ROWS)}</p>` : nothing}
   </section>`;
 
+const tableSection = topDown();
+
+/**
+ * Waits for all layers, because the table sorts their rows together.
+ * @param {Place[]} places
+ */
+const loadedTable = places =>
+  tableSection(() => {
+    shownLayers().forEach(name => LAYERS[name]());
+    return table(places);
+  });
+
 /** @param {Place} place */
 const placeCard = place =>
   html`<div class="card">
@@ -326,7 +339,7 @@ export function placesPage() {
   return html`<main>
     ${controls(places)}${
       as
-        ? table(places)
+        ? loadedTable(places)
         : html` <figure>
               ${map(
                 texts.mapOf(places.length),

@@ -28,10 +28,20 @@ const bar = () =>
   </header>`;
 
 /**
- * The settings module, loaded when the settings are first opened.
- * @type {typeof import('./settings.js') | null}
+ * The settings module, loaded when the settings are first opened: undefined until then, and null if that failed.
+ * @type {typeof import('./settings.js') | null | undefined}
  */
-let settingsModule = null;
+let settingsModule;
+
+const moreSettings = () =>
+  html`${settingsModule && trip.courier ? settingsModule.equipmentCard(trip.courier) : nothing}
+    <button @click=${chooseMapApp}>${icon('way')}${commonTexts.chooseMap}</button>
+    ${
+      settingsModule
+        ? settingsModule.deviceCard()
+        : html`<button @click=${() => runStepAction(logOut)}>${commonTexts.logOut}</button>`
+    }
+    <a class="button go big" href="#/">${openSteps().length ? courierTexts.goOn : commonTexts.back}</a>`;
 
 const settingsPage = () =>
   html`<main>
@@ -55,14 +65,7 @@ const settingsPage = () =>
           </button>`
         : nothing
     }
-    ${settingsModule && trip.courier ? settingsModule.equipmentCard(trip.courier) : nothing}
-    <button @click=${chooseMapApp}>${icon('way')}${commonTexts.chooseMap}</button>
-    ${
-      settingsModule
-        ? settingsModule.deviceCard()
-        : html`<button @click=${() => runStepAction(logOut)}>${commonTexts.logOut}</button>`
-    }
-    <a class="button go big" href="#/">${openSteps().length ? courierTexts.goOn : commonTexts.back}</a>
+    ${settingsModule === undefined ? nothing : moreSettings()}
   </main>`;
 
 const earnings = lazyView(() => import('./earnings/earnings.js'));
@@ -74,11 +77,12 @@ function page() {
   if (location.hash === '#/me') {
     if (!settingsModule)
       queueImport(() => import('./settings.js'))
+        .catch(() => null)
         .then(found => {
+          if (found === settingsModule) return;
           settingsModule = found;
           redraw();
-        })
-        .catch(() => {});
+        });
     return html`${bar()}${settingsPage()}${mapAppDialog()}`;
   }
   const remaining = openSteps();

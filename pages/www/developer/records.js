@@ -4,6 +4,7 @@ import { navigate, viewLink, urlState } from '../shared/url-state.js';
 import { openFormDialog } from '../shared/forms.js';
 import { redraw, html, icon, live, nothing, repeat, showToast } from '../shared/render.js';
 import { polledByKey } from '../shared/polling.js';
+import { topDown } from '../shared/top-down.js';
 import { errorMessage } from '../shared/i18n.js';
 import { chart } from './chart.js';
 import { endpoints, endpointNameById, endpointName, platform, shortId } from './platform.js';
@@ -264,8 +265,22 @@ const filterPart = filter =>
     <button type="button" class="go push" @click=${() => resendAll(filter)}>${icon('again')}${texts.resendAll}</button>
   </form>`;
 
+const sections = topDown();
+
 export function recordsPage() {
   const filter = urlState();
+  return html`<main>
+    ${sections(
+      failingNotes,
+      () => chart(String(queryOf({ ...filter, state: '' }).query)),
+      () => filterPart(filter),
+      () => recordList(filter),
+    )}
+  </main>`;
+}
+
+/** @param {Record<string, string>} filter */
+function recordList(filter) {
   const { query, since } = queryOf(filter);
   const key = `${query} ${since}`;
   if (earlier.key !== key) earlier = { key, pages: [], isReading: false };
@@ -276,9 +291,7 @@ export function recordsPage() {
     .flatMap(page => page.items)
     .filter(record => !seen.has(record.deliveryId) && seen.add(record.deliveryId));
   const cursor = pages.at(-1)?.nextCursor;
-  return html`<main>
-    ${failingNotes()}${chart(String(queryOf({ ...filter, state: '' }).query))}${filterPart(filter)}
-    ${
+  return html`${
       source.error
         ? html`<p class="note hot" role="alert">${icon('warn')}<span>${errorMessage(source.error)}</span></p>`
         : nothing
@@ -328,6 +341,5 @@ export function recordsPage() {
             </button>`
           : nothing
       }
-    </p>
-  </main>`;
+    </p>`;
 }

@@ -8,12 +8,18 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The preview that all imports share.
 class ImportPageTest extends PageTest {
@@ -179,6 +185,23 @@ class ImportPageTest extends PageTest {
 
         assertThat(sheet).hasCount(0);
         assertThat(uploads.getLast()).contains("/imports?").endsWith("&licences=alcohol%3AHard+Seltzer");
+    }
+
+    @Test
+    void aSecondImportOfAFileHasTheSameCountTime(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("stock.csv"), "a;b");
+        Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2020-03-04T05:06:07Z")));
+        Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
+        respond(page, "/import", _ -> "{\"id\": \"1\", \"accepted\": 1, \"rejected\": 0, \"errors\": []}");
+
+        for (int imports = 0; imports < 2; imports++) {
+            page.locator("main input[type=file]").setInputFiles(file);
+            press(page, "Import 1 item");
+            assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        }
+
+        // The test browser's clock is five minutes ahead.
+        assertThat(uploads).hasSize(4).allMatch(upload -> upload.contains("countedAt=2020-03-04T05:01:07.000Z"));
     }
 
     private Page outlets(String tab) {
