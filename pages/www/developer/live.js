@@ -20,12 +20,16 @@ import { texts } from './texts.js';
  */
 
 const MAX_EVENTS = 200;
+const PAGE_SIZE = 100;
 const LOOKBACK_MS = 10 * 60_000;
 const WAIT_SECONDS = 25;
 /** Polling stops when the view has not been rendered for this long. */
 const HIDDEN_AFTER_MS = 1500;
 
 const tail = { events: /** @type {Event[]} */ ([]), isOn: false, isHeld: false, cursor: '', drawnAt: 0, error: '' };
+
+/** The past events are shown once all are read, because each page of them would push the list down. */
+let isCatchingUp = true;
 
 const isVisible = () => Boolean(document.querySelector('.tail')) || performance.now() - tail.drawnAt < HIDDEN_AFTER_MS;
 
@@ -39,11 +43,12 @@ async function listen() {
         : `from=${new Date(now() - LOOKBACK_MS).toISOString()}`;
       const page = await requestJson(
         'GET',
-        `/v1/events?party=${platform.party}&limit=100&waitSeconds=${WAIT_SECONDS}&${from}`,
+        `/v1/events?party=${platform.party}&limit=${PAGE_SIZE}&waitSeconds=${isCatchingUp ? 0 : WAIT_SECONDS}&${from}`,
         { timeoutMs: (WAIT_SECONDS + 10) * 1000 },
       );
       tail.cursor = page.nextCursor;
       tail.error = '';
+      isCatchingUp &&= page.items.length === PAGE_SIZE;
       if (page.items.length) tail.events = [...page.items.reverse(), ...tail.events].slice(0, MAX_EVENTS);
       redraw();
     } catch (failure) {
@@ -71,33 +76,35 @@ export function livePart() {
     </div>
     ${tail.error ? html`<p class="wrong" role="alert">${icon('warn')}${tail.error}</p>` : nothing}
     ${
-      tail.events.length
-        ? html`<ul class="card list">
-            ${repeat(
-              tail.events,
-              event => event.id,
-              event =>
-                html`<li>
-                  <details class="grow">
-                    <summary>
-                      <time>${timestamp(event.time, true)}</time> <b>${event.type}</b>
-                      <code>${shortId(event.subject)}</code>
-                    </summary>
-                    <pre tabindex="0">${JSON.stringify(event, null, 2)}</pre>
-                    ${
-                      event.type.startsWith('order.')
-                        ? html`<a href=${viewLink({ view: 'orders', id: event.subject }, {})}>${texts.seeOrder}</a>`
-                        : nothing
-                    }
-                  </details>
-                </li>`,
-            )}
-          </ul>`
-        : html`<div class="card empty">
-            ${icon('bell')}
-            <p><b>${texts.quiet}</b></p>
-            <p class="soft">${texts.quietYet}</p>
-          </div>`
+      isCatchingUp
+        ? html`<div class="card"><p class="ghost"></p></div>`
+        : tail.events.length
+          ? html`<ul class="card list">
+              ${repeat(
+                tail.events,
+                event => event.id,
+                event =>
+                  html`<li>
+                    <details class="grow">
+                      <summary>
+                        <time>${timestamp(event.time, true)}</time> <b>${event.type}</b>
+                        <code>${shortId(event.subject)}</code>
+                      </summary>
+                      <pre tabindex="0">${JSON.stringify(event, null, 2)}</pre>
+                      ${
+                        event.type.startsWith('order.')
+                          ? html`<a href=${viewLink({ view: 'orders', id: event.subject }, {})}>${texts.seeOrder}</a>`
+                          : nothing
+                      }
+                    </details>
+                  </li>`,
+              )}
+            </ul>`
+          : html`<div class="card empty">
+              ${icon('bell')}
+              <p><b>${texts.quiet}</b></p>
+              <p class="soft">${texts.quietYet}</p>
+            </div>`
     }
   </section>`;
 }
