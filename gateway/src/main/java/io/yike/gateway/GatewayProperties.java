@@ -68,7 +68,7 @@ public record GatewayProperties(
             @NotNull @DefaultValue("10MB") DataSize photo,
             @NotNull @DefaultValue("2MB") DataSize readings,
             @NotNull @DefaultValue("64MB") DataSize bulk,
-            @Min(1) @DefaultValue("64") int ordersInFlight) {}
+            @Min(1) @DefaultValue("24") int ordersInFlight) {}
 
     /// Rate limits, kept as token buckets in Redis.
     ///

@@ -52,9 +52,10 @@ final class OrderShedding implements WebFilter {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        if (!isNewOrder(exchange.getRequest()) || inFlight.hasRoom()) {
-            return chain.filter(exchange);
-        }
+        return !isNewOrder(exchange.getRequest()) || inFlight.hasRoom() ? chain.filter(exchange) : refuse(exchange);
+    }
+
+    private Mono<Void> refuse(ServerWebExchange exchange) {
         shedOrders.increment();
         RequestIdentity.omitFromLog(exchange);
         return problems.write(exchange, REFUSAL, "Too many orders are waiting");
@@ -69,12 +70,18 @@ final class OrderShedding implements WebFilter {
         if (!isNewOrder(exchange.getRequest())) {
             return chain.filter(exchange);
         }
-        return Mono.using(inFlight::begin, _ -> chain.filter(exchange), OrdersInFlight.Forwarded::end)
-                .doOnSuccess(_ -> {
-                    if (exchange.getResponse().getHeaders().remove(OVERLOADED) != null) {
-                        inFlight.recordOverload();
-                    }
-                });
+        return Mono.using(
+                inFlight::tryBegin,
+                order -> order.isPresent() ? forward(exchange, chain) : refuse(exchange),
+                order -> order.ifPresent(OrdersInFlight.Forwarded::end));
+    }
+
+    private Mono<Void> forward(ServerWebExchange exchange, GatewayFilterChain chain) {
+        return chain.filter(exchange).doOnSuccess(_ -> {
+            if (exchange.getResponse().getHeaders().remove(OVERLOADED) != null) {
+                inFlight.recordOverload();
+            }
+        });
     }
 
     private static boolean isNewOrder(ServerHttpRequest request) {

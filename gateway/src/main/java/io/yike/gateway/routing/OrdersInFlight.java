@@ -2,6 +2,7 @@ package io.yike.gateway.routing;
 
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.LongSupplier;
 
@@ -51,10 +52,14 @@ final class OrdersInFlight {
         return forwarded.size() < limit || now - forwarded.getFirst().since < SLOW_NANOS;
     }
 
-    synchronized Forwarded begin() {
+    /// Counts an order if there is room for it. Many orders can pass [#hasRoom()] before the first of them is counted.
+    synchronized Optional<Forwarded> tryBegin() {
+        if (!hasRoom()) {
+            return Optional.empty();
+        }
         Forwarded order = new Forwarded();
         forwarded.add(order);
-        return order;
+        return Optional.of(order);
     }
 
     synchronized void recordOverload() {

@@ -44,11 +44,10 @@ class OrdersInFlightTest {
     }
 
     private int offer(int count) {
-        int admitted = 0;
-        while (admitted < count && orders.hasRoom()) {
-            forwarded.add(orders.begin());
-            admitted++;
+        int before = forwarded.size();
+        for (int order = 0; order < count; order++) {
+            orders.tryBegin().ifPresent(forwarded::add);
         }
-        return admitted;
+        return forwarded.size() - before;
     }
 }
