@@ -96,11 +96,13 @@ public final class DistrictBench implements Callable<Integer> {
             printRow("after the start", afterStart);
             long most;
             try (var people = new DistrictPeople(city)) {
+                Duration waited = people.awaitDelivery();
                 most = Math.max(total(afterStart), orderEachMinute(city, people, minutes, "minute %d"));
                 if (peak > 0) {
                     rush(city, people);
                     orderEachMinute(city, people, afterPeak, "minute %d after the peak");
                 }
+                print("delivery was offered %d s after the couriers' shifts began", waited.toSeconds());
                 print("Each row but the first is the largest sample of its period.");
                 print("most with one order a minute: %,d MiB (goal: below %,d)", most, GOAL_MEBIBYTES);
                 countIdle(sql, "with the stores and couriers connected");

@@ -38,6 +38,7 @@ final class DistrictPeople implements AutoCloseable {
 
     private static final List<String> GOODS = List.of("milk", "bread", "rice", "apples", "soap", "tea", "eggs");
     private static final int PRICE = 250;
+    private static final Duration OFFERED_WITHIN = Duration.ofSeconds(30);
     private static final Duration ENDS_WITHIN = Duration.ofMinutes(10);
 
     private final Connection connection;
@@ -189,6 +190,22 @@ final class DistrictPeople implements AutoCloseable {
         tryPost(api, "/v1/couriers/" + courierId + "/positions", Map.of("positions", List.of(position)));
     }
 
+    /// Waits until delivery is offered, and returns how long that took. store-service learns of a new shift by polling.
+    Duration awaitDelivery() throws InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            JsonNode quote = quote("delivery", lines(0, 0), point(1));
+            Duration waited = Duration.ofNanos(System.nanoTime() - begun);
+            if (quote.path("serviceable").asBoolean()) {
+                return waited;
+            } else if (waited.compareTo(OFFERED_WITHIN) > 0) {
+                throw new IllegalStateException(
+                        "delivery is not offered: " + quote.path("reason").asString());
+            }
+            Thread.sleep(Duration.ofSeconds(1));
+        }
+    }
+
     /// Searches for a product, gets a quote, orders for cash, and follows the order until it ends.
     ///
     /// @param fulfilment `delivery` or `pickup`
@@ -202,11 +219,8 @@ final class DistrictPeople implements AutoCloseable {
                 buyers,
                 "/v1/products?lat=%s&lng=%s&q=%s"
                         .formatted(home.get("lat"), home.get("lng"), GOODS.get(item % GOODS.size())));
-        var price = Map.of("amount", PRICE, "currency", "EUR");
-        var lines =
-                List.of(Map.of("sku", sku(store, item), "name", name(store, item), "quantity", 4, "unitPrice", price));
-        JsonNode quote =
-                create(buyers, "/v1/quotes", Map.of("fulfilment", fulfilment, "lines", lines, "destination", home));
+        var lines = lines(store, item);
+        JsonNode quote = quote(fulfilment, lines, home);
         if (!quote.path("serviceable").asBoolean()) {
             return Optional.of(quote.path("reason").asString());
         }
@@ -219,6 +233,15 @@ final class DistrictPeople implements AutoCloseable {
                 "recipient", Map.of("name", "Resident " + number, "phone", "+3519120%05d".formatted(number % 100_000)));
         return follow("/v1/orders/"
                 + create(buyers, "/v1/orders", request).path("orderId").asString());
+    }
+
+    private static List<Map<String, Object>> lines(int store, int item) {
+        var price = Map.of("amount", PRICE, "currency", "EUR");
+        return List.of(Map.of("sku", sku(store, item), "name", name(store, item), "quantity", 4, "unitPrice", price));
+    }
+
+    private JsonNode quote(String fulfilment, List<Map<String, Object>> lines, Map<String, Double> home) {
+        return create(buyers, "/v1/quotes", Map.of("fulfilment", fulfilment, "lines", lines, "destination", home));
     }
 
     private Optional<String> follow(String path) throws InterruptedException {
