@@ -22,14 +22,17 @@ import { texts } from './texts.js';
 const MAX_EVENTS = 200;
 const PAGE_SIZE = 100;
 const LOOKBACK_MS = 10 * 60_000;
+/** A busy platform has more past events than a reader should wait for. */
+const MAX_HIDDEN_PAGES = 5;
 const WAIT_SECONDS = 25;
 /** Polling stops when the view has not been rendered for this long. */
 const HIDDEN_AFTER_MS = 1500;
 
 const tail = { events: /** @type {Event[]} */ ([]), isOn: false, isHeld: false, cursor: '', drawnAt: 0, error: '' };
 
-/** The past events are shown once all are read, because each page of them would push the list down. */
+/** The past events are shown together, because each page of them would push the list down. */
 let isCatchingUp = true;
+let pagesRead = 0;
 
 const isVisible = () => Boolean(document.querySelector('.tail')) || performance.now() - tail.drawnAt < HIDDEN_AFTER_MS;
 
@@ -48,7 +51,7 @@ async function listen() {
       );
       tail.cursor = page.nextCursor;
       tail.error = '';
-      isCatchingUp &&= page.items.length === PAGE_SIZE;
+      isCatchingUp &&= page.items.length === PAGE_SIZE && ++pagesRead < MAX_HIDDEN_PAGES;
       if (page.items.length) tail.events = [...page.items.reverse(), ...tail.events].slice(0, MAX_EVENTS);
       redraw();
     } catch (failure) {
@@ -76,7 +79,7 @@ export function livePart() {
     </div>
     ${tail.error ? html`<p class="wrong" role="alert">${icon('warn')}${tail.error}</p>` : nothing}
     ${
-      isCatchingUp
+      isCatchingUp && !tail.isHeld
         ? html`<div class="card"><p class="ghost"></p></div>`
         : tail.events.length
           ? html`<ul class="card list">
