@@ -79,7 +79,7 @@ export default {
   scan: 'Scan a code',
   noCode: 'No barcode found. Move closer and try again.',
   navigate: 'Navigate',
-  chooseMap: 'Open in',
+  chooseMap: 'Choose map app',
   maps: { amap: 'Amap', baidu: 'Baidu Maps', apple: 'Apple Maps', google: 'Google Maps', phone: 'Default map app' },
 
   forTime: minutes => (minutes === 0 ? 'Until I change it' : minutes === 60 ? '1 h' : `${minutes} min`),

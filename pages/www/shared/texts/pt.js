@@ -81,7 +81,7 @@ export default {
   scan: 'Ler código',
   noCode: 'Sem código na foto. Aproxime-se.',
   navigate: 'Navegar',
-  chooseMap: 'Abrir em',
+  chooseMap: 'Escolher app de mapas',
   maps: { amap: 'Amap', baidu: 'Baidu Maps', apple: 'Apple Maps', google: 'Google Maps', phone: 'Mapa predefinido' },
 
   forTime: minutes => (minutes === 0 ? 'Até eu alterar' : minutes === 60 ? '1 h' : `${minutes} min`),
