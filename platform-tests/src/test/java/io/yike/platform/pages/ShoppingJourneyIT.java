@@ -82,7 +82,7 @@ class ShoppingJourneyIT {
         var phone = demo.visit("resident", 390, "en-GB");
         phone.getByRole(AriaRole.SEARCHBOX).fill("lager");
         phone.keyboard().press("Enter");
-        assertThat(phone.locator(".wares h2").last()).hasText("Results");
+        assertThat(phone.locator("main h1")).hasText("Results for “lager”");
         OneOrderIT.press(phone, "Lager");
         assertThat(phone.locator("dialog")).containsText("Adults only");
         phone.locator("dialog button.big").click();
