@@ -41,6 +41,7 @@ class StuckJourneyIT {
                 .asString();
         var device = Device.in(city, point);
         var dropOff = Api.post(resident, "/v1/drop-offs", Map.of("pointId", point, "material", "plastic"));
+        assertThat(dropOff.path("state").asString("")).as("%s", dropOff).isEqualTo("awaiting");
         device.report("openings", Map.of("code", dropOff.get("code").asString()));
         device.report(
                 "weigh-ins",
