@@ -9,6 +9,7 @@ import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -33,12 +34,15 @@ class AssortmentIT {
     @Autowired
     private MutableClock clock;
 
+    @Autowired
+    private StoreIndex index;
+
     private StoreFixtures city;
     private ApiClient resident;
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         resident = api.as(Tokens.caller(Role.RESIDENT, "resident:" + UUID.randomUUID()));
     }
 

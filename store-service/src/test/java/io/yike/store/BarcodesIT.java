@@ -10,6 +10,7 @@ import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,9 @@ class BarcodesIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private PublishedEvents published;
 
     @Autowired
@@ -52,7 +56,7 @@ class BarcodesIT {
 
     @BeforeEach
     void createStore() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Store", 200);
         pos = city.pos(store);
         path = "/v1/stores/" + store;

@@ -45,7 +45,7 @@ class BreakfastAheadIT {
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.yike.kit.testing.PublishedEvents;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import io.yike.store.demand.PublishUnmetDemand;
+import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -40,13 +41,16 @@ class BuyersTermsIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private PublishUnmetDemand demand;
 
     private StoreFixtures city;
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     @Test

@@ -58,7 +58,7 @@ class CatalogueIT {
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.LongHistory;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
+import io.yike.store.indexing.StoreIndex;
 import io.yike.store.inventory.ReserveStock;
 import io.yike.store.routing.Routings;
 import io.yike.store.routing.domain.Offer;
@@ -43,6 +44,9 @@ class HistoryIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private JdbcClient jdbc;
 
     @Autowired
@@ -68,7 +72,7 @@ class HistoryIT {
 
     @BeforeEach
     void createStore() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Store", 200, profile -> profile.put("autoAccept", true));
         city.stock(store, "milk", 10);
     }

@@ -13,6 +13,7 @@ import io.yike.kit.testing.HostileInput;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import java.time.Duration;
@@ -60,11 +61,14 @@ class HostileInputIT {
     @Autowired
     private MutableClock clock;
 
+    @Autowired
+    private StoreIndex index;
+
     private StoreFixtures city;
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     static Stream<Arguments> malformedStores() {

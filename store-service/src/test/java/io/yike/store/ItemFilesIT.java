@@ -8,6 +8,7 @@ import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.payments.Money;
+import io.yike.store.indexing.StoreIndex;
 import io.yike.store.inventory.ImportItems;
 import io.yike.store.inventory.ImportLines;
 import io.yike.store.inventory.ImportReport;
@@ -43,6 +44,9 @@ class ItemFilesIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private ImportItems importItems;
 
     private StoreFixtures city;
@@ -52,7 +56,7 @@ class ItemFilesIT {
 
     @BeforeEach
     void createStore() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Store", 200);
         pos = city.pos(store);
         imports = "/v1/stores/" + store + "/imports";

@@ -9,6 +9,7 @@ import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,9 @@ class ItemSnapshotsIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private PublishedEvents published;
 
     private StoreFixtures city;
@@ -42,7 +46,7 @@ class ItemSnapshotsIT {
 
     @BeforeEach
     void createStore() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("街角小店", 200, profile -> profile.put("secondName", "Corner shop"));
         pos = city.pos(store);
         path = "/v1/stores/" + store;

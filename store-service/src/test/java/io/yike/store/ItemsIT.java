@@ -48,7 +48,7 @@ class ItemsIT {
 
     @BeforeEach
     void createStore() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Store", 200);
         pos = city.pos(store);
         items = "/v1/stores/" + store + "/items";

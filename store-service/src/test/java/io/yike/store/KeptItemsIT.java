@@ -44,7 +44,7 @@ class KeptItemsIT {
 
     @BeforeEach
     void aShopKeepsItsRice() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         shop = city.store("Shop", 200);
         rice = "/v1/stores/" + shop + "/items/rice";
         city.stock(shop, "milk", 9);

@@ -44,7 +44,7 @@ class NamedStoreIT {
 
     @BeforeEach
     void twoStoresHaveMilk() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         near = city.store("Near", 200);
         far = city.store("Far", 900);
         city.stock(near, "milk", 9, 1_000);

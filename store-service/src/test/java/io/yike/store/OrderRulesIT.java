@@ -54,7 +54,7 @@ class OrderRulesIT {
 
     @BeforeEach
     void createCity() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         zone = night();
     }
 

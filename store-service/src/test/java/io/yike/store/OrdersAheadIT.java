@@ -49,7 +49,7 @@ class OrdersAheadIT {
 
     @BeforeEach
     void aStoreWithALoadCapOfTwo() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Grocer", 200, profile -> profile.put("loadCap", 2));
         path = "/v1/stores/" + store;
         city.stock(store, "oranges", 40);

@@ -57,7 +57,7 @@ class QuietDistrictIT {
 
     @BeforeEach
     void oneStoreHasMilk() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Corner", 200);
         city.stock(store, "milk", 20);
         index.catchUp();

@@ -10,6 +10,7 @@ import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import io.yike.store.registering.domain.Licence;
 import io.yike.store.restrictions.RestrictedCategories;
 import java.time.Duration;
@@ -44,6 +45,9 @@ class RestrictedGoodsIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private JdbcClient jdbc;
 
     @Autowired
@@ -53,7 +57,7 @@ class RestrictedGoodsIT {
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     @ParameterizedTest

@@ -48,7 +48,7 @@ class RoundsIT {
 
     @BeforeEach
     void aStoreWithALoadCapOfTenHasOranges() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Grocer", 200, profile -> profile.put("loadCap", 10));
         city.stock(store, "oranges", 120);
         index.catchUp();

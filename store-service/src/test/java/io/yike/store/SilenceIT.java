@@ -7,6 +7,7 @@ import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
+import io.yike.store.indexing.StoreIndex;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +40,9 @@ class SilenceIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private JdbcClient jdbc;
 
     @Autowired
@@ -51,7 +55,7 @@ class SilenceIT {
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     /// The test locks the orders while their offers expire, so that both instances block inside deadline handlers. It

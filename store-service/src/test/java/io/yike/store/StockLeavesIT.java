@@ -7,6 +7,7 @@ import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
+import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -37,6 +38,9 @@ class StockLeavesIT {
     @Autowired
     private MutableClock clock;
 
+    @Autowired
+    private StoreIndex index;
+
     private StoreFixtures city;
     private UUID store;
     private ApiClient pos;
@@ -44,7 +48,7 @@ class StockLeavesIT {
 
     @BeforeEach
     void createStore() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Store", 200);
         pos = city.pos(store);
         path = "/v1/stores/" + store;

@@ -12,6 +12,7 @@ import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.OwnersCall;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -39,6 +40,9 @@ class StoreAccessIT {
 
     @Autowired
     private MutableClock clock;
+
+    @Autowired
+    private StoreIndex index;
 
     /// An offer of milk to a store of the chain, with no other store nearby.
     private record Offered(UUID storeId, UUID orderId, UUID offerId) {}
@@ -351,7 +355,7 @@ class StoreAccessIT {
     }
 
     private StoreFixtures city() {
-        return new StoreFixtures(api, events, clock);
+        return new StoreFixtures(api, events, clock, index);
     }
 
     private UUID store(StoreFixtures city) {

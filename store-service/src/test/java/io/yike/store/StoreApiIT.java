@@ -9,6 +9,7 @@ import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,6 +56,9 @@ class StoreApiIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private JdbcClient jdbc;
 
     @Autowired
@@ -64,7 +68,7 @@ class StoreApiIT {
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     @Test

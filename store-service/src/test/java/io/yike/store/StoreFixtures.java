@@ -6,6 +6,7 @@ import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,13 +30,15 @@ final class StoreFixtures {
     private final ApiClient api;
     private final EventSender events;
     private final Clock clock;
+    private final StoreIndex index;
     private final double latitude;
     private final double longitude;
 
-    StoreFixtures(ApiClient api, EventSender events, Clock clock) {
+    StoreFixtures(ApiClient api, EventSender events, Clock clock, StoreIndex index) {
         this.api = api;
         this.events = events;
         this.clock = clock;
+        this.index = index;
         int number = CITIES.incrementAndGet();
         this.latitude = -40 + number % 100;
         this.longitude = 100 + number / 100;
@@ -160,7 +163,10 @@ final class StoreFixtures {
         return orderId;
     }
 
+    /// Starts the search for a store. The index first loads the test's changes, because its lag can change the
+    /// candidates and their order.
     void authorise(UUID orderId, Instant routeUntil) {
+        index.catchUp();
         sendEvent(
                 "order.authorised.v1",
                 orderId,

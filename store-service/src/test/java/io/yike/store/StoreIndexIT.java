@@ -67,7 +67,7 @@ class StoreIndexIT {
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     /// The transaction that started first commits last, after the index has applied the later ones.

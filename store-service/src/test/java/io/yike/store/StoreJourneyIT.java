@@ -11,6 +11,7 @@ import io.yike.kit.testing.PublishedEvents;
 import io.yike.kit.testing.SecondInstance;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -51,6 +52,9 @@ class StoreJourneyIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private JdbcClient jdbc;
 
     @Autowired
@@ -60,7 +64,7 @@ class StoreJourneyIT {
 
     @BeforeEach
     void createFixtures() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
     }
 
     @Test

@@ -49,7 +49,7 @@ class UnattendedStoreIT {
 
     @BeforeEach
     void aMachineAndAShopHaveCola() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         machine = city.store("Machine", 50, profile -> {
             profile.put("unattended", true);
             profile.put("preparationSeconds", 30);

@@ -10,6 +10,7 @@ import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,9 @@ class WeighedGoodsIT {
     private MutableClock clock;
 
     @Autowired
+    private StoreIndex index;
+
+    @Autowired
     private PublishedEvents published;
 
     private StoreFixtures city;
@@ -46,7 +50,7 @@ class WeighedGoodsIT {
 
     @BeforeEach
     void createStore() {
-        city = new StoreFixtures(api, events, clock);
+        city = new StoreFixtures(api, events, clock, index);
         store = city.store("Store", 200);
         pos = city.pos(store);
         path = "/v1/stores/" + store;
