@@ -43,7 +43,7 @@ function heldPickup() {
 function followChanges() {
   if (!me.id) return;
   if (me.isAgent) refreshEvery(10_000);
-  else refreshOnEvents(`resident:${me.id}`, ['recycling.*']);
+  else refreshOnEvents(`resident:${me.id}`);
   setInterval(() => {
     if (document.hidden) return;
     // No event reports that a bin was opened, so poll.

@@ -74,7 +74,7 @@ openPage(
   () => {
     if (!me.id) return;
     if (me.isAgent) refreshEvery(10_000);
-    else refreshOnEvents(`resident:${me.id}`, ['booking.*', 'cell.*', 'medicine.*']);
+    else refreshOnEvents(`resident:${me.id}`);
     setInterval(() => {
       if (changesWithTime()) redraw();
       // No event reports a declined payment, so poll.

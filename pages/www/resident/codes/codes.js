@@ -66,7 +66,7 @@ openPage(
     };
   },
   () => {
-    if (!me.isAgent) refreshOnEvents(`resident:${me.id}`, ['order.*', 'delivery.*', 'booking.*', 'cell.*']);
+    if (!me.isAgent) refreshOnEvents(`resident:${me.id}`);
     refreshEvery(30_000);
     setInterval(redraw, 10_000);
   },

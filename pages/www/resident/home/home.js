@@ -220,7 +220,7 @@ openPage(
     if (!me.id) return;
     importAddresses().catch(() => {});
     if (me.isAgent) refreshEvery(10_000);
-    else refreshOnEvents(`resident:${me.id}`, ['order.*', 'delivery.*', 'booking.*', 'recycling.*']);
+    else refreshOnEvents(`resident:${me.id}`);
     setInterval(redraw, 10_000);
   },
   { guests: true },

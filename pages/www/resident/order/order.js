@@ -30,7 +30,7 @@ function view() {
 
 openPage(view, () => {
   if (me.isAgent) refreshEvery(5000);
-  else refreshOnEvents(`resident:${me.id}`, ['order.*', 'delivery.*']);
+  else refreshOnEvents(`resident:${me.id}`);
   setInterval(() => {
     // The order may show a delivery's event only after the page has received that event.
     /** @type {Order | undefined} */

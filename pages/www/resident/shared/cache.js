@@ -194,9 +194,8 @@ onWake(() => {
 /**
  * Refreshes the cache whenever the party has a new event.
  * @param {string} party
- * @param {string[]} types
  */
-export async function refreshOnEvents(party, types) {
+export async function refreshOnEvents(party) {
   let from = '';
   for (;;) {
     try {
@@ -204,7 +203,7 @@ export async function refreshOnEvents(party, types) {
       if (!from && !hasServerTime()) await sendRequest('HEAD', '/icon.svg');
       from ||= `from=${new Date(now() - EVENT_OVERLAP_MS).toISOString()}`;
       const { items, nextCursor } = await longPoll(
-        `/v1/events?party=${party}&${types.map(type => `types=${type}`).join('&')}&waitSeconds=${WAIT_SECONDS}&${from}`,
+        `/v1/events?party=${party}&waitSeconds=${WAIT_SECONDS}&${from}`,
         (WAIT_SECONDS + 10) * 1000,
       );
       from = `cursor=${encodeURIComponent(nextCursor)}`;

@@ -258,6 +258,26 @@ class OrderMoneyPageTest extends PageTest {
     }
 
     @Test
+    void showsACashRefundThatIsGrantedWhileThePageIsOpen() {
+        order.putAll(Map.of(
+                "state",
+                "completed",
+                "payment",
+                Map.of("method", "cash", "status", "collected", "collected", money(2131))));
+        account.putAll(Map.of("paid", money(2131), "kept", money(2131)));
+        Page phone = open("/icon.svg");
+        // The only event is refund.due.v1.
+        phone.route(url -> url.contains("types=") && !url.contains("types=refund"), _ -> {});
+        phone.navigate(platform.uri() + "/resident/order/?id=" + ID);
+        assertThat(phone.locator("main")).containsText("¥21.31");
+        phone.waitForCondition(() -> phone.locator(".ghost").count() == 0);
+
+        account.putAll(Map.of("kept", money(1831), "refundDue", money(300), "refunds", refund("pending", "cash")));
+
+        assertThat(phone.locator("main")).containsText("到晨篱便利领取现金");
+    }
+
+    @Test
     void neverCallsAReleasedPaymentPaid() {
         order.putAll(Map.of("state", "unfulfilled", "payment", Map.of("method", "provider", "status", "released")));
         account.put("released", money(2131));
