@@ -124,6 +124,12 @@ export const noDeliveryReason = () =>
     ? undefined
     : sellers()?.find(each => each.noDeliveryReason)?.noDeliveryReason;
 
+/**
+ * Whether an item can be ordered only for later. While only couriers are missing, it can be picked up at once.
+ * @param {import('../../types.js').ProductSize} size
+ */
+export const isAheadOnly = size => size.availability === 'later' && !noDeliveryReason();
+
 /** Returns a text such as `About 15 min · Delivery fee ¥4.00`; empty while loading. */
 export function promiseText() {
   if (!point()) return texts.chooseAddressWhy;

@@ -4,7 +4,7 @@ import { nameOf, localizeSize } from '../../shared/names.js';
 import { priceOfWeight, shownGrams, shownUnit, weight, usesPounds } from '../../shared/weights.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { basket, countOf, gramsOf, setQuantity, setWeight, basketTotal } from './basket.js';
-import { deliveryFee, itemOf } from './catalogue.js';
+import { deliveryFee, isAheadOnly, itemOf } from './catalogue.js';
 import { openSheet } from './sheets.js';
 import { texts } from './texts.js';
 
@@ -109,7 +109,7 @@ export function sizesOf({ sizes }) {
   return [
     labels,
     sizes[0]?.unit === 'weight' && texts.byWeight,
-    sizes.every(size => size.availability === 'later') && texts.aheadOnly,
+    sizes.every(isAheadOnly) && texts.aheadOnly,
   ]
     .filter(Boolean)
     .join(' · ');

@@ -5,7 +5,7 @@ import { itemPicture } from '../../shared/goods.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { inLanguage, nameOf, localizeSize } from '../../shared/names.js';
 import { countOf } from './basket.js';
-import { itemOf } from './catalogue.js';
+import { isAheadOnly, itemOf } from './catalogue.js';
 import { addOne, cartBadge, priceOf, stepper } from './controls.js';
 import { sellerRow } from './seller/seller.js';
 import { closeSheet, sheetOf, sheetWithClose } from './sheets.js';
@@ -58,7 +58,7 @@ export function itemSheet(product) {
     sizes.length === 1 && size.size && localizeSize(size.size),
     isWeighed && texts.byWeight,
     product.ageRestricted && texts.adultsOnly,
-    size.availability === 'later' && texts.aheadOnly,
+    isAheadOnly(size) && texts.aheadOnly,
   ];
   const description = descriptionParts(inLanguage(product.details, product.secondDetails));
   const add = () => {

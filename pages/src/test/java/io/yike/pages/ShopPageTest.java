@@ -247,6 +247,23 @@ class ShopPageTest extends PageTest {
     }
 
     @Test
+    void marksGoodsAsForLaterOnlyIfTheyCannotBePickedUpNow() {
+        String milk = FakeShop.size("milk", "纯牛奶", "", 2960).replace("'now'", "'later'");
+        shop.sells(FakeShop.product("纯牛奶", "", milk));
+        shop.store("'openNow': false");
+        Page phone = open("/resident/shop/", DOOR);
+        var tile = phone.locator("main li", new Page.LocatorOptions().setHasText("纯牛奶"));
+        assertThat(tile).containsText("可预订");
+
+        shop.store("'openNow': false, 'noDeliveryReason': 'no_courier'");
+        phone.reload();
+
+        assertThat(phone.locator(".promise")).containsText("暂无骑手在岗");
+        assertThat(tile).isVisible();
+        assertThat(tile).not().containsText("可预订");
+    }
+
+    @Test
     void tellsAnAgentWhatToOfferOutsideTheDeliveryHours() {
         platform.party = "agent:7";
         api.stub("POST /v1/quotes", "{'serviceable': false, 'reason': 'outside_delivery_hours'}");
