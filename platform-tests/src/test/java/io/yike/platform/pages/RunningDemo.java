@@ -1,5 +1,7 @@
 package io.yike.platform.pages;
 
+import static io.yike.platform.pages.ShoppingJourneyIT.button;
+import static io.yike.platform.pages.ShoppingJourneyIT.link;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
@@ -127,6 +129,20 @@ public final class RunningDemo implements AutoCloseable {
     /// A window in which no user is logged in.
     Page open(URI address, int width, String language) {
         return browsers.open(address.toString(), width, language);
+    }
+
+    /// Opens a phone as a new resident, who shares no orders, bookings or drop-offs with other journeys.
+    Page signUpResident() throws IOException {
+        URI gateway = data.findRunning("gateway|services").orElseThrow();
+        String number = "139%08d".formatted(Math.floorMod(System.nanoTime(), 100_000_000));
+        Page phone = open(gateway.resolve("/session/start?to=/resident/"), 390, "en-GB");
+        link(phone, "Residents: use a verification code").click();
+        phone.getByLabel("Phone number or email address").fill(number);
+        button(phone, "Send me a code").click();
+        phone.getByLabel("Code", new Page.GetByLabelOptions().setExact(true)).fill(codeSentTo(number));
+        button(phone, "Log in").click();
+        phone.waitForURL(url -> URI.create(url).getPath().equals("/resident/"));
+        return phone;
     }
 
     /// Waits for the SMS, which is sent in the background, and returns its verification code.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,9 +24,9 @@ class StuckJourneyIT {
     private static final double DELIVERY_TIMEOUT = Duration.ofMinutes(3).toMillis();
 
     @Test
-    void aHeavyBagIsReleasedAndAFallenBinStandsAgain(RunningDemo demo) {
+    void aHeavyBagIsReleasedAndAFallenBinStandsAgain(RunningDemo demo) throws IOException {
         var city = demo.visit("operator", 1440, "en-GB");
-        var resident = demo.visit("resident", 390, "en-GB");
+        var resident = demo.signUpResident();
         var name = "Corner " + UUID.randomUUID().toString().substring(0, 8);
         var point = Api.post(
                         city,

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import io.yike.pages.Browsers;
 import java.io.IOException;
-import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -52,16 +51,7 @@ class WalletJourneyIT {
 
     @Test
     void signsUpWithTheCodeFromTheInbox(RunningDemo demo) throws IOException {
-        URI gateway = demo.data().findRunning("gateway|services").orElseThrow();
-        String number = "139"
-                + Long.toString(System.nanoTime() % 100_000_000 + 100_000_000).substring(1);
-        Page phone = demo.open(gateway.resolve("/session/start?to=/resident/"), 390, "en-GB");
-
-        link(phone, "Residents: use a verification code").click();
-        phone.getByLabel("Phone number or email address").fill(number);
-        button(phone, "Send me a code").click();
-        phone.getByLabel("Code", new Page.GetByLabelOptions().setExact(true)).fill(demo.codeSentTo(number));
-        button(phone, "Log in").click();
+        Page phone = demo.signUpResident();
 
         assertThat(link(phone, "Groceries")).isVisible();
         assertThat(demo.browserErrors()).isEmpty();
