@@ -7,7 +7,7 @@ export default {
   services: 'Services',
   borrow: { name: 'Borrow', what: 'Tools, rooms' },
   buy: { name: 'Shop', what: 'Groceries' },
-  help: { name: 'Get help', what: 'Repairs, support' },
+  help: { name: 'Get help', what: 'Support, services' },
   away: { name: 'Recycle', what: 'Pickups, bins', pickupsOnly: 'Bulky pickups' },
   orderAgain: 'Order again',
   addAll: 'Reorder all',

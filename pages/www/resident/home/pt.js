@@ -9,7 +9,7 @@ export default {
   services: 'Serviços',
   borrow: { name: 'Reservar', what: 'Ferramentas, salas' },
   buy: { name: 'Comprar', what: 'Mercearia' },
-  help: { name: 'Ajuda', what: 'Reparações, apoio' },
+  help: { name: 'Ajuda', what: 'Apoio, serviços' },
   away: { name: 'Reciclar', what: 'Recolhas, ecopontos', pickupsOnly: 'Recolha em casa' },
   orderAgain: 'Repetir encomenda',
   addAll: 'Repetir tudo',

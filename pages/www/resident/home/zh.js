@@ -5,7 +5,7 @@ export default {
   services: '服务',
   borrow: { name: '借用预约', what: '工具、厨房' },
   buy: { name: '买东西', what: '生鲜、日用' },
-  help: { name: '找人帮忙', what: '维修、代办' },
+  help: { name: '找人帮忙', what: '客服、代办' },
   away: { name: '旧物回收', what: '上门来收', pickupsOnly: '上门来收' },
   orderAgain: '再来一单',
   addAll: '全部再买',

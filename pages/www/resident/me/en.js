@@ -30,7 +30,7 @@ export default {
   agreed: 'Authorised',
 
   help: 'Get help',
-  services: 'Find repairs and other services nearby',
+  services: 'Find services nearby',
   servicesWhy: 'Opening hours, phone numbers and directions',
   helpWhy: 'Call us, authorise a helper or report a problem',
   callUs: 'Call us',

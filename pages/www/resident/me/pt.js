@@ -32,7 +32,7 @@ export default {
   agreed: 'Já pode agir em seu nome',
 
   help: 'Ajuda',
-  services: 'Reparações e outros serviços perto de si',
+  services: 'Serviços perto de si',
   servicesWhy: 'Horários, telefones e direções',
   helpWhy: 'Ligar, pedir ajuda a alguém, comunicar um problema',
   callUs: 'Ligue-nos',

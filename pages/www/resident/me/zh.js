@@ -28,7 +28,7 @@ export default {
   agreed: '已授权',
 
   help: '找人帮忙',
-  services: '找维修、理发等附近服务',
+  services: '找附近的服务',
   servicesWhy: '查看营业时间、电话和路线',
   helpWhy: '客服电话、请人代办、申请售后',
   callUs: '拨打客服电话',
