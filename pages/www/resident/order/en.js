@@ -70,7 +70,7 @@ export default {
     toPack: 'Packing',
     toPickUp: 'Courier pickup',
     toDoor: 'Delivery',
-    toFetch: 'Collection',
+    toFetch: 'Pickup',
     unfulfilled: 'Not accepted',
   },
 

@@ -156,7 +156,7 @@ export default {
   no_lock: 'No smart lock is installed.',
   no_space: 'No vacant space suits this category. Add one first.',
   not_a_photo: 'Please upload an image file.',
-  not_a_pickup_order: 'This order is for delivery, not collection.',
+  not_a_pickup_order: 'This order is for delivery, not pickup.',
   not_a_test_order: 'Only test orders can be advanced.',
   not_arrived: 'Confirm your arrival first.',
   not_changeable: 'It has started or ended and cannot be changed.',

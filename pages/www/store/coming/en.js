@@ -7,7 +7,7 @@ export default {
   none: 'No orders for later',
   day: 'Day',
   orders: count => many(count, 'order', 'orders'),
-  fulfilments: { delivery: 'Delivery', pickup: 'Collection' },
+  fulfilments: { delivery: 'Delivery', pickup: 'Pickup' },
   ringsAt: time => `rings at ${time}`,
   round: 'Group buy',
   sheet: 'Packing sheet',

@@ -14,7 +14,7 @@ export default {
   afterSubsidy: 'Prices after subsidy',
   beyondSubsidy: 'Once the subsidy is used, you pay the full price.',
   fullPrice: 'Full price',
-  ways: { delivery: 'Deliver to me', pickup: 'I will collect it' },
+  ways: { delivery: 'Deliver to me', pickup: 'I will pick it up' },
   noFee: 'No fee',
   withFee: (goods, fee) => `Items ${goods} + delivery ${fee}`,
   piecesLeft: count => `${count} left for your household`,

@@ -40,7 +40,7 @@ class PayeesPageTest extends PageTest {
         page.getByText("Paid in store").click();
         checkAppearance(page, "counter-paid");
 
-        page.getByText("Collection", new Page.GetByTextOptions().setExact(true)).click();
+        page.getByText("Pickup", new Page.GetByTextOptions().setExact(true)).click();
         page.locator("button.go.big:enabled").click();
 
         assertThat(next()).containsEntry("payment", Map.of("method", "provider", "paidAlready", true));

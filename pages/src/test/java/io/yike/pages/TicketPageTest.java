@@ -66,7 +66,7 @@ class TicketPageTest extends PageTest {
         platform.stubs.put("POST /v1/orders", _ -> Map.of("orderId", "o1"));
         platform.stubs.put("GET /v1/orders/o1/pickup-code", _ -> Map.of("code", "123456"));
         Page page = open("#/counter");
-        page.getByText("Collection", new Page.GetByTextOptions().setExact(true)).click();
+        page.getByText("Pickup", new Page.GetByTextOptions().setExact(true)).click();
         page.getByRole(AriaRole.SEARCHBOX).fill("吐司");
         page.locator("button.named").first().click();
         page.locator("button.go.big:enabled").click();

@@ -73,7 +73,7 @@ class ClerkJourneyIT {
         storePage.getByText("Counter order").click();
         storePage
                 .locator("label.pick")
-                .getByText("Collection", new Locator.GetByTextOptions().setExact(true))
+                .getByText("Pickup", new Locator.GetByTextOptions().setExact(true))
                 .click();
         storePage.getByRole(AriaRole.SEARCHBOX).fill("可乐");
         storePage.locator("button.named").first().click();
