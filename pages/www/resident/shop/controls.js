@@ -106,11 +106,7 @@ export function sizesOf({ sizes }) {
     .flatMap(({ size }) => size ?? [])
     .map(localizeSize)
     .join(' / ');
-  return [
-    labels,
-    sizes[0]?.unit === 'weight' && texts.byWeight,
-    sizes.every(isAheadOnly) && texts.aheadOnly,
-  ]
+  return [labels, sizes[0]?.unit === 'weight' && texts.byWeight, sizes.every(isAheadOnly) && texts.aheadOnly]
     .filter(Boolean)
     .join(' · ');
 }
