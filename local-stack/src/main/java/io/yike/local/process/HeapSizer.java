@@ -81,6 +81,8 @@ public final class HeapSizer {
                 "-XX:-ShrinkHeapInSteps",
                 "-XX:MarkSweepDeadRatio=1",
                 "-XX:+UseCompactObjectHeaders",
+                // Services in one process hold many equal strings.
+                "-XX:+UseStringDeduplication",
                 // By default, a soft cache that only the start uses stays for a second per free MiB of the maximum.
                 "-XX:SoftRefLRUPolicyMSPerMB=10",
                 // Loading classes does not cause full collections.

@@ -34,8 +34,20 @@ public record OneProcessPart(String name, List<ServicePart> services, Layout.One
     private static final String MAIN = "io.yike.local.oneprocess.OneProcess";
 
     /// Virtual threads are not preempted. With one carrier per processor, two long computations in one service
-    /// would stall all services on a small server.
-    private static final int CARRIERS = Math.max(8, Runtime.getRuntime().availableProcessors());
+    /// would stall all services on a small server. Many more would take the CPU from the gateway's event loops.
+    private static final int CARRIERS = Math.max(4, Runtime.getRuntime().availableProcessors());
+
+    /// The kernel shares the CPU equally among busy threads. With one event loop per processor, an overloaded gateway
+    /// falls behind, and requests wait in their sockets before it can refuse them. For the same reason, a separate
+    /// thread accepts connections. The loops share two small buffer pools, because Netty's default keeps more than
+    /// 1 MiB for each.
+    private static final List<String> NETTY = List.of(
+            "-Dreactor.netty.ioWorkerCount=" + Math.max(16, CARRIERS),
+            "-Dreactor.netty.ioSelectCount=1",
+            "-Dio.netty.allocator.type=pooled",
+            "-Dio.netty.allocator.numDirectArenas=2",
+            "-Dio.netty.allocator.numHeapArenas=2",
+            "-Dio.netty.allocator.maxOrder=7");
 
     /// Enough for the services of a quiet district.
     private static final long LEAST_HEAP_MEBIBYTES = 224;
@@ -85,6 +97,7 @@ public record OneProcessPart(String name, List<ServicePart> services, Layout.One
         libraries.add(launcher());
         var flags = new ArrayList<>(List.of(
                 "-Xss512k", "-XX:+ExitOnOutOfMemoryError", "-Djdk.virtualThreadScheduler.parallelism=" + CARRIERS));
+        flags.addAll(NETTY);
         if (layout.isOptimised()) {
             flags.addAll(JavaProgram.OPTIMISED);
             flags.addAll(HeapSizer.flags(
