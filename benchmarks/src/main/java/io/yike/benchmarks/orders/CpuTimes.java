@@ -3,6 +3,8 @@ package io.yike.benchmarks.orders;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.stack.LocalStack;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,15 +15,29 @@ import java.util.stream.Stream;
 /// The CPU time used so far by each part of a stack, including its child processes.
 record CpuTimes(Map<String, Duration> busy) {
 
+    private static final Duration CLOCK_TICK = Duration.ofMillis(10);
+
     static CpuTimes of(LocalStack stack, StackAddresses addresses) throws IOException {
         var busy = new LinkedHashMap<String, Duration>();
         processes(stack, addresses)
                 .forEach((part, processes) -> busy.put(
                         part,
-                        processes.stream()
-                                .flatMap(each -> each.info().totalCpuDuration().stream())
-                                .reduce(Duration.ZERO, Duration::plus)));
+                        processes.stream().map(CpuTimes::withEndedChildren).reduce(Duration.ZERO, Duration::plus)));
         return new CpuTimes(busy);
+    }
+
+    /// The CPU time of a process and of its children that have ended, such as PostgreSQL's closed connections. Only
+    /// Linux reports the children's.
+    static Duration withEndedChildren(ProcessHandle process) {
+        Duration own = process.info().totalCpuDuration().orElse(Duration.ZERO);
+        try {
+            String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
+            // proc_pid_stat(5): cutime and cstime are fields 16 and 17, and field 3 follows the name in parentheses.
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            return own.plus(CLOCK_TICK.multipliedBy(Long.parseLong(fields[13]) + Long.parseLong(fields[14])));
+        } catch (IOException notLinuxOrEnded) {
+            return own;
+        }
     }
 
     /// The process of each running part, with its descendants.
