@@ -47,7 +47,7 @@ export function actionButton(item, action, isFirst) {
   const key = `${item.key} ${action.name}`;
   return html`<button
     class=${classes}
-    ?disabled=${isRunning(key)}
+    ?disabled=${!action.run || isRunning(key)}
     @click=${() => runAction(key, async () => action.run?.(), action.done)}
   >
     ${action.icon ? icon(action.icon) : nothing}${action.name}

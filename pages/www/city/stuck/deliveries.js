@@ -12,8 +12,11 @@ import { decide, nameIfLoaded, pollSeconds, storeAndNumber } from './item.js';
 const incidents = polled(() => fetchAll('/v1/incidents?state=open'), pollSeconds(5, 15));
 const unassignedDeliveries = polled(() => fetchAll('/v1/deliveries?state=pending'), pollSeconds(10, 30));
 
-/** @param {string} phone */
-const call = phone => ({ name: texts.call, icon: 'call', href: `tel:${phone}` });
+/**
+ * The button is shown before the number has loaded, so that the decisions beside it do not move under the pointer.
+ * @param {string | undefined} phone
+ */
+const call = phone => ({ name: texts.call, icon: 'call', href: phone && `tel:${phone}` });
 
 /**
  * @param {import('../../types.js').Incident} incident
@@ -39,7 +42,7 @@ const incidentItem = incident => ({
       where: store && texts.from(nameOf(store)),
       who: courier?.name,
       actions: [
-        ...(courier?.phone ? [call(courier.phone)] : []),
+        call(courier?.phone),
         { name: texts.keepGoing, run: keepGoing, done: texts.goesOn },
         { name: texts.bringBack, run: () => decide(({ bringBack }) => bringBack(incident, incidents().reload)) },
         { name: texts.declareLost, run: () => decide(({ declareLost }) => declareLost(incident, incidents().reload)) },

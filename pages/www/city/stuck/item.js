@@ -6,7 +6,7 @@ import { storeNameOf } from '../lists.js';
 
 /**
  * @typedef {{name: string, icon?: string, href?: string, run?: () => unknown, done?: string}} Action `run` performs
- *   it, or opens a dialog first
+ *   it, or opens a dialog first. Without `run` or `href`, it is disabled
  */
 /** @typedef {{since?: string, more?: string, where?: string, who?: string, actions: Action[]}} Details */
 /**

@@ -4,11 +4,14 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// The operator's list of stuck items, when it is very long.
+/// The operator's list of stuck items.
 class StuckPageTest extends PageTest {
 
     @Test
@@ -32,6 +35,24 @@ class StuckPageTest extends PageTest {
                         .filter(call -> call.startsWith("GET /v1/couriers/"))
                         .distinct())
                 .hasSize(100);
+    }
+
+    @Test
+    void keepsTheDecisionsInPlaceWhenTheCouriersPhoneArrives() {
+        platform.party = "operator:1";
+        var courier = new CompletableFuture<Object>();
+        platform.stubs.put("GET /v1/incidents", _ -> Map.of("items", List.of(incident(1))));
+        platform.stubs.put("GET /v1/couriers/1", _ -> courier.join());
+        Page page = browsers.open(platform.uri() + "/city/?view=stuck", 1440, "zh-CN");
+        var decision = page.locator(".stuck").getByText("退回门店").elementHandle();
+        double left = decision.boundingBox().x;
+        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", "stuck.png")));
+
+        courier.complete(Map.of("name", "王师傅", "phone", "+8613800138000"));
+
+        assertThat(page.locator(".stuck a[href='tel:+8613800138000']")).isVisible();
+        assertThat(decision.innerText()).isEqualTo("退回门店");
+        assertThat(decision.boundingBox().x).isEqualTo(left);
     }
 
     private static Map<String, Object> incident(int number) {
