@@ -31,8 +31,15 @@ final class RedisFailover extends Drill {
             run.awaitOrders(5);
             run.await("people have logged in", TIMEOUT, () -> logins.sessions().size() >= LOGINS);
 
+            // Idle couriers report rarely, so there may be no recent position yet.
+            Instant since = run.now().minusSeconds(20);
+            run.await(
+                    "a courier has reported a position",
+                    TIMEOUT,
+                    () -> !positions(redis, since).isEmpty());
+
             String former = redis.primary();
-            var before = positions(redis, run.now().minusSeconds(20));
+            var before = positions(redis, since);
             // Gives the positions time to replicate. Only session writes wait for the replicas, so the
             // latest position could otherwise be lost.
             run.sleep(Duration.ofSeconds(1));
