@@ -141,7 +141,7 @@ public final class RunningDemo implements AutoCloseable {
         button(phone, "Send me a code").click();
         phone.getByLabel("Code", new Page.GetByLabelOptions().setExact(true)).fill(codeSentTo(number));
         button(phone, "Log in").click();
-        phone.waitForURL(url -> URI.create(url).getPath().equals("/resident/"));
+        phone.waitForURL(url -> "/resident/".equals(URI.create(url).getPath()));
         return phone;
     }
 
