@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
@@ -20,7 +19,6 @@ import org.springframework.test.context.TestPropertySource;
 /// a day of the demo city. The service runs on the oldest one, and a subclass reads some of it over the API.
 @ServiceTest
 @TestPropertySource(properties = StoredDataTest.PROPERTY + "=format-1")
-@Tag("short")
 public abstract class StoredDataTest {
 
     /// Names the fixture that the service starts on.
@@ -37,7 +35,7 @@ public abstract class StoredDataTest {
 
     /// The fixtures in `stored-data/`, one for each release that had this service.
     protected List<String> formats() {
-        return List.of("format-1", "format-2", "format-3");
+        return List.of("format-1", "format-2", "format-3", "format-4");
     }
 
     /// What migrations are meant to do to existing rows: by the migration's file name, the SQL statements that
