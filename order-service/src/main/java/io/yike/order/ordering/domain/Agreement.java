@@ -3,6 +3,7 @@ package io.yike.order.ordering.domain;
 import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.payments.Money;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The further terms that an order was placed with. They are stored as one JSON value, so a new component needs no SQL.
@@ -32,78 +33,33 @@ public record Agreement(
     public static final Agreement EMPTY = new Agreement(null, null, null, null, null, null, null, null, null, null);
 
     public Agreement with(TestRun run) {
-        return new Agreement(
-                discount,
-                totalAtMost,
-                run,
-                cancellation,
-                settlement,
-                quoted,
-                namedStore,
-                ageConfirmed,
-                programme,
-                amendments);
+        return copy(next -> next.testRun = run);
     }
 
     public Agreement with(CancellationRates rates, SettlementTerms terms) {
-        return new Agreement(
-                discount, totalAtMost, testRun, rates, terms, quoted, namedStore, ageConfirmed, programme, amendments);
+        return copy(next -> {
+            next.cancellation = rates;
+            next.settlement = terms;
+        });
     }
 
     public Agreement with(QuotedTerms terms) {
-        return new Agreement(
-                discount,
-                totalAtMost,
-                testRun,
-                cancellation,
-                settlement,
-                terms,
-                namedStore,
-                ageConfirmed,
-                programme,
-                amendments);
+        return copy(next -> next.quoted = terms);
     }
 
     public Agreement with(@Nullable NamedStore store) {
-        return new Agreement(
-                discount,
-                totalAtMost,
-                testRun,
-                cancellation,
-                settlement,
-                quoted,
-                store,
-                ageConfirmed,
-                programme,
-                amendments);
+        return copy(next -> next.namedStore = store);
     }
 
     public Agreement with(ProgrammeTerms terms, Money subsidy) {
-        return new Agreement(
-                subsidy,
-                totalAtMost,
-                testRun,
-                cancellation,
-                settlement,
-                quoted,
-                namedStore,
-                ageConfirmed,
-                terms,
-                amendments);
+        return copy(next -> {
+            next.programme = terms;
+            next.discount = subsidy;
+        });
     }
 
     Agreement with(Amendments changes) {
-        return new Agreement(
-                discount,
-                totalAtMost,
-                testRun,
-                cancellation,
-                settlement,
-                quoted,
-                namedStore,
-                ageConfirmed,
-                programme,
-                changes);
+        return copy(next -> next.amendments = changes);
     }
 
     Amendments changes() {
@@ -133,5 +89,40 @@ public record Agreement(
 
     public QuotedTerms quotedTerms() {
         return quoted == null ? QuotedTerms.UNKNOWN : quoted;
+    }
+
+    private Agreement copy(Consumer<Copy> change) {
+        Copy next = new Copy();
+        change.accept(next);
+        return new Agreement(
+                next.discount,
+                totalAtMost,
+                next.testRun,
+                next.cancellation,
+                next.settlement,
+                next.quoted,
+                next.namedStore,
+                ageConfirmed,
+                next.programme,
+                next.amendments);
+    }
+
+    /// The components that a copy may replace.
+    private final class Copy {
+        @Nullable Money discount = discount();
+
+        @Nullable TestRun testRun = testRun();
+
+        @Nullable CancellationRates cancellation = cancellation();
+
+        @Nullable SettlementTerms settlement = settlement();
+
+        @Nullable QuotedTerms quoted = quoted();
+
+        @Nullable NamedStore namedStore = namedStore();
+
+        @Nullable ProgrammeTerms programme = programme();
+
+        @Nullable Amendments amendments = amendments();
     }
 }
