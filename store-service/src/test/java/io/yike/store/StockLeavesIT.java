@@ -184,6 +184,20 @@ class StockLeavesIT {
     }
 
     @Test
+    void anItemThatIsReadAndSavedKeepsItsStock() {
+        city.stock(store, "milk", 3);
+        count("milk", 10, tick());
+        tick();
+        pos.post(path + "/items/milk/adjustments", Map.of("delta", 5, "reason", "received"));
+        String read = pos.get(path + "/items/milk").body();
+
+        ApiResponse saved = pos.put(path + "/items/milk", read);
+
+        assertThat(saved.status()).as(saved.body()).isEqualTo(200);
+        assertThat(city.stockOf(store, "milk")).isEqualTo("15/0/0");
+    }
+
+    @Test
     void aRemovedItemIsOffSaleUntilItIsReceived() {
         String offer = offerOfMilkAndBuns(true);
 

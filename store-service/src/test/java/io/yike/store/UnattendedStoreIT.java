@@ -148,6 +148,20 @@ class UnattendedStoreIT {
     }
 
     @Test
+    void acceptsTheAvailabilityThatWasReadFromIt() {
+        String path = "/v1/stores/" + machine + "/availability";
+        heartbeat(Duration.ofMinutes(1));
+        clock.advance(Duration.ofMinutes(2));
+        String withoutHeartbeat = availability().body();
+
+        assertThat(city.operator().put(path, withoutHeartbeat).body()).isEqualTo(withoutHeartbeat);
+        assertThat(heartbeat(Duration.ofMinutes(3)).text("/state")).isEqualTo("open");
+
+        String closed = availability().body().replace("\"open\"", "\"closed\"");
+        assertThat(city.operator().put(path, closed).text("/state")).isEqualTo("closed");
+    }
+
+    @Test
     void holdsGoodsForAWindowBeyondItsHeartbeat() {
         Instant start = clock.instant().plus(Duration.ofHours(5));
         Map<String, Object> fields = new HashMap<>(PREPAID_PICKUP);

@@ -301,6 +301,13 @@ public class SetItems {
             return new ItemDecision.Applied(item.counted(Stock.NONE.count(counted.intValue()), now, now));
         }
         Instant countedAt = setting.countedAt() == null ? now : setting.countedAt();
+        boolean isSentBackUnchanged = setting.countedAt() != null
+                && countedAt.equals(item.countedAt())
+                && counted.intValue() == item.stock().onHand();
+        if (isSentBackUnchanged) {
+            // The stock includes the sales since that count, which must not be deducted again.
+            return new ItemDecision.Applied(item);
+        }
         ItemRefusal refusal = validateCount(countedAt, item, now);
         if (refusal != null) {
             return refused(refusal);

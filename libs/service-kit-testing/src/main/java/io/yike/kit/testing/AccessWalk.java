@@ -294,6 +294,8 @@ public final class AccessWalk {
             record("owner", response.status());
             if (response.status() >= 300) {
                 faults.add("the owner's own call: %d %s".formatted(response.status(), response.body()));
+            } else {
+                faults.addAll(RoundTrip.faults(client, operation, call.pathOnly(), response));
             }
             call.shown().stream()
                     .filter(text -> !response.body().contains(text))

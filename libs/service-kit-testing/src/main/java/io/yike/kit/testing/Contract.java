@@ -161,7 +161,63 @@ public final class Contract {
         /// Returns the ways in which a JSON request body violates the contract.
         public List<String> requestViolations(String body) {
             JsonNode schema = requestContent().path("application/json").path("schema");
-            return schema.isMissingNode() ? List.of() : violations(id() + " request", schema, body);
+            return schema.isMissingNode() ? List.of() : violations(id() + " request", schema, writable(body));
+        }
+
+        /// For a `PUT` that saves a resource, finds the operation that returns that resource: the `GET` of the same
+        /// path, or else, for an item of a list, this operation. Empty if the request needs a field that the
+        /// resource does not have, such as a password.
+        Optional<Operation> findReading() {
+            if (!method.equals("PUT") || !takesJson()) {
+                return Optional.empty();
+            }
+            JsonNode request = requestSchema();
+            return operations.stream()
+                    .filter(other -> other.path.equals(path) && other.method.equals("GET"))
+                    .findFirst()
+                    .or(() -> Optional.of(this).filter(_ -> path.endsWith("}")))
+                    .filter(reading -> !reading.responseFields().isEmpty())
+                    .filter(reading -> findRequestField(reading).isPresent()
+                            || request.path("required")
+                                    .valueStream()
+                                    .allMatch(name -> reading.responseFields().has(name.asString())));
+        }
+
+        /// Returns the fields of the resource that a `PUT` ignores.
+        Set<String> readOnlyFields() {
+            Set<String> names = new TreeSet<>();
+            findReading().ifPresent(reading -> {
+                names.addAll(reading.responseFields().propertyNames());
+                names.removeAll(requestSchema().path("properties").propertyNames());
+                findRequestField(reading).ifPresent(names::remove);
+            });
+            return names;
+        }
+
+        /// Finds the field in which a resource has this whole request, such as a tariff's `terms`.
+        Optional<String> findRequestField(Operation reading) {
+            return reading.responseFields().properties().stream()
+                    .filter(field -> resolved(field.getValue()).equals(requestSchema()))
+                    .map(Map.Entry::getKey)
+                    .findFirst();
+        }
+
+        private String writable(String body) {
+            Optional<Operation> reading = findReading();
+            if (reading.isEmpty() || !(MAPPER.readTree(body) instanceof ObjectNode sent)) {
+                return body;
+            }
+            sent.remove(readOnlyFields());
+            return findRequestField(reading.get()).map(sent::get).orElse(sent).toString();
+        }
+
+        private JsonNode requestSchema() {
+            return resolved(requestContent().path("application/json").path("schema"));
+        }
+
+        private JsonNode responseFields() {
+            JsonNode content = resolved(node.path("responses").path("200")).path("content");
+            return resolved(content.path("application/json").path("schema")).path("properties");
         }
 
         boolean takesJson() {
@@ -171,7 +227,7 @@ public final class Contract {
         /// Whether the operation takes JSON and rejects unknown fields. False for a third party's format,
         /// which may have any field.
         boolean takesOnlyKnownFields() {
-            JsonNode schema = resolved(requestContent().path("application/json").path("schema"));
+            JsonNode schema = requestSchema();
             return takesJson()
                     && (schema.has("properties")
                             || !schema.path("type").asString("").equals("object"));

@@ -39,6 +39,8 @@ import org.springframework.test.context.TestPropertySource;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The contract tests that every service must pass. A service's test is an empty subclass.
 ///
@@ -226,7 +228,7 @@ public abstract class ContractTest {
                         && operation.exampleBody().isPresent(),
                 operation -> {
                     JsonNode body = operation.exampleBody().orElseThrow().deepCopy();
-                    if (!(body instanceof tools.jackson.databind.node.ObjectNode object)) {
+                    if (!(body instanceof ObjectNode object)) {
                         return;
                     }
                     object.put("surelyUnknown", 1);
@@ -235,6 +237,31 @@ public abstract class ContractTest {
                     assertThat(response.status()).isEqualTo(400);
                     assertThat(response.json().path("fields").toString()).contains("surelyUnknown");
                 });
+    }
+
+    /// A client may send back what it has read, including the fields that a later release has added. The caller has no
+    /// role, because the body is parsed before access is checked, and nothing is to be saved.
+    @TestFactory
+    List<DynamicTest> ignoresReadOnlyFieldsAndNamesAMisspeltOne() {
+        ApiClient client = api.as(Tokens.withoutRoles());
+        return each(operation -> operation.findReading().isPresent(), operation -> {
+            JsonNode request = operation.exampleBody().orElseThrow();
+            ObjectNode resource = JsonNodeFactory.instance.objectNode();
+            operation
+                    .findRequestField(operation.findReading().orElseThrow())
+                    .ifPresentOrElse(
+                            field -> resource.set(field, request), () -> resource.setAll((ObjectNode) request));
+            operation.readOnlyFields().forEach(field -> resource.put(field, "any value"));
+
+            ApiResponse unchanged = call(client, operation, json(resource.toString()));
+            ApiResponse misspelt =
+                    call(client, operation, json(resource.put("nmae", "x").toString()));
+
+            assertThat(unchanged.status()).as(unchanged.body()).isNotEqualTo(400);
+            assertThat(misspelt.status()).isEqualTo(400);
+            assertThat(misspelt.json().path("fields").findValuesAsString("field"))
+                    .containsExactly("nmae");
+        });
     }
 
     private List<DynamicTest> each(Predicate<Contract.Operation> filter, Consumer<Contract.Operation> test) {

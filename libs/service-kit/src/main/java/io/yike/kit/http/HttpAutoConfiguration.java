@@ -102,6 +102,13 @@ class HttpAutoConfiguration {
         };
     }
 
+    @Bean
+    ReadOnlyFields readOnlyFields(
+            @Qualifier("requestMappingHandlerMapping") ObjectProvider<RequestMappingHandlerMapping> routes,
+            JsonMapper json) {
+        return new ReadOnlyFields(routes::getObject, json);
+    }
+
     /// Replaces Spring MVC's default initializer.
     @Bean
     ConfigurableWebBindingInitializer webBindingInitializer(

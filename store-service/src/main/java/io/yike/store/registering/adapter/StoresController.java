@@ -196,6 +196,15 @@ class StoresController implements StoresApi {
             throw refused("until", "until_not_ahead", "The end time must be within the next 30 days");
         }
         OffsetDateTime pausedAfter = availabilityChange.getPausedAfter();
+        if (pausedAfter != null
+                && state != State.OPEN
+                && pausedAfter.toInstant().equals(store.availability().pausedAfter())) {
+            // The client has sent back the time that it read, which is no heartbeat.
+            if (state == store.stateAt(now) && state != store.availability().stateAt(now)) {
+                return getAvailability(storeId);
+            }
+            pausedAfter = null;
+        }
         if (pausedAfter != null && (state != State.OPEN || !store.profile().unattended())) {
             throw refused(
                     "pausedAfter",
