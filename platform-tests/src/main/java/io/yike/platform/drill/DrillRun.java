@@ -1,6 +1,5 @@
 package io.yike.platform.drill;
 
-import io.yike.demo.DemoCity.RushResult;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.city.api.CancellableWait;
@@ -35,7 +34,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -66,12 +64,12 @@ final class DrillRun {
     private final Traffic traffic;
     private @Nullable LocalStack stack;
     private @Nullable StackAddresses addresses;
-    private @Nullable SyntheticCity city;
+    private @Nullable Clients clients;
     private @Nullable RunCheck check;
     private RunCheck.@Nullable Result result;
-    private CompletableFuture<RushResult> load = CompletableFuture.completedFuture(new RushResult(0, 0, 0, 0));
+    private CompletableFuture<?> load = CompletableFuture.completedFuture(null);
     private UnaryOperator<StackAddresses> editedAddresses = UnaryOperator.identity();
-    private Set<String> omittedFields = Set.of();
+    private @Nullable Path earlierRelease;
     private volatile boolean isLoading;
     private boolean isStopped;
 
@@ -110,7 +108,7 @@ final class DrillRun {
         }
         addresses = editedAddresses.apply(started.start());
         openCity();
-        city().stockUp();
+        started(clients).stockUp();
         check = RunCheck.begin(addresses(), data.secrets().get("payment-provider"), clock);
         afterStop(EventDuplicator.recordOnly(started.amqp(), history, clock));
     }
@@ -125,27 +123,29 @@ final class DrillRun {
     /// Starts the demo city's stores and couriers again, after the drill has closed the city.
     void reopenCity() throws SQLException {
         openCity();
-        city().stockUp();
+        started(clients).stockUp();
         started(check).takeStock(addresses());
     }
 
     private void openCity() {
-        var opened = new SyntheticCity(addresses(), options.seed(), clock, connect());
+        Clients opened = earlierRelease == null
+                ? new Clients.Current(new SyntheticCity(addresses(), options.seed(), clock, connect()))
+                : new ReleasedClients(
+                        PreviousRelease.of(earlierRelease), earlierRelease, addresses(), options.seed(), traffic);
         synchronized (this) {
             requireRunning();
-            city = opened;
+            clients = opened;
         }
-        narrator.note("city: " + opened.load());
-        opened.open();
+        narrator.note("city: " + opened.open());
     }
 
     /// Places orders at a steady rate until [#stopLoad()]. A client retries with the same idempotency key.
     void startLoad() {
-        var clients = city();
+        var buyers = started(clients);
         isLoading = true;
         note("placing %.1f orders per second".formatted(options.rate()));
-        load = CompletableFuture.supplyAsync(
-                () -> clients.rushWhile(options.rate(), () -> isLoading),
+        load = CompletableFuture.runAsync(
+                () -> buyers.orderWhile(options.rate(), () -> isLoading),
                 task -> Thread.ofVirtual().name("load").start(task));
     }
 
@@ -243,7 +243,7 @@ final class DrillRun {
         narrator.note("the load has stopped; waiting for open orders to end");
         narrator.note(started(check).drain(addresses(), drainsWithin, running));
         traffic.close();
-        city().close();
+        started(clients).close();
         result = started(check).finish(addresses(), historyFile(data));
     }
 
@@ -262,14 +262,16 @@ final class DrillRun {
         }
     }
 
-    /// Makes the clients omit these fields from their requests. Call it before the start.
-    void omitRequestFields(Set<String> fields) {
-        omittedFields = fields;
+    /// Fills the platform and puts load on it with the demo city of an earlier release. Call it before the start.
+    ///
+    /// @param folder that release's built checkout or unpacked package
+    void useClientsOf(Path folder) {
+        earlierRelease = folder;
     }
 
     /// A new connection to the gateways, whose requests count as traffic.
     Connection connect() {
-        return new Connection(addresses().gateways(), clock, traffic, omittedFields);
+        return new Connection(addresses().gateways(), clock, traffic);
     }
 
     /// Declares that a service has only just subscribed to an event type, and need not have earlier events.
@@ -307,7 +309,10 @@ final class DrillRun {
     }
 
     SyntheticCity city() {
-        return started(city);
+        if (started(clients) instanceof Clients.Current(var city)) {
+            return city;
+        }
+        throw new IllegalStateException("this drill runs the demo city of an earlier release");
     }
 
     DrillProcesses processes() {
@@ -343,8 +348,8 @@ final class DrillRun {
         isLoading = false;
         running.cancel();
         traffic.close();
-        if (city != null) {
-            city.close();
+        if (clients != null) {
+            clients.close();
         }
         runAll(preparations);
         try {

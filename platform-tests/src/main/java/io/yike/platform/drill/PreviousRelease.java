@@ -5,14 +5,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 
 /// A release that the upgrade drill can start from.
 enum PreviousRelease {
-    SECOND("f3eec19b"),
-    THIRD("a33846c2");
+    SECOND(2, "f3eec19b", "io.yike.local.city.SyntheticCity"),
+    THIRD(3, "a33846c2", "io.yike.local.city.SyntheticCity"),
+    FOURTH(4, "21d70048", "io.yike.demo.city.SyntheticCity");
 
     /// The event types that each service did not yet consume in release 2.
     static final Map<String, List<String>> UNKNOWN_TO_SECOND = Map.of(
@@ -21,29 +23,43 @@ enum PreviousRelease {
             "webhook-service",
             List.of("booking.code_not_sent.v1", "booking.reminded.v1", "delivery.offered.v1", "round.closed.v1"));
 
-    /// The fields in the demo city's requests that release 2 rejects.
-    static final Set<String> REJECTED_BY_SECOND =
-            Set.of("secondName", "legalName", "registrationNumber", "details", "secondDetails", "picture");
-
     private static final Duration UNPACKS_WITHIN = Duration.ofMinutes(2);
     private static final Duration BUILDS_WITHIN = Duration.ofMinutes(45);
 
+    private final int number;
     private final String commit;
+    private final String cityClass;
 
-    PreviousRelease(String commit) {
+    PreviousRelease(int number, String commit, String cityClass) {
+        this.number = number;
         this.commit = commit;
+        this.cityClass = cityClass;
     }
 
-    /// Detects which release a built checkout or an unpacked package holds. Release 2 has no folder
-    /// `deploy/server`.
+    static Optional<PreviousRelease> find(int number) {
+        return Arrays.stream(values()).filter(each -> each.number == number).findFirst();
+    }
+
+    /// Detects which release a built checkout or an unpacked package holds. Release 3 added the folder
+    /// `deploy/server`, and release 4 the module `demo`.
     static PreviousRelease of(Path folder) {
+        if (Files.exists(folder.resolve("demo/pom.xml"))
+                || Files.exists(folder.resolve("lib/demo-0.1.0-SNAPSHOT.jar"))) {
+            return FOURTH;
+        }
         return Files.exists(folder.resolve("deploy/server")) ? THIRD : SECOND;
     }
 
-    /// Builds this release from the checkout's Git history, or returns the result of an earlier build.
-    Path build(Path checkout, List<String> modules, DrillRun run) throws IOException, InterruptedException {
+    /// The name of the class that simulates the demo city in this release.
+    String cityClass() {
+        return cityClass;
+    }
+
+    /// Builds this release's services and demo from the checkout's Git history, or returns the result of an earlier
+    /// build.
+    Path build(Path checkout, List<String> services, DrillRun run) throws IOException, InterruptedException {
         var folder = checkout.resolve("platform-tests/target/release-" + commit);
-        var built = folder.resolve(".built");
+        var built = folder.resolve(".built-with-demo");
         if (Files.exists(built)) {
             return folder;
         }
@@ -77,7 +93,7 @@ enum PreviousRelease {
                                 "-Dquick",
                                 "-Dmaven.test.skip=true",
                                 "-pl",
-                                String.join(",", modules),
+                                String.join(",", services) + ",platform-tests",
                                 "-am",
                                 "package"),
                         Map.of("JAVA_HOME", String.valueOf(System.getProperty("java.home"))),

@@ -78,8 +78,8 @@ final class RollingUpgrade extends Drill {
     @Option(
             names = "--release",
             paramLabel = "N",
-            description = "The release to build from Git history: 2 or 3 (default: 3).")
-    private int release = 3;
+            description = "The release to build from Git history: 2, 3 or 4 (default: ${DEFAULT-VALUE}).")
+    private int release = 4;
 
     /// Release 2 needs extra settings, pauses and a catch-up. Later releases are simply replaced.
     private boolean isFromSecond;
@@ -89,9 +89,14 @@ final class RollingUpgrade extends Drill {
     private long droppedEventCount;
 
     @Override
+    List<String> variants() {
+        return List.of("", "--release 3");
+    }
+
+    @Override
     void validate() {
-        if (release != 2 && release != 3) {
-            throw misuse("--release must be 2 or 3");
+        if (PreviousRelease.find(release).isEmpty()) {
+            throw misuse("--release must be 2, 3 or 4");
         }
         if (from != null && !PreviousRelease.isIn(from)) {
             throw misuse("--from must be a built checkout or an unpacked package: " + from);
@@ -101,14 +106,12 @@ final class RollingUpgrade extends Drill {
     @Override
     void run(DrillRun run) throws Exception {
         var services = STEPS.stream().map(Step::service).toList();
-        var requested = release == 2 ? PreviousRelease.SECOND : PreviousRelease.THIRD;
+        var requested = PreviousRelease.find(release).orElseThrow();
         var previous = from != null ? from.toAbsolutePath() : requested.build(DataOption.checkout(), services, run);
         isFromSecond = PreviousRelease.of(previous) == PreviousRelease.SECOND;
         run.afterStop(balancers);
         run.editAddresses(balancers::forClients);
-        if (isFromSecond) {
-            run.omitRequestFields(PreviousRelease.REJECTED_BY_SECOND);
-        }
+        run.useClientsOf(previous);
         run.start(new Layout.Separate(2), Map.of(LocalStack.SIMULATORS, "false"), releases(previous, services));
         run.startLoad();
         run.awaitOrders(ORDERS_PER_STEP);

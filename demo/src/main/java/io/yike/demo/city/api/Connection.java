@@ -7,12 +7,9 @@ import java.net.http.HttpClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// What the API clients of one program share: the gateways, the HTTP connections, and the count of retries.
 public final class Connection implements AutoCloseable {
@@ -35,7 +32,6 @@ public final class Connection implements AutoCloseable {
     private final LongAdder retries = new LongAdder();
 
     private final RequestObserver observer;
-    private final Set<String> omittedFields;
 
     /// A Jackson mix-in that writes empty lists, for requests in which a list is required but may be empty.
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -47,12 +43,6 @@ public final class Connection implements AutoCloseable {
 
     /// @param observer is notified of every request
     public Connection(List<URI> gateways, Clock clock, RequestObserver observer) {
-        this(gateways, clock, observer, Set.of());
-    }
-
-    /// @param omittedFields top-level fields that no request body gets, because an earlier release rejects them
-    public Connection(List<URI> gateways, Clock clock, RequestObserver observer, Set<String> omittedFields) {
-        this.omittedFields = Set.copyOf(omittedFields);
         this.gateways = List.copyOf(gateways);
         this.clock = clock;
         this.observer = observer;
@@ -65,11 +55,7 @@ public final class Connection implements AutoCloseable {
 
     /// Serialises a request body as JSON.
     public String write(Object body) {
-        if (omittedFields.isEmpty()) {
-            return json.writeValueAsString(body);
-        }
-        JsonNode tree = json.valueToTree(body);
-        return json.writeValueAsString(tree instanceof ObjectNode fields ? fields.remove(omittedFields) : tree);
+        return json.writeValueAsString(body);
     }
 
     /// Returns the gateways in turn, so that all get load and a retry avoids one that is down.
