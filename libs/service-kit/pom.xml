@@ -104,10 +104,6 @@
           <groupId>org.bouncycastle</groupId>
           <artifactId>bcprov-jdk18on</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>io.github.resilience4j</groupId>
-          <artifactId>resilience4j-spring-boot3</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

@@ -1,5 +1,6 @@
 package io.yike.gateway.session;
 
+import io.lettuce.core.SetArgs;
 import java.time.Duration;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.stereotype.Component;
@@ -66,7 +67,7 @@ class Sessions {
         String encrypted = key.encrypt(json.writeValueAsString(session));
         return writes.write(
                         primary -> {
-                            primary.psetex(SESSION_PREFIX + key.name(), life.toMillis(), encrypted);
+                            primary.set(SESSION_PREFIX + key.name(), encrypted, SetArgs.Builder.px(life));
                             primary.sadd(userSessionsKey, key.name());
                             primary.pexpire(userSessionsKey, life.toMillis());
                         },

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -40,7 +42,10 @@ public final class StaticChecks {
 
     private StaticChecks() {}
 
-    /** The arguments are the module's test class path, and then its source folders, which are checked one by one. */
+    /**
+     * The arguments are the module's test class path; {@code all}, or a file that lists the absolute paths of the
+     * sources to check; and the module's source folders, which are checked one by one.
+     */
     public static void main(String[] arguments) throws IOException {
         if (Runtime.version().feature() != 25) {
             throw new IllegalStateException("The static checks need Maven to run on JDK 25. Use ./mvnw.");
@@ -49,17 +54,26 @@ public final class StaticChecks {
                 .map(Path::of)
                 .toList();
         List<String> findings = new ArrayList<>();
-        for (String folder : List.of(arguments).subList(1, arguments.length)) {
-            findings.addAll(findings(Path.of(folder), classPath));
+        Predicate<Path> isSelected = selection(arguments[1]);
+        for (String folder : List.of(arguments).subList(2, arguments.length)) {
+            findings.addAll(findings(Path.of(folder), isSelected, classPath));
         }
         if (!findings.isEmpty()) {
             throw new IllegalStateException("Error Prone or NullAway found:\n" + String.join("\n", findings));
         }
     }
 
-    /** Returns the errors and warnings in the Java files under the folder, which need not exist. */
-    static List<String> findings(Path folder, List<Path> classPath) throws IOException {
-        List<Path> sources = javaFiles(folder);
+    static Predicate<Path> selection(String list) throws IOException {
+        if (list.equals("all")) {
+            return source -> true;
+        }
+        Set<String> listed = Set.copyOf(Files.readAllLines(Path.of(list)));
+        return source -> listed.contains(source.toString());
+    }
+
+    /** Returns the errors and warnings in the selected Java files under the folder, which need not exist. */
+    static List<String> findings(Path folder, Predicate<Path> isSelected, List<Path> classPath) throws IOException {
+        List<Path> sources = javaFiles(folder).stream().filter(isSelected).toList();
         if (sources.isEmpty()) {
             return List.of();
         }

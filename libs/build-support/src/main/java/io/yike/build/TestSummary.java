@@ -24,8 +24,8 @@ public final class TestSummary {
 
     private static final int SLOWEST = 5;
     private static final String LEFT_OUT = """
-            This was the short tier. It left out Error Prone, NullAway, the format check, the access walks, the other
-            service tests, outage and load tests, contract coverage, the browser tests and chaos. To run them now:
+            This was the short tier. It left out the static checks, most service tests, the tests of stored data, the
+            browser tests and the whole platform. To run them now:
 
               ./mvnw verify -Dtier=extended
             """;
@@ -44,22 +44,26 @@ public final class TestSummary {
         long start = Instant.parse(arguments[1]).toEpochMilli();
         DocumentBuilder parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
         TestSummary summary = new TestSummary();
-        for (File report : reports(Path.of(arguments[0]).normalize().toFile())
-                .filter(file -> file.lastModified() >= start)
-                .toList()) {
+        File checkout = Path.of(arguments[0]).normalize().toFile();
+        for (File report :
+                reports(checkout).filter(file -> file.lastModified() >= start).toList()) {
             summary.add(parser.parse(report).getDocumentElement());
         }
         if (!summary.seconds.isEmpty()) {
             System.out.print(summary.text());
-            if (arguments[2].equals("short")) {
+            System.out.print(CoverageSummary.text(modules(checkout).toList(), start));
+            if (arguments[2].startsWith("short")) {
                 System.out.println(LEFT_OUT);
             }
         }
     }
 
+    private static Stream<File> modules(File checkout) {
+        return children(checkout).flatMap(module -> Stream.concat(Stream.of(module), children(module)));
+    }
+
     private static Stream<File> reports(File checkout) {
-        return children(checkout)
-                .flatMap(module -> Stream.concat(Stream.of(module), children(module)))
+        return modules(checkout)
                 .flatMap(module -> Stream.of("surefire", "failsafe")
                         .map(plugin -> new File(module, "target/" + plugin + "-reports")))
                 .flatMap(TestSummary::children)

@@ -36,7 +36,22 @@ class StaticChecksTest {
         assertThat(findings("String name() { return \"Yike\"; }")).isEmpty();
     }
 
+    @Test
+    void checksOnlyTheListedFiles() throws IOException {
+        Path list = folder.resolve("changed.txt");
+        String fault = "String name() { return null; }";
+
+        Files.writeString(list, folder.resolve("Other.java") + "\n");
+        assertThat(findings(fault, list.toString())).isEmpty();
+        Files.writeString(list, folder.resolve("Sample.java") + "\n");
+        assertThat(findings(fault, list.toString())).hasSize(1);
+    }
+
     private List<String> findings(String member) throws IOException {
+        return findings(member, "all");
+    }
+
+    private List<String> findings(String member, String selection) throws IOException {
         Files.writeString(
                 folder.resolve("Sample.java"),
                 "package sample; @org.jspecify.annotations.NullMarked class Sample { " + member + " }");
@@ -44,6 +59,6 @@ class StaticChecksTest {
                         System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(Path::of)
                 .toList();
-        return StaticChecks.findings(folder, classPath);
+        return StaticChecks.findings(folder, StaticChecks.selection(selection), classPath);
     }
 }

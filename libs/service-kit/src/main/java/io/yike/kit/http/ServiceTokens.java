@@ -1,6 +1,7 @@
 package io.yike.kit.http;
 
 import java.util.List;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.converter.FormHttpMessageConverter;
@@ -37,12 +38,15 @@ final class ServiceTokens {
         InMemoryClientRegistrationRepository registrations = new InMemoryClientRegistrationRepository(registration);
         InMemoryOAuth2AuthorizedClientService tokens = new InMemoryOAuth2AuthorizedClientService(registrations);
         RestClientClientCredentialsTokenResponseClient endpoint = new RestClientClientCredentialsTokenResponseClient();
+        OAuth2ErrorResponseErrorHandler errors = new OAuth2ErrorResponseErrorHandler();
         endpoint.setRestClient(RestClient.builder()
                 .requestFactory(requests)
                 .configureMessageConverters(converters -> converters
                         .addCustomConverter(new FormHttpMessageConverter())
                         .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
-                .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                .defaultStatusHandler(
+                        HttpStatusCode::isError,
+                        (request, response) -> errors.handleError(request.getURI(), request.getMethod(), response))
                 .build());
         AuthorizedClientServiceOAuth2AuthorizedClientManager manager =
                 new AuthorizedClientServiceOAuth2AuthorizedClientManager(registrations, tokens);
