@@ -1,6 +1,7 @@
 package io.yike.local.backup;
 
 import io.yike.local.settings.Settings;
+import io.yike.local.stack.BuildVersion;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Databases;
 import io.yike.local.stack.FolderKind;
@@ -16,9 +17,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
 
 /// Backs up a city, running or stopped.
@@ -62,7 +61,7 @@ public record CreateBackup(Path checkout, Map<String, String> environment, Activ
             var city = settings.map(Settings::city);
             var manifest = new Manifest(
                     Manifest.FORMAT,
-                    release(),
+                    BuildVersion.version(),
                     time.truncatedTo(ChronoUnit.MILLIS),
                     city.map(facts -> facts.name())
                             .orElse(FolderKind.of(data) == FolderKind.DEMO ? "demo city" : "unnamed city"),
@@ -146,15 +145,5 @@ public record CreateBackup(Path checkout, Map<String, String> environment, Activ
             activity.begin("copying the database of " + dump.service());
             written.put(dump.service(), dump.write(backup));
         }
-    }
-
-    private static String release() throws IOException {
-        var properties = new Properties();
-        try (var in = CreateBackup.class.getResourceAsStream("/META-INF/maven/io.yike/local-stack/pom.properties")) {
-            if (in != null) {
-                properties.load(in);
-            }
-        }
-        return Objects.requireNonNullElse(properties.getProperty("version"), "dev");
     }
 }

@@ -1,18 +1,19 @@
 package io.yike.local.cli;
 
 import io.yike.local.process.SystemProperty;
+import io.yike.local.stack.BillOfMaterials;
+import io.yike.local.stack.BuildVersion;
 import io.yike.local.stack.ReleaseArchive;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -21,7 +22,6 @@ import picocli.CommandLine.Option;
         description = "Writes the release archive yike-VERSION.tar.gz. Its bin/yike needs only Java 25.")
 final class PackageCommand implements Callable<Integer> {
 
-    private static final Pattern VERSION = Pattern.compile("local-stack-(.+)\\.jar");
     private static final List<String> OTHER_FILES = List.of(
             "LICENSE",
             "deploy/prometheus/alerts.yaml",
@@ -42,12 +42,17 @@ final class PackageCommand implements Callable<Integer> {
         var commandLineJars = List.of(SystemProperty.get("java.class.path").split(File.pathSeparator, -1)).stream()
                 .map(Path::of)
                 .toList();
-        var name = "yike-" + version(commandLineJars);
+        var name = "yike-" + BuildVersion.version();
         var target = Files.createDirectories(folder.toAbsolutePath()).resolve(name + ".tar.gz");
+        console.line("Listing the components with Maven");
+        var components = BillOfMaterials.write(checkout);
+        var commit = BuildVersion.commit(checkout) + "\n";
         // Write to a temporary file first, so that an incomplete archive never has the final name.
         var unfinished = target.resolveSibling(name + ".tar.gz.new");
         try (var archive = new ReleaseArchive(name, new BufferedOutputStream(Files.newOutputStream(unfinished)))) {
             archive.add("bin/yike", launcher(), true);
+            archive.add(BuildVersion.COMMIT_FILE, commit.getBytes(StandardCharsets.UTF_8), false);
+            archive.add(BillOfMaterials.FILE, components);
             for (var jar : commandLineJars) {
                 archive.addCommandLineJar(jar);
             }
@@ -66,15 +71,6 @@ final class PackageCommand implements Callable<Integer> {
         console.line("%s, %d MB: unpack it anywhere and read %s/README.md"
                 .formatted(target, Files.size(target) / 1_000_000, name));
         return Yike.OK;
-    }
-
-    private static String version(List<Path> commandLineJars) {
-        return commandLineJars.stream()
-                .map(jar -> VERSION.matcher(String.valueOf(jar.getFileName())))
-                .filter(Matcher::matches)
-                .map(found -> String.valueOf(found.group(1)))
-                .findFirst()
-                .orElse("dev");
     }
 
     private static byte[] launcher() throws IOException {

@@ -1,5 +1,7 @@
 package io.yike.local.cli;
 
+import io.yike.local.stack.BuildVersion;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +20,13 @@ import picocli.CommandLine.ParameterException;
         description = "Runs Yike on this machine: a demo (up), or a real city (init, serve).",
         synopsisSubcommandLabel = "COMMAND",
         mixinStandardHelpOptions = true,
+        versionProvider = Yike.Version.class,
         sortOptions = false,
-        footer = "  bench   Runs benchmarks against baseline implementations (./yike bench --help).")
+        footer = {
+            "In a checkout only:",
+            "  bench   Runs benchmarks against baseline implementations (./yike bench --help).",
+            "  test    Runs one test class (./yike test --help)."
+        })
 public final class Yike implements Runnable {
 
     public static final int OK = 0;
@@ -48,6 +55,17 @@ public final class Yike implements Runnable {
     private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 
     private Yike() {}
+
+    /// The output of `--version`.
+    static final class Version implements CommandLine.IVersionProvider {
+
+        @Override
+        public String[] getVersion() throws IOException {
+            return new String[] {
+                "yike %s (commit %s)".formatted(BuildVersion.version(), BuildVersion.commit(DataOption.checkout()))
+            };
+        }
+    }
 
     public static void main(String[] arguments) {
         var exit = commandLine().execute(arguments);
