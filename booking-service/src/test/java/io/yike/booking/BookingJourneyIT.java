@@ -81,6 +81,17 @@ class BookingJourneyIT {
     }
 
     @Test
+    void hidesABookingFromAnotherResident() {
+        UUID kitchen = TestFacility.open(api).room("Kitchen");
+        String id = book(ann, booking(start, hours(2), kitchen)).text("/bookingId");
+
+        assertThat(api.as(resident(ann)).get("/v1/bookings/" + id).status()).isEqualTo(200);
+        assertThat(api.as(resident(bob)).get("/v1/bookings/" + id).status()).isEqualTo(404);
+        assertThat(api.as(resident(ann)).get("/v1/bookings").body()).contains(id);
+        assertThat(api.as(resident(bob)).get("/v1/bookings").body()).doesNotContain(id);
+    }
+
+    @Test
     void goesFromHoldToCompletionAndPublishesEachStep() {
         TestFacility facility = TestFacility.open(api);
         UUID kitchen = facility.room("Kitchen");

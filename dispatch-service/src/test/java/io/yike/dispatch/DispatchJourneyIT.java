@@ -81,6 +81,17 @@ class DispatchJourneyIT extends Journey {
     }
 
     @Test
+    void hidesADeliveryFromAnotherStore() {
+        String id = town.accepted().toString();
+        var otherStore = newTown().store();
+
+        assertThat(town.store().get("/v1/deliveries/" + id).status()).isEqualTo(200);
+        assertThat(otherStore.get("/v1/deliveries/" + id).status()).isEqualTo(404);
+        assertThat(town.store().get("/v1/deliveries").body()).contains(id);
+        assertThat(otherStore.get("/v1/deliveries").body()).doesNotContain(id);
+    }
+
+    @Test
     void carriesTwoOrdersOfOneStoreInOneTrip() {
         UUID courierId = town.onShift();
         UUID first = town.accepted();

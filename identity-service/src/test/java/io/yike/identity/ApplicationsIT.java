@@ -9,7 +9,6 @@ import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
-import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import java.time.Duration;
 import java.util.List;
@@ -19,17 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.TestPropertySource;
 
 /// Shop owners and couriers apply, and an operator decides.
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
-            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
-            "YIKE_PAGES_CLIENT_SECRET=" + OAuthClient.PAGES_SECRET,
-            "YIKE_PAGES_REDIRECT_URIS=" + OAuthClient.REDIRECT
-        })
+@SharedContext
 class ApplicationsIT {
 
     private static final Map<String, Object> PLACE =

@@ -7,7 +7,6 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
-import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import java.util.HashMap;
 import java.util.List;
@@ -17,16 +16,9 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.TestPropertySource;
 
 /// After a resident's phone number or email address changes, the old one gives no access.
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
-            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
-            "yike.identity.codes.per-address-and-hour=1000"
-        })
+@SharedContext
 class ContactChangeIT {
 
     @Autowired

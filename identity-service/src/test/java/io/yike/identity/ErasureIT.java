@@ -7,7 +7,6 @@ import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
-import io.yike.kit.testing.ServiceTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.TestPropertySource;
 
 /// Erasure removes the account of a user who was only a resident.
-@ServiceTest
-@TestPropertySource(
-        properties = {"YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret", "YIKE_SERVICE_CLIENT_SECRET=service-secret"})
+@SharedContext
 class ErasureIT {
 
     @Autowired

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.HostileInput;
-import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.TestPropertySource;
 
 /// Invalid requests are rejected with a stable problem code and the invalid field, and never cause a server error.
-@ServiceTest
-@TestPropertySource(
-        properties = {"YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret", "YIKE_SERVICE_CLIENT_SECRET=service-secret"})
+@SharedContext
 class HostileInputIT {
 
     private static final String USER = """

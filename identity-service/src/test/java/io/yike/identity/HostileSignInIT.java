@@ -3,7 +3,6 @@ package io.yike.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
-import io.yike.kit.testing.ServiceTest;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,12 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.TestPropertySource;
 
 /// Sends malformed and malicious requests to the OAuth endpoints and the login page.
-@ServiceTest
-@TestPropertySource(
-        properties = {"YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret", "YIKE_SERVICE_CLIENT_SECRET=service-secret"})
+@SharedContext
 class HostileSignInIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

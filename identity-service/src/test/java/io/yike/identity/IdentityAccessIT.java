@@ -11,7 +11,6 @@ import io.yike.kit.testing.AccessWalk;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.OwnersCall;
-import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,16 +23,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.TestFactory;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.TestPropertySource;
 
 /// Checks the access rules of every operation by calling it as the allowed callers and as all others.
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
-            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
-            "yike.identity.codes.per-address-and-hour=1000"
-        })
+@SharedContext
 class IdentityAccessIT {
 
     private static final List<Role> OWNERS = List.of(Role.PLATFORM, Role.CHAIN, Role.FLEET);

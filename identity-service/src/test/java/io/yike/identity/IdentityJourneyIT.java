@@ -8,7 +8,6 @@ import io.yike.identity.IdentityFixtures.User;
 import io.yike.identity.OAuthClient.TokenResponse;
 import io.yike.kit.security.Caller;
 import io.yike.kit.testing.ApiClient;
-import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -28,16 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.TestPropertySource;
 
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
-            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
-            "YIKE_PAGES_CLIENT_SECRET=" + OAuthClient.PAGES_SECRET,
-            "YIKE_PAGES_REDIRECT_URIS=" + OAuthClient.REDIRECT
-        })
+@SharedContext
 @Tag("short")
 class IdentityJourneyIT {
 

@@ -6,7 +6,6 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.MutableClock;
-import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -21,17 +20,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.TestPropertySource;
 
 /// Tests invitation links, each of which gives one person a login and a role.
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
-            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
-            "YIKE_PAGES_CLIENT_SECRET=" + OAuthClient.PAGES_SECRET,
-            "YIKE_PAGES_REDIRECT_URIS=" + OAuthClient.REDIRECT
-        })
+@SharedContext
 class InvitationsIT {
 
     @Autowired

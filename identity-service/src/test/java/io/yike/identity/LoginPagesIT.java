@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.security.Caller;
 import io.yike.kit.testing.ApiClient;
-import io.yike.kit.testing.ServiceTest;
 import java.net.http.HttpResponse;
 import java.text.ParseException;
 import java.util.Map;
@@ -15,17 +14,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.TestPropertySource;
 
 /// Users sign up, reset their password and return to their destination, with only a browser.
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
-            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
-            "YIKE_PAGES_CLIENT_SECRET=" + OAuthClient.PAGES_SECRET,
-            "YIKE_PAGES_REDIRECT_URIS=" + OAuthClient.REDIRECT
-        })
+@SharedContext
 class LoginPagesIT {
 
     private static final Pattern CODE_ID = Pattern.compile("name=\"codeId\" type=\"hidden\" value=\"([^\"]+)\"");

@@ -6,7 +6,6 @@ import com.nimbusds.jwt.SignedJWT;
 import io.yike.identity.IdentityFixtures.Client;
 import io.yike.identity.OAuthClient.TokenResponse;
 import io.yike.kit.testing.ApiClient;
-import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import java.net.URI;
 import java.util.List;
@@ -15,18 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.TestPropertySource;
 import tools.jackson.databind.JsonNode;
 
 /// Checks the OpenID Connect behaviour on which generic clients rely.
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
-            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
-            "YIKE_PAGES_CLIENT_SECRET=" + OAuthClient.PAGES_SECRET,
-            "YIKE_PAGES_REDIRECT_URIS=" + OAuthClient.REDIRECT
-        })
+@SharedContext
 class OpenIdIT {
 
     @Autowired

@@ -10,7 +10,6 @@ import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
-import io.yike.kit.testing.ServiceTest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -24,16 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.TestPropertySource;
 
 /// Residents sign up, and decide who may act for them.
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "YIKE_BOOTSTRAP_OPERATOR_SECRET=operator-secret",
-            "YIKE_SERVICE_CLIENT_SECRET=service-secret",
-            "yike.identity.codes.per-address-and-hour=1000"
-        })
+@SharedContext
 class ResidentsIT {
 
     private static final String PASSWORD = IdentityFixtures.PASSWORD;

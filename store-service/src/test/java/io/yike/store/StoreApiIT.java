@@ -349,6 +349,7 @@ class StoreApiIT {
     }
 
     @Test
+    @Tag("extended")
     void importsAHundredThousandLinesAndReportsTheBadOnes() {
         UUID store = city.store("Store", 0);
         StringBuilder csv = new StringBuilder("sku,name,price,onHand\n");

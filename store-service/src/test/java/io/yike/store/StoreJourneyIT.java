@@ -513,6 +513,7 @@ class StoreJourneyIT {
     }
 
     @Test
+    @Tag("extended")
     void fiveHundredOrdersForAHundredPiecesOverTwoInstancesSellExactlyAHundred() throws Exception {
         UUID store = city.store("Store", 200, profile -> profile.put("autoAccept", true));
         city.stock(store, "milk", 100);

@@ -45,6 +45,7 @@ public final class AccessWalk {
     private final AccessTable table;
     private final Map<String, Map<Actor, Supplier<OwnersCall>>> calls = new LinkedHashMap<>();
     private final Map<String, Set<String>> unownedIds = new LinkedHashMap<>();
+    private boolean hasTriedInvalidTokens;
 
     public AccessWalk(ApiClient api) {
         this.api = api;
@@ -174,16 +175,24 @@ public final class AccessWalk {
                 return;
             }
             expect("anonymous", api.anonymous(), UNAUTHENTICATED);
-            Tokens.get()
-                    .invalid(call.owner())
-                    .forEach((defect, token) ->
-                            expect(defect, api.withHeader("Authorization", "Bearer " + token), UNAUTHENTICATED));
+            if (!hasTriedInvalidTokens) {
+                checkInvalidTokens();
+            }
             if (!row.everybody() || !call.shown().isEmpty()) {
                 checkWrongRoles();
                 checkOtherParties();
             }
             expectSuccess(api.as(call.owner()));
             assertThat(faults).as(operation.id() + " as " + actor).isEmpty();
+        }
+
+        /// One filter verifies the tokens of all operations, so one call of each walk is enough.
+        private void checkInvalidTokens() {
+            Tokens.get()
+                    .invalid(call.owner())
+                    .forEach((defect, token) ->
+                            expect(defect, api.withHeader("Authorization", "Bearer " + token), UNAUTHENTICATED));
+            hasTriedInvalidTokens = faults.isEmpty();
         }
 
         /// Calls with the owner's parties but the wrong role: each role that the rule omits, and each role that it
