@@ -16,6 +16,8 @@
   <properties>
     <!-- One test here may start a whole platform several times. -->
     <test.timeout>1200</test.timeout>
+    <!-- .ci/run tests the whole platform in a step of its own. -->
+    <platform.skip>false</platform.skip>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
   </properties>
 
@@ -114,8 +116,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The package "pages" comes last: its demo city keeps running until the JVM ends, and would slow the others. -->
+          <!-- The packages "pages" and "requests" come last: their demo city runs until the JVM ends, and would slow the others. -->
           <runOrder>alphabetical</runOrder>
+          <skipITs>${platform.skip}</skipITs>
         </configuration>
         <executions>
           <execution>

@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A minute in which every service, the broker, PostgreSQL and Redis are killed while residents order.
+@EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class ChaosIT {
 
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();

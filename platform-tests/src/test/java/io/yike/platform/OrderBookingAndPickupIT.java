@@ -17,11 +17,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// The three main flows through the gateway, all services and the embedded broker, without a browser.
-@Tag("short")
+@EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class OrderBookingAndPickupIT {
 
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();

@@ -26,7 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// From the unpacked package to the first order, a backup and a restore, with `bin/yike` and the pages alone.
 /// The first orders are those of a [QuietDistrict].
 /// The installation runs the commands of the install guide. Their output and screenshots are left in
-/// `target/opening`. With `-Dyike.long=true`, Porto also gets a [SecondDay] before its backup.
+/// `target/opening`. Porto also gets a [SecondDay] before its backup.
+@EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class OpenCityIT {
 
     private final Ports ports = new Ports();
@@ -46,14 +47,13 @@ class OpenCityIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "yike.long", matches = "true")
     void opensAChineseDistrict() throws Exception {
         int gateway = ports.take(0);
         open(District.QINGLU, "http://localhost:" + gateway, gateway);
     }
 
     private void open(District city, String url, int port) throws Exception {
-        boolean hasSecondDay = city.equals(District.PORTO) && Boolean.getBoolean("yike.long");
+        boolean hasSecondDay = city.equals(District.PORTO);
         assumeTrue(!hasSecondDay || hasMqtt(), "SKIPPED: RabbitMQ and mosquitto_pub are not installed");
         int mqttPort = ports.take(0);
         var mail = new GreenMail(new ServerSetup(ports.take(0), "127.0.0.1", ServerSetup.PROTOCOL_SMTP));

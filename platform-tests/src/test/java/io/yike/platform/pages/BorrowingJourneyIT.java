@@ -10,11 +10,9 @@ import io.yike.pages.Browsers;
 import java.net.URI;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A resident's journeys outside the shop: booking a room, a drop-off code and the search for outlets.
-@EnabledIfSystemProperty(named = "yike.long", matches = "true")
 @ExtendWith(RunningDemo.Resolver.class)
 class BorrowingJourneyIT {
 

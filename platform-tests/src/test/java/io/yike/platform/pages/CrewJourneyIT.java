@@ -12,11 +12,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A crew works through its route.
-@EnabledIfSystemProperty(named = "yike.long", matches = "true")
 @ExtendWith(RunningDemo.Resolver.class)
 class CrewJourneyIT {
 

@@ -11,11 +11,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A keeper's day at the desk.
-@EnabledIfSystemProperty(named = "yike.long", matches = "true")
 @ExtendWith(RunningDemo.Resolver.class)
 class KeeperJourneyIT {
 

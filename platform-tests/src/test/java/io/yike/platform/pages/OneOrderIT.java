@@ -12,11 +12,9 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// One order through three browsers: the buyer's, the clerk's and the courier's.
-@EnabledIfSystemProperty(named = "yike.long", matches = "true")
 @ExtendWith(RunningDemo.Resolver.class)
 class OneOrderIT {
 

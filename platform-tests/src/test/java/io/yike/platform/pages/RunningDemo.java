@@ -100,6 +100,11 @@ public final class RunningDemo implements AutoCloseable {
         return new StackCheck(Objects.requireNonNull(addresses), providerKey(), Clock.systemUTC()).check();
     }
 
+    /// The addresses and credentials of a platform that the test has started.
+    public StackAddresses addresses() {
+        return Objects.requireNonNull(addresses, "this test does not work with -Dyike.players");
+    }
+
     private String providerKey() throws IOException {
         return data.secrets().get("payment-provider");
     }
@@ -189,7 +194,7 @@ public final class RunningDemo implements AutoCloseable {
     }
 
     /// Injects the shared demo into test methods, and closes it after the last test.
-    static final class Resolver implements ParameterResolver {
+    public static final class Resolver implements ParameterResolver {
 
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -1,0 +1,36 @@
+package io.yike.platform.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.nio.file.Path;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Completes an order with each SDK download, and runs the examples of the READMEs and the integration guides. It runs
+/// before the journeys, which take the featured store over from its simulated clerk.
+@ExtendWith(RunningDemo.Resolver.class)
+class ApiGuidesIT {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sdk/try", ".ci/try-guides"})
+    void printsWhatTheManualSays(String script, RunningDemo demo) throws Exception {
+        var builder = new ProcessBuilder("sh", script).directory(new File("..")).redirectErrorStream(true);
+        var environment = builder.environment();
+        environment.put("YIKE_URL", demo.addresses().gateway().toString());
+        environment.put("YIKE_CLIENT_ID", demo.addresses().platform().clientId());
+        environment.put("YIKE_CLIENT_SECRET", demo.addresses().platform().clientSecret());
+        environment.put(
+                "PATH", Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH"));
+
+        var process = builder.start();
+        var output = process.inputReader().readAllAsString();
+
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(demo.invariants())
+                .allSatisfy(invariant -> assertThat(invariant.violations())
+                        .as(invariant.statement())
+                        .isEmpty());
+    }
+}

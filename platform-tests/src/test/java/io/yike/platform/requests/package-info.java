@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.platform.requests;
+
+import org.jspecify.annotations.NullMarked;
