@@ -22,7 +22,7 @@ import org.springframework.amqp.rabbit.connection.RabbitUtils;
 /// with one acknowledgement. An event after a quiet period is therefore not delayed, and the cost per event
 /// falls under load.
 ///
-/// Spring's listener containers build a batch by waiting for more messages, which delays every message.
+/// Decision 0071 explains why it does not use Spring Cloud Stream.
 final class EventConsumer extends Loop {
 
     private static final Logger log = LoggerFactory.getLogger(EventConsumer.class);
