@@ -83,6 +83,11 @@
           <groupId>org.springframework.amqp</groupId>
           <artifactId>spring-rabbitmq-client</artifactId>
         </exclusion>
+        <exclusion>
+          <!-- An unused AMQP 1.0 client, whose message converter would also encode RabbitTemplate's texts as JSON. -->
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-amqp</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

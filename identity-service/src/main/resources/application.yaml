@@ -18,7 +18,15 @@ spring:
 server:
   port: ${YIKE_PORT:8081}
   # The client's address and scheme come from the gateway's forwarded headers.
-  forward-headers-strategy: framework
+  request:
+    header:
+      forwarded:
+        strategy: framework
+        naming: x-forwarded
+  tomcat:
+    servlet:
+      # With relative redirects, the filter for forwarded headers would turn the released status 302 into 303.
+      use-relative-redirects: false
   servlet:
     session:
       # For visitors who have not logged in. A login lasts as long as a refresh token.

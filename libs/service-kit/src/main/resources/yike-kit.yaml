@@ -141,8 +141,10 @@ management:
       lettuce: false
   metrics:
     observations:
-      # A second timer for each observation, of the calls in progress, which no dashboard or alert uses.
-      ignored-meters: long_task_timer
+      # The timers of calls in progress are off, because no dashboard or alert uses them. Spring Boot no longer reads
+      # the released variable, whose empty value turns them on. Only that value makes this name the key below.
+      include-active-long-task-timer: ${management.metrics.observations.all${MANAGEMENT_METRICS_OBSERVATIONS_IGNOREDMETERS:-unset}:false}
+      all: true
   otlp:
     metrics:
       export:
