@@ -79,6 +79,8 @@
     <coverage.agent/>
     <!-- A file that lists the sources for the static checks, one per line. Without one, all sources are checked. -->
     <static.checks.files>all</static.checks.files>
+    <!-- A commit limits formatting to the files that have changed since. -->
+    <format.since>NONE</format.since>
     <!-- A test JVM is too short-lived for C2 and a concurrent collector to pay off, and it loads only trusted classes.
          Metaspace and code cache are sized so that their growth causes no full collections. Without "nodelay", the
          JDK's HTTP server delays each response by 40 ms. -->
@@ -418,6 +420,7 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless.version}</version>
         <configuration>
+          <ratchetFrom>${format.since}</ratchetFrom>
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>

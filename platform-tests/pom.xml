@@ -16,7 +16,7 @@
   <properties>
     <!-- One test here may start a whole platform several times. -->
     <test.timeout>1200</test.timeout>
-    <!-- .ci/run tests the whole platform in a step of its own. -->
+    <!-- These tests have their own switch, so that -DskipITs skips only the other modules' tests. -->
     <platform.skip>false</platform.skip>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
   </properties>

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The base of the browser tests. Each test gets its own fake platform.
 @Tag("extended")
-@Tag("browser")
+@Tag("release")
 abstract class PageTest {
 
     static final Duration A_MINUTE = Duration.ofSeconds(60);

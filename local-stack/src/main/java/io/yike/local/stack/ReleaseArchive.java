@@ -28,6 +28,9 @@ public final class ReleaseArchive implements AutoCloseable {
     /// The folder of the gateway's jar with the SDKs and stubs. The package also has them in its folder `sdk`.
     private static final String DOWNLOADS = "BOOT-INF/classes/docs/sdk/";
 
+    /// Spring Boot adds this library to each service's jar. Only the build of the container image uses it.
+    private static final String IMAGE_TOOLS = "spring-boot-jarmode-tools";
+
     private final String folder;
     private final TarArchiveOutputStream tar;
 
@@ -71,7 +74,7 @@ public final class ReleaseArchive implements AutoCloseable {
             for (var entry : (Iterable<JarEntry>) jar.stream()::iterator) {
                 var content = Objects.requireNonNull(jar.getInputStream(entry)).readAllBytes();
                 if (entry.getName().startsWith(ServiceProgram.LIBRARIES)) {
-                    if (!entry.isDirectory()) {
+                    if (!entry.isDirectory() && !entry.getName().contains(IMAGE_TOOLS)) {
                         shared.add(addLibrary(ServiceProgram.sharedName(entry), content));
                     }
                 } else {

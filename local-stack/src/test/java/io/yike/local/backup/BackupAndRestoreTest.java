@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Backups of the real schemas, filled with the first release's data, on the embedded PostgreSQL.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("extended")
+@Tag("release")
 class BackupAndRestoreTest {
 
     private static final String SETTINGS = """

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("extended")
+@Tag("release")
 class QpidEngineTest extends BrokerContract {
 
     @TempDir

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("extended")
+@Tag("release")
 class RabbitEngineTest extends BrokerContract {
 
     @TempDir

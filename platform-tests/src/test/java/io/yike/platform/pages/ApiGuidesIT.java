@@ -2,6 +2,7 @@ package io.yike.platform.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.local.process.SystemProperty;
 import java.io.File;
 import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,7 +23,7 @@ class ApiGuidesIT {
         environment.put("YIKE_CLIENT_ID", demo.addresses().platform().clientId());
         environment.put("YIKE_CLIENT_SECRET", demo.addresses().platform().clientSecret());
         environment.put(
-                "PATH", Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH"));
+                "PATH", Path.of(SystemProperty.get("java.home"), "bin") + File.pathSeparator + System.getenv("PATH"));
 
         var process = builder.start();
         var output = process.inputReader().readAllAsString();

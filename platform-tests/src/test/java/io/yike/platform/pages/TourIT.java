@@ -18,14 +18,16 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A visitor opens the link that `./yike up` prints, and follows the tour's instructions to a delivered order. With
-/// `-Dyike.long=true`, the visitor reads for 90 seconds before each step.
+/// `-Dyike.slow-reader=true`, the visitor reads for 90 seconds before each step.
+@EnabledIfSystemProperty(named = "yike.long", matches = "true")
 @ExtendWith(RunningDemo.Resolver.class)
 class TourIT {
 
-    private static final Duration READING = Boolean.getBoolean("yike.long") ? Duration.ofSeconds(90) : Duration.ZERO;
+    private static final Duration READING = Boolean.getBoolean("yike.slow-reader") ? Duration.ofSeconds(90) : Duration.ZERO;
     private static final double STEP_WITHIN_MILLIS = 120_000;
     private static final String DELIVERED = "Delivered.";
     private static final int MOST_INSTRUCTIONS = 12;

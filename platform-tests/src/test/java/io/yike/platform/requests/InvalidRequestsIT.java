@@ -18,7 +18,7 @@ class InvalidRequestsIT {
     @Test
     void getsOnlyTheResponsesOfTheContracts(RunningDemo demo) throws IOException {
         var addresses = demo.addresses();
-        var options = new FuzzRun.Options(1, 1_400, Duration.ofSeconds(120));
+        var options = new FuzzRun.Options(1, 1_400, Duration.ofMinutes(2));
 
         var report = new FuzzRun(addresses.gateway(), options, RoleTokens.create(addresses), Clock.systemUTC()).run();
 
