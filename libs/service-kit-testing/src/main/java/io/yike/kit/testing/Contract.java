@@ -7,16 +7,24 @@ import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -32,6 +40,7 @@ public final class Contract {
     private static final JsonMapper MAPPER = JsonMapper.shared();
     private static final Map<String, Contract> BY_SERVICE = new ConcurrentHashMap<>();
     private static final Set<String> METHODS = Set.of("get", "post", "put", "patch", "delete");
+    private static final Pattern LITERAL = Pattern.compile("true|false|-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(
             SpecificationVersion.DRAFT_2020_12,
             registry -> registry.schemaRegistryConfig(
@@ -70,6 +79,17 @@ public final class Contract {
     public static Contract of(String service) {
         return BY_SERVICE.computeIfAbsent(
                 service, _ -> new Contract(resource("openapi/" + service + ".yaml"), resource("openapi/common.yaml")));
+    }
+
+    /// Returns a variant of a service's contract.
+    ///
+    /// @param change edits the OpenAPI document, and then the shared components
+    public static Contract of(String service, Consumer<JsonNode> change) {
+        JsonNode document = resource("openapi/" + service + ".yaml");
+        JsonNode common = resource("openapi/common.yaml");
+        change.accept(document);
+        change.accept(common);
+        return new Contract(document, common);
     }
 
     public List<Operation> operations() {
@@ -164,6 +184,76 @@ public final class Contract {
             return schema.isMissingNode() ? List.of() : violations(id() + " request", schema, body);
         }
 
+        /// Returns the ways in which a request's parameters, content type and body violate the contract.
+        ///
+        /// @param header returns the value of a request header
+        public List<String> requestViolations(URI uri, Function<String, @Nullable String> header, String body) {
+            List<String> found = new ArrayList<>();
+            Map<String, List<String>> query = query(uri);
+            for (JsonNode parameter : parameters()) {
+                String name = parameter.path("name").asString();
+                List<String> values = switch (parameter.path("in").asString()) {
+                    case "path" -> List.of(segment(uri, name));
+                    case "query" -> query.remove(name);
+                    default ->
+                        Optional.ofNullable(header.apply(name)).map(List::of).orElse(null);
+                };
+                if (values != null) {
+                    JsonNode schema = parameter.path("schema");
+                    violations(id() + " parameter " + name, schema, asJson(schema, values))
+                            .forEach(violation -> found.add("parameter " + name + violation));
+                } else if (parameter.path("required").asBoolean(false)) {
+                    found.add("parameter " + name + " is missing");
+                }
+            }
+            query.keySet().forEach(name -> found.add("parameter " + name + " is not documented"));
+            found.addAll(bodyViolations(header.apply("Content-Type"), body));
+            return found;
+        }
+
+        private List<String> bodyViolations(@Nullable String contentType, String body) {
+            if (body.isEmpty()) {
+                boolean isRequired =
+                        resolved(node.path("requestBody")).path("required").asBoolean(false);
+                return isRequired ? List.of("the body is missing") : List.of();
+            }
+            if (!takesABody()) {
+                return List.of("a body where none is documented");
+            }
+            String mediaType = String.valueOf(contentType).split(";", 2)[0].strip();
+            if (!requestContent().has(mediaType)) {
+                return List.of("content type " + mediaType + ", documented: "
+                        + requestContent().propertyNames());
+            }
+            return mediaType.equals("application/json") ? requestViolations(body) : List.of();
+        }
+
+        private String segment(URI uri, String placeholder) {
+            int index = List.of(path.split("/", -1)).indexOf("{" + placeholder + "}");
+            return decoded(uri.getRawPath().split("/", -1)[index].replace("+", "%2B"));
+        }
+
+        /// Whether the contract documents this header of a response.
+        public boolean hasResponseHeader(int status, String name) {
+            return resolved(node.path("responses").path(String.valueOf(status)))
+                    .path("headers")
+                    .has(name);
+        }
+
+        /// Returns the first media type of a response, if it has a body.
+        public Optional<String> responseType(int status) {
+            return responseContent(status).propertyNames().stream().findFirst();
+        }
+
+        /// Returns the JSON Schema of a response. Its references point into its own `$defs`.
+        public JsonNode responseSchema(int status, String mediaType) {
+            return selfContained(responseContent(status).path(mediaType).path("schema"));
+        }
+
+        private JsonNode responseContent(int status) {
+            return resolved(node.path("responses").path(String.valueOf(status))).path("content");
+        }
+
         boolean takesJson() {
             return requestContent().has("application/json");
         }
@@ -252,10 +342,43 @@ public final class Contract {
     }
 
     private Schema compiled(JsonNode schema) {
+        return SCHEMAS.getSchema(selfContained(schema));
+    }
+
+    private JsonNode selfContained(JsonNode schema) {
         ObjectNode rootSchema = MAPPER.createObjectNode();
         rootSchema.putArray("allOf").add(rewritten(schema, false));
         rootSchema.set("$defs", definitions);
-        return SCHEMAS.getSchema(rootSchema);
+        return rootSchema;
+    }
+
+    private static Map<String, List<String>> query(URI uri) {
+        Map<String, List<String>> query = new LinkedHashMap<>();
+        for (String pair : Objects.requireNonNullElse(uri.getRawQuery(), "").split("&", -1)) {
+            if (!pair.isEmpty()) {
+                String[] parts = pair.split("=", 2);
+                query.computeIfAbsent(decoded(parts[0]), _ -> new ArrayList<>())
+                        .add(parts.length == 1 ? "" : decoded(parts[1]));
+            }
+        }
+        return query;
+    }
+
+    private static String decoded(String text) {
+        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    }
+
+    /// Returns a parameter's values as JSON of its schema's type. A repeated parameter is an array.
+    private String asJson(JsonNode schema, List<String> values) {
+        String type = resolved(schema).path("type").asString("string");
+        if (type.equals("array") || values.size() > 1) {
+            JsonNode items = resolved(schema).path("items");
+            return values.stream()
+                    .map(value -> asJson(items, List.of(value)))
+                    .collect(Collectors.joining(",", "[", "]"));
+        }
+        String value = values.getFirst();
+        return !type.equals("string") && LITERAL.matcher(value).matches() ? value : MAPPER.writeValueAsString(value);
     }
 
     private void addIds(JsonNode schema, Set<String> names, Set<JsonNode> seen) {
