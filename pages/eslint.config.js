@@ -98,6 +98,10 @@ export default [
     },
   },
   {
+    files: ['src/test/js/*.js'],
+    languageOptions: { globals: { Blob: 'readonly', Response: 'readonly', URL: 'readonly' } },
+  },
+  {
     files: ['www/shared/browser-*.js'],
     languageOptions: { ecmaVersion: 5, sourceType: 'script', globals: { self: 'readonly' } },
     rules: { 'no-var': 'off' },

@@ -4,13 +4,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,10 +52,6 @@ class BookingMoneyPageTest extends PageTest {
         api.stub(
                 "GET /v1/bookings/b1/free-times",
                 "{'free': [{'start': '%s', 'end': '%s'}]}".formatted(start, start.plus(Duration.ofHours(6))));
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return Map.of("items", List.of(), "nextCursor", "next");
-        });
     }
 
     private void terms(long fee, long extra, long refund, long kept) {
@@ -160,8 +153,7 @@ class BookingMoneyPageTest extends PageTest {
     private static void check(Page page, String name) {
         for (int width : List.of(1280, 390)) {
             page.setViewportSize(width, 800);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(Path.of("target", "screenshots", name + "-" + width + ".png")));
+            screenshot(page, name + "-" + width);
             assertThat(Browsers.obstacles(page)).isEmpty();
         }
     }

@@ -44,17 +44,7 @@ class BorrowPageTest extends PageTest {
                 "/v1/pickup-items",
                 FakeRecycling.item("sofa", "Sofa").replace("'kind'", "'keywords': 'mandrill', 'kind'"),
                 FakeRecycling.item("tool", "Power tool").replace("'kind'", "'keywords': '电钻，drills', 'kind'"));
-        List.of(
-                        "resources",
-                        "resources/drill",
-                        "resources/drill/availability",
-                        "facilities/f",
-                        "products",
-                        "sellers",
-                        "outlets",
-                        "recycling-services",
-                        "pickup-items")
-                .forEach(path -> platform.publicPaths.add("/v1/" + path));
+
         String confirmed = booking("drill", "confirmed", 11, 14, "");
         api.stub("POST /v1/bookings", booking("drill", "held", 11, 14, ""));
         api.stub("POST /v1/bookings/drill-b/confirm", confirmed);

@@ -6,6 +6,7 @@ import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.PlaywrightException;
+import com.microsoft.playwright.Response;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.impl.TargetClosedError;
 import com.microsoft.playwright.options.ReducedMotion;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -68,6 +70,8 @@ public final class Browsers implements AutoCloseable {
     /// because pages must handle them.
     private final List<String> complaints = new CopyOnWriteArrayList<>();
 
+    private volatile Consumer<Response> responseListener = _ -> {};
+
     public Browsers() {
         Optional<Path> program = program();
         Assumptions.assumeTrue(
@@ -94,6 +98,11 @@ public final class Browsers implements AutoCloseable {
 
     public List<String> complaints() {
         return complaints;
+    }
+
+    /// Sets the one listener for the responses of all windows.
+    public void onResponse(Consumer<Response> listener) {
+        responseListener = listener;
     }
 
     private static Optional<Path> program() {
@@ -133,6 +142,7 @@ public final class Browsers implements AutoCloseable {
         page.onPageError(complaints::add);
         // A page must neither offer nor request what its user's role may not do.
         page.onResponse(response -> {
+            responseListener.accept(response);
             if (response.status() == 403) {
                 complaints.add("403 for " + response.request().method() + " " + response.url());
             }

@@ -5,7 +5,6 @@ import static io.yike.pages.StatementPageTest.card;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,8 +88,7 @@ class CashPageTest extends PageTest {
     private static void checkAppearance(Page page, String name) {
         for (int width : List.of(1280, 390)) {
             page.setViewportSize(width, 800);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(Path.of("target", "screenshots", name + "-" + width + ".png")));
+            screenshot(page, name + "-" + width);
             assertThat(Browsers.obstacles(page)).isEmpty();
         }
     }

@@ -53,7 +53,7 @@ class CourierPageTest extends PageTest {
     @Test
     void showsTheCashOfAKeptOfferAndListsItAfterADecline() {
         platform.courier.isUnpaid = true;
-        platform.courier.fields.put("keptOpen", true);
+        platform.courier.isKeptOpen = true;
         platform.courier.assignDelivery("");
         platform.courier.offer();
         Page page = openCourierApp();

@@ -23,8 +23,6 @@ final class FakeCity {
     static final Map<String, String> BALTIMORE = Map.of(
             "name", "Baltimore", "country", "US", "currency", "USD", "zone", "America/New_York", "languages", "en");
 
-    record Reply(int status, Object body) {}
-
     volatile Set<String> translations = Set.of("zh", "en", "pt");
     volatile @Nullable String helpPhone;
     volatile Map<String, Object> brand = Map.of();
@@ -37,20 +35,24 @@ final class FakeCity {
         settings = next;
     }
 
+    CityFacts facts() {
+        return CityFacts.read(key -> settings.getOrDefault(key, ""));
+    }
+
     static boolean serves(String path) {
         return path.equals("/city.json") || path.equals("/phone-numbers");
     }
 
     Reply reply(String path, Map<String, Object> request) {
-        CityFacts facts = CityFacts.read(key -> settings.getOrDefault(key, ""));
+        CityFacts facts = facts();
         if (path.equals("/phone-numbers")) {
             return facts.phoneNumbers()
                     .toE164(String.valueOf(request.get("text")))
-                    .map(number -> new Reply(200, Map.of("e164", number)))
-                    .orElseGet(() -> new Reply(422, Map.of("code", "phone_invalid")));
+                    .map(number -> Reply.json(200, Map.of("e164", number)))
+                    .orElseGet(() -> Reply.problem(422, "phone_invalid"));
         }
         if (settings.isEmpty()) {
-            return new Reply(404, Map.of());
+            return Reply.empty(404);
         }
         Map<String, Object> body = new HashMap<>(Map.of(
                 "name", facts.name(),
@@ -75,6 +77,6 @@ final class FakeCity {
         if (phone != null) {
             body.put("helpPhone", phone);
         }
-        return new Reply(200, body);
+        return Reply.json(200, body);
     }
 }

@@ -45,6 +45,9 @@ final class FakeCourier {
     /// Whether the delivery is in the list of those that the courier can take.
     volatile boolean isListed;
 
+    /// Whether the offer stays open after its time.
+    volatile boolean isKeptOpen;
+
     /// Whether the recipient has to pay.
     volatile boolean isUnpaid;
 
@@ -95,13 +98,13 @@ final class FakeCourier {
         Matcher action = ACTION.matcher(path);
         if (path.endsWith("/next-task")) {
             if (isOffered) {
-                return Map.of("kind", "offer", "offer", offered());
+                return Map.of("kind", "offer", "offer", offered("open"));
             }
             return isWellPlaced
                     ? Map.of("kind", "none")
                     : Map.of("kind", "none", "waitAt", Map.of("storeId", FakeStore.ID, "point", STORE));
         } else if (path.endsWith("/open-deliveries")) {
-            return Map.of("items", isListed ? List.of(offered()) : List.of());
+            return Map.of("items", isListed ? List.of(openDelivery()) : List.of());
         } else if (path.endsWith("/take")) {
             isListed = false;
             state = "assigned";
@@ -112,7 +115,10 @@ final class FakeCourier {
             return Map.of("accepted", 1, "ignored", 0);
         } else if (path.startsWith("/v1/courier-offers/")) {
             isOffered = false;
-            state = path.endsWith("/accept") ? "assigned" : "";
+            if (path.endsWith("/decline")) {
+                return offered("declined");
+            }
+            state = "assigned";
             return delivery();
         } else if (path.startsWith("/v1/couriers/")) {
             isOnShift |= path.endsWith("/start");
@@ -161,6 +167,7 @@ final class FakeCourier {
             opened.put("openedAt", in(0));
             cell = opened;
             state = endsByOpening ? "delivered" : state;
+            return opened;
         }
         state = Map.of(
                         "arrive-at-pickup", "at_pickup",
@@ -191,14 +198,27 @@ final class FakeCourier {
                 true);
     }
 
-    private Map<String, Object> offered() {
-        Map<String, Object> offer = new LinkedHashMap<>(delivery());
+    private Map<String, Object> openDelivery() {
+        Map<String, Object> open = delivery();
+        open.keySet()
+                .retainAll(List.of("deliveryId", "storeId", "pickup", "dropoff", "readyAt", "promiseAt", "collect"));
+        open.put("pay", FakeStore.money(850));
+        open.put("load", Map.of("weightGrams", 2600, "volumeMillilitres", 2400, "cold", true, "urgent", false));
+        return open;
+    }
+
+    private Map<String, Object> offered(String offerState) {
+        Map<String, Object> offer = openDelivery();
         offer.put("offerId", "01937f3c-6f4e-7a10-8f6b-0f0f3d1c2f01");
-        offer.put("dropoff", HOME);
-        offer.put("pay", FakeStore.money(850));
+        offer.put("orderId", ORDER);
+        offer.put("state", offerState);
         offer.put("addedSeconds", 360);
-        offer.put("load", Map.of("weightGrams", 2600, "volumeMillilitres", 2400, "cold", true, "urgent", false));
+        offer.put("pickupEta", in(3));
+        offer.put("dropoffEta", in(9));
         offer.put("expiresAt", clock.instant().plusSeconds(20).toString());
+        if (isKeptOpen) {
+            offer.put("keptOpen", true);
+        }
         return offer;
     }
 
@@ -207,7 +227,7 @@ final class FakeCourier {
         delivery.put("deliveryId", DELIVERY);
         delivery.put("orderId", ORDER);
         delivery.put("storeId", FakeStore.ID);
-        delivery.put("state", state);
+        delivery.put("state", state.isEmpty() ? "pending" : state);
         delivery.put("pickup", STORE);
         delivery.put("dropoff", HOME);
         delivery.put("ready", true);
@@ -228,7 +248,19 @@ final class FakeCourier {
 
     private List<Object> stops() {
         List<Object> stops = new ArrayList<>();
-        List<Object> delivery = List.of(Map.of("deliveryId", DELIVERY, "state", state));
+        List<Object> delivery = List.of(Map.of(
+                "deliveryId",
+                DELIVERY,
+                "orderId",
+                ORDER,
+                "state",
+                state,
+                "ready",
+                true,
+                "readyAt",
+                in(4),
+                "promiseAt",
+                in(12)));
         if (List.of("assigned", "at_pickup").contains(state)) {
             stops.add(Map.of(
                     "kind",

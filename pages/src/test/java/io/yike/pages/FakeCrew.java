@@ -58,7 +58,7 @@ final class FakeCrew {
                 Map.entry("place", PLACE),
                 Map.entry("address", address),
                 Map.entry("plannedAt", "2026-12-23T08:00:00Z"),
-                Map.entry("materials", List.of("bulky")),
+                Map.entry("materials", List.of()),
                 Map.entry(
                         "items",
                         List.of(

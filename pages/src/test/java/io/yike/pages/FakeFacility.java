@@ -1,12 +1,8 @@
 package io.yike.pages;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,10 +47,6 @@ final class FakeFacility {
         api.stub("GET /v1/resources/drill/availability", "{'free': [{%s}]}".formatted(span(10.25, 65)));
         api.lists("/v1/bookings");
         api.lists("/v1/cell-holds");
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return Map.of("items", List.of(), "nextCursor", "next");
-        });
         return api;
     }
 

@@ -1,10 +1,11 @@
 package io.yike.pages;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.yike.kit.testing.Contract.Operation;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,13 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -28,21 +27,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Serves the web apps as the gateway does, and fakes the services. A test runs in seconds, and can simulate any
-/// response or a broken connection.
+/// response or a broken connection. Every API request and response goes through [ContractCheck].
 final class FakePlatform implements AutoCloseable {
 
-    private static final JsonMapper JSON = JsonMapper.shared();
     private static final Path PAGES = Path.of("www");
     private static final String LIT = "/META-INF/resources/webjars/lit-html/";
     private static final Pattern STORE = Pattern.compile("/v1/stores/[^/]+(?:/([\\w-]+)(?:/([^/]+))?(?:/(\\w+))?)?");
     private static final Pattern OFFER = Pattern.compile("/v1/offers/([^/]+)/(\\w+)");
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html;charset=UTF-8", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
+    private static final Reply NOT_FOUND = Reply.problem(404, "not_found");
     private static final String POLICY = "default-src 'self'; img-src 'self' data: blob:; object-src 'none'; "
             + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+    /// Marks the responses of this server, as opposed to those that a test's browser route makes up.
+    static final String HEADER = "x-fake-platform";
 
     final FakeCity city = new FakeCity();
 
@@ -65,9 +66,14 @@ final class FakePlatform implements AutoCloseable {
     /// The requests with an idempotency key, each listed once however often it was sent.
     final List<String> idempotentRequests = new CopyOnWriteArrayList<>();
 
-    /// Stubs by request, such as `GET /v1/crews/7`; each maps the request body to the response. An entry without a
-    /// query matches every query that has no entry of its own.
+    /// Stubs by request, such as `GET /v1/crews/7`; each maps the request body to the body of a successful response,
+    /// or to a [Reply]. An entry without a query matches every query that has no entry of its own.
     final Map<String, Function<Map<String, Object>, Object>> stubs = new ConcurrentHashMap<>();
+
+    /// Like [#stubs], for responses that depend on the URL or the headers. The keys have no query, and take precedence.
+    final Map<String, Function<Request, Object>> handlers = new ConcurrentHashMap<>();
+
+    final ContractCheck contracts = new ContractCheck(city);
 
     /// The party of the logged-in user, such as `crew:7`, if it is neither the clerk nor the courier.
     volatile @Nullable String party;
@@ -93,10 +99,6 @@ final class FakePlatform implements AutoCloseable {
     volatile String version = "0";
 
     volatile Login login = Login.HERE;
-
-    /// The paths that answer without a login.
-    final Set<String> publicPaths =
-            new CopyOnWriteArraySet<>(List.of("/v1/booking-services", "/v1/recycling-services", "/v1/legal-documents"));
 
     enum Login {
         HERE,
@@ -155,15 +157,17 @@ final class FakePlatform implements AutoCloseable {
             while (isPaused) {
                 LockSupport.parkNanos(1_000_000);
             }
-            String path = exchange.getRequestURI().getPath();
-            if (path.startsWith("/v1/") || path.startsWith("/session")) {
-                requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-                if (publicPaths.contains(path) || checkSession(exchange, path)) {
-                    api(exchange, path);
-                }
+            Request request = Request.read(exchange);
+            String path = request.path();
+            exchange.getResponseHeaders().set(HEADER, "1");
+            if (path.startsWith("/v1/")) {
+                requests.add(request.toString());
+                serveApi(exchange, request);
+            } else if (path.startsWith("/session")) {
+                requests.add(request.toString());
+                serveSession(exchange, request);
             } else if (FakeCity.serves(path)) {
-                FakeCity.Reply reply = city.reply(path, body(exchange));
-                send(exchange, reply.status(), JSON.writeValueAsBytes(reply.body()));
+                send(exchange, city.reply(path, request.body()));
             } else {
                 file(exchange, path.replaceFirst("^/(0|[0-9a-f]{16})/", "/"));
             }
@@ -172,29 +176,86 @@ final class FakePlatform implements AutoCloseable {
         }
     }
 
+    private void serveApi(HttpExchange exchange, Request request) throws IOException, InterruptedException {
+        Operation operation = contracts.operation(request);
+        if (operation == null) {
+            send(exchange, NOT_FOUND);
+            return;
+        }
+        Object response = operation.isSecured() ? checkSession(request) : null;
+        if (response == null) {
+            response = api(request, exchange.getResponseHeaders());
+        }
+        if (response == null) {
+            response = operation.statuses().contains(404) ? NOT_FOUND : Map.of();
+        }
+        Reply reply = contracts.check(operation, response);
+        if (operation.hasResponseHeader(reply.status(), "ETag")
+                && !exchange.getResponseHeaders().containsKey("ETag")) {
+            exchange.getResponseHeaders().set("ETag", "\"0\"");
+        }
+        // A long poll may have begun before the connection broke.
+        if (!isDisconnected) {
+            send(exchange, reply);
+        }
+    }
+
+    /// The session belongs to the gateway, and has no contract.
+    private void serveSession(HttpExchange exchange, Request request) throws IOException {
+        if (request.path().equals("/session/start")) {
+            logIn(exchange);
+            return;
+        }
+        Object response = checkSession(request);
+        if (response == null) {
+            response = stubbed(request);
+        }
+        if (response == null && request.path().equals("/session/end")) {
+            login = Login.OUT;
+            response = Map.of("next", "/");
+        }
+        if (response == null) {
+            response = request.path().equals("/session") ? person() : NOT_FOUND;
+        }
+        send(exchange, response instanceof Reply reply ? reply : Reply.json(200, response));
+    }
+
+    private void logIn(HttpExchange exchange) throws IOException {
+        if (login == Login.OUT) {
+            send(exchange, 200, "Password?".getBytes(StandardCharsets.UTF_8));
+            return;
+        }
+        login = Login.HERE;
+        String page = exchange.getRequestURI().getQuery().replaceFirst("^to=", "");
+        exchange.getResponseHeaders().set("Location", page);
+        send(exchange, 303, new byte[0]);
+    }
+
     /// Checks the session before anything else, as the gateway does.
-    private boolean checkSession(HttpExchange exchange, String path) throws IOException {
-        if (path.equals("/session/start")) {
-            if (login == Login.OUT) {
-                send(exchange, 200, "Password?".getBytes(StandardCharsets.UTF_8));
-                return false;
-            }
-            login = Login.HERE;
-            String page = exchange.getRequestURI().getQuery().replaceFirst("^to=", "");
-            exchange.getResponseHeaders().set("Location", page);
-            send(exchange, 303, new byte[0]);
-            return false;
+    ///
+    /// @return the refusal, or null if the user is logged in
+    private @Nullable Reply checkSession(Request request) {
+        Login current = login;
+        if (current != Login.HERE) {
+            return current == Login.UNKNOWN ? Reply.problem(503, "unavailable") : Reply.problem(401, "unauthenticated");
         }
-        if (login == Login.UNKNOWN) {
-            send(exchange, 503, new byte[0]);
-        } else if (login != Login.HERE) {
-            send(exchange, 401, "{\"code\":\"unauthenticated\"}".getBytes(StandardCharsets.UTF_8));
+        String key = request.header("Idempotency-Key");
+        if (key != null && keys.add(key)) {
+            idempotentRequests.add(request.method() + " " + request.path());
         }
-        String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
-        if (login == Login.HERE && key != null && keys.add(key)) {
-            idempotentRequests.add(exchange.getRequestMethod() + " " + path);
+        return null;
+    }
+
+    private Map<String, Object> person() {
+        String currentParty = party;
+        if (currentParty != null) {
+            String role = currentParty.replaceFirst(":.*", "");
+            return Map.of("subject", role, "name", "李", "roles", List.of(role), "parties", List.of(currentParty));
         }
-        return login == Login.HERE;
+        String role = isForCourier ? "courier" : "store";
+        String own = role + ":" + (isForCourier ? courierId : FakeStore.ID);
+        List<String> roles = List.of(isForCourier ? role : storeRole);
+        return Map.of("subject", role, "name", "王", "roles", roles, "parties", List.of(own));
     }
 
     private void file(HttpExchange exchange, String path) throws IOException {
@@ -225,142 +286,109 @@ final class FakePlatform implements AutoCloseable {
         }
     }
 
-    private void api(HttpExchange exchange, String path) throws IOException, InterruptedException {
+    private @Nullable Object stubbed(Request request) {
+        String withoutQuery = request.method() + " " + request.path();
+        Function<Request, Object> handler = handlers.get(withoutQuery);
+        if (handler != null) {
+            return handler.apply(request);
+        }
+        Function<Map<String, Object>, Object> stub = stubs.getOrDefault(request.toString(), stubs.get(withoutQuery));
+        return stub == null ? null : stub.apply(request.body());
+    }
+
+    /// Returns a body, a [Reply], or null if nothing fakes this request.
+    private @Nullable Object api(Request request, Headers responseHeaders) throws InterruptedException {
+        String path = request.path();
         Matcher ofStore = STORE.matcher(path);
         Matcher ofOffer = OFFER.matcher(path);
-        Function<Map<String, Object>, Object> stub = stubs.getOrDefault(
-                exchange.getRequestMethod() + " " + exchange.getRequestURI(),
-                stubs.get(exchange.getRequestMethod() + " " + path));
-        String currentParty = party;
-        if (stub != null) {
-            respond(exchange, stub.apply(body(exchange)));
+        Object stubbed = stubbed(request);
+        if (stubbed != null) {
+            return stubbed;
+        } else if (path.equals("/v1/events")) {
+            return FakeEvents.after(Duration.ofSeconds(1));
         } else if (path.startsWith("/v1/payment-methods/stores/")) {
-            respond(exchange, Map.of("paidDirectly", false, "checkoutWays", List.of(), "merchants", List.of()));
-        } else if (path.equals("/session") && currentParty != null) {
-            String role = currentParty.replaceFirst(":.*", "");
-            respond(
-                    exchange,
-                    Map.of("subject", role, "name", "李", "roles", List.of(role), "parties", List.of(currentParty)));
-        } else if (path.equals("/session")) {
-            String role = isForCourier ? "courier" : "store";
-            String party = role + ":" + (isForCourier ? courierId : FakeStore.ID);
-            List<String> roles = List.of(isForCourier ? role : storeRole);
-            respond(exchange, Map.of("subject", role, "name", "王", "roles", roles, "parties", List.of(party)));
-        } else if (path.equals("/session/end")) {
-            login = Login.OUT;
-            respond(exchange, Map.of("next", "/"));
+            return Map.of("paidDirectly", false, "checkoutWays", List.of(), "merchants", List.of());
         } else if (isForCourier) {
-            courier(exchange, path);
+            return courier(request);
         } else if (ofOffer.matches()) {
-            respond(exchange, store.respondToOffer(ofOffer.group(1), ofOffer.group(2), body(exchange)));
+            return store.respondToOffer(ofOffer.group(1), ofOffer.group(2), request.body());
         } else if (ofStore.matches()) {
-            store(exchange, ofStore);
+            return store(request, ofStore, responseHeaders);
         } else if (path.equals("/v1/deliveries")) {
-            respond(exchange, Map.of("items", store.deliveries()));
+            return Map.of("items", store.deliveries());
         } else if (path.endsWith("/bag-code")) {
-            respond(exchange, Map.of("code", "481936", "locked", false, "wrongTries", 0));
-        } else {
-            send(exchange, 404, "{\"code\":\"not_found\"}".getBytes(StandardCharsets.UTF_8));
+            return Map.of("code", "481936", "locked", false, "wrongTries", 0);
         }
+        return null;
     }
 
-    private void courier(HttpExchange exchange, String path) throws IOException {
-        if (path.equals("/v1/stores")) {
-            respond(exchange, Map.of("items", List.of(store.profile())));
-            return;
+    private @Nullable Object courier(Request request) {
+        if (request.path().equals("/v1/stores")) {
+            return Map.of("items", List.of(store.summary()));
         }
-        boolean isPhoto = path.endsWith("/photos");
         try {
-            Object response = courier.respond(exchange.getRequestMethod(), path, isPhoto ? Map.of() : body(exchange));
-            if (response == null) {
-                send(exchange, 404, "{\"code\":\"not_found\"}".getBytes(StandardCharsets.UTF_8));
-            } else {
-                respond(exchange, response);
-            }
+            return courier.respond(request.method(), request.path(), request.body());
         } catch (FakeCourier.RejectedException refusal) {
-            send(exchange, 422, "{\"code\":\"%s\"}".formatted(refusal.code).getBytes(StandardCharsets.UTF_8));
+            return Reply.problem(422, refusal.code);
         }
     }
 
-    private void store(HttpExchange exchange, Matcher path) throws IOException, InterruptedException {
-        boolean reads = exchange.getRequestMethod().equals("GET");
+    private @Nullable Object store(Request request, Matcher path, Headers responseHeaders) throws InterruptedException {
+        boolean reads = request.method().equals("GET");
         String part = path.group(1) == null ? "" : path.group(1);
-        switch (part) {
+        return switch (part) {
             case "" -> {
-                if (!reads && !store.edit(exchange.getRequestHeaders().getFirst("If-Match"), body(exchange))) {
-                    send(exchange, 412, "{\"code\":\"stale\"}".getBytes(StandardCharsets.UTF_8));
-                    return;
+                if (!reads && !store.edit(request.header("If-Match"), request.body())) {
+                    yield Reply.problem(412, "stale");
                 }
-                exchange.getResponseHeaders().set("ETag", store.profileTag());
-                respond(exchange, store.profile());
+                responseHeaders.set("ETag", store.profileTag());
+                yield store.profile();
             }
-            case "availability" ->
-                respond(exchange, reads ? store.availability() : store.setAvailability(body(exchange)));
-            case "returned-bags", "coming-orders", "hours-checks" -> respond(exchange, Map.of("items", List.of()));
-            case "offers" -> offers(exchange);
-            case "import-trials", "imports" -> {
-                exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-                respond(
-                        exchange,
-                        store.importResult(
-                                part.equals("imports"), exchange.getRequestURI().getQuery()));
-            }
-            case "items" -> {
-                if (reads) {
-                    String sku = path.group(2);
-                    String query = exchange.getRequestURI().getQuery();
-                    respond(exchange, sku == null ? Map.of("items", store.items(query)) : store.item(sku));
-                } else {
-                    Map<String, Object> body = body(exchange);
-                    Object count = body.getOrDefault("quantity", body.get("onHand"));
-                    respond(exchange, store.setItem(path.group(2), item -> {
-                        body.forEach((name, value) -> {
-                            if (item.containsKey(name) || !body.containsKey("quantity")) {
-                                item.put(name, value);
-                            }
-                        });
-                        return count == null ? (int) item.get("onHand") : (int) count;
-                    }));
-                }
-            }
-            default -> send(exchange, 404, new byte[0]);
-        }
+            case "availability" -> reads ? store.availability() : store.setAvailability(request.body());
+            case "returned-bags", "coming-orders", "hours-checks" -> Map.of("items", List.of());
+            case "offers" -> offers(request, responseHeaders);
+            case "import-trials", "imports" ->
+                reads ? Map.of("items", List.of()) : store.importResult(part.equals("imports"), request.query());
+            case "items" -> items(request, path.group(2));
+            default -> null;
+        };
     }
 
-    private void offers(HttpExchange exchange) throws IOException, InterruptedException {
-        String etag = exchange.getRequestHeaders().getFirst("If-None-Match");
-        String query = exchange.getRequestURI().getQuery();
-        if (query.contains("state=ready")) {
-            respond(exchange, Map.of("items", store.offersIn("ready")));
-            return;
+    private Object items(Request request, @Nullable String sku) {
+        if (sku == null) {
+            return Map.of("items", store.items(request.query()));
         }
-        boolean waits = query.contains("waitSeconds");
+        if (request.method().equals("GET")) {
+            return store.item(sku).isEmpty() ? NOT_FOUND : store.item(sku);
+        }
+        Map<String, Object> body = request.body();
+        Object count = body.getOrDefault("quantity", body.get("onHand"));
+        return store.setItem(sku, item -> {
+            body.forEach((name, value) -> {
+                if (item.containsKey(name) || !body.containsKey("quantity")) {
+                    item.put(name, value);
+                }
+            });
+            return count == null ? (int) item.get("onHand") : (int) count;
+        });
+    }
+
+    private Object offers(Request request, Headers responseHeaders) throws InterruptedException {
+        if (request.query().contains("state=ready")) {
+            return Map.of("items", store.offersIn("ready"));
+        }
+        String etag = request.header("If-None-Match");
+        boolean waits = request.query().contains("waitSeconds");
         FakeStore.OfferSnapshot snapshot = store.offersAfter(etag == null ? "" : etag, waits ? 25 : 0);
-        exchange.getResponseHeaders().set("ETag", snapshot.tag());
-        if (isDisconnected) {
-            return;
+        responseHeaders.set("ETag", snapshot.tag());
+        return snapshot.tag().equals(etag) ? Reply.empty(304) : Map.of("items", snapshot.offers());
+    }
+
+    private void send(HttpExchange exchange, Reply reply) throws IOException {
+        if (reply.type() != null) {
+            exchange.getResponseHeaders().set("Content-Type", reply.type());
         }
-        if (snapshot.tag().equals(etag)) {
-            exchange.sendResponseHeaders(304, -1);
-        } else {
-            respond(exchange, Map.of("items", new ArrayList<>(snapshot.offers())));
-        }
-    }
-
-    @SuppressWarnings("unchecked")
-    private static Map<String, Object> object(Object value) {
-        return (Map<String, Object>) value;
-    }
-
-    private static Map<String, Object> body(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readAllBytes();
-        boolean isText = "application/json".equals(exchange.getRequestHeaders().getFirst("Content-Type"));
-        return isText && body.length > 0 ? object(JSON.readValue(body, Map.class)) : Map.of();
-    }
-
-    private void respond(HttpExchange exchange, Object body) throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        send(exchange, 200, JSON.writeValueAsBytes(body));
+        send(exchange, reply.status(), reply.text().getBytes(StandardCharsets.UTF_8));
     }
 
     private void send(HttpExchange exchange, int status, byte[] content) throws IOException {

@@ -39,7 +39,6 @@ final class FakeShop {
     }
 
     private void stub(String path, String body) {
-        platform.publicPaths.add(path);
         platform.stubs.put("GET " + path, _ -> FakeRecycling.json(body));
     }
 

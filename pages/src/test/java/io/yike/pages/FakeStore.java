@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
@@ -46,6 +48,9 @@ final class FakeStore {
 
     /// While true, the list of all items does not finish loading, as in a big store.
     volatile boolean isBig;
+
+    /// The body of the last request that accepted an offer.
+    volatile Map<String, Object> lastAcceptance = Map.of();
 
     private @Nullable Object oldOfferId;
 
@@ -190,7 +195,7 @@ final class FakeStore {
 
     private void accept(Map<String, Object> offer, Map<String, Object> body) {
         boolean isNew = offer.put("state", "accepted").equals("open");
-        offer.put("answer", body);
+        lastAcceptance = body;
         offer.put("acceptedLines", pack(offer, body));
         if (!isNew) {
             return;
@@ -198,7 +203,7 @@ final class FakeStore {
         offer.put("number", deliveries.size() + 12);
         offer.put("answeredAt", clock.instant().toString());
         offer.put("readyAt", clock.instant().plus(Duration.ofMinutes(5)).toString());
-        Map<String, Object> delivery = new LinkedHashMap<>();
+        Map<String, Object> delivery = new ConcurrentHashMap<>();
         delivery.put("deliveryId", offer.get("id").toString().replace("f", "d"));
         delivery.put("orderId", offer.get("orderId"));
         delivery.put("storeId", ID);
@@ -212,7 +217,9 @@ final class FakeStore {
     /// Returns the packed lines. Lines that the request does not name stay as they were.
     private List<Map<String, Object>> pack(Map<String, Object> offer, Map<String, Object> body) {
         List<Map<String, Object>> ordered = objects(offer.get("lines"));
-        List<Map<String, Object>> before = objects(offer.getOrDefault("acceptedLines", ordered));
+        List<Map<String, Object>> before = objects(offer.getOrDefault(
+                "acceptedLines",
+                ordered.stream().map(line -> packed(line, line.get("quantity"))).toList()));
         List<Map<String, Object>> changes = objects(body.getOrDefault("lines", List.of()));
         List<Map<String, Object>> packed = new ArrayList<>();
         for (Map<String, Object> line : ordered) {
@@ -225,9 +232,7 @@ final class FakeStore {
                         .forEach(packed::add);
                 continue;
             }
-            Map<String, Object> kept = new LinkedHashMap<>(line);
-            kept.put("quantity", change.get().get("quantity"));
-            packed.add(kept);
+            packed.add(packed(line, change.get().get("quantity")));
             if (change.get().get("substitute") instanceof Map<?, ?> substitute) {
                 Map<String, Object> item = item(String.valueOf(substitute.get("sku")));
                 Map<String, Object> substituteLine = new LinkedHashMap<>();
@@ -235,12 +240,22 @@ final class FakeStore {
                 substituteLine.put("sku", item.get("sku"));
                 substituteLine.put("name", item.get("name"));
                 substituteLine.put("quantity", substitute.get("quantity"));
+                substituteLine.put("outcome", "substituted");
                 substituteLine.put("substituteFor", line.get("sku"));
                 substituteLine.put("storeUnitPrice", item.get("price"));
                 packed.add(substituteLine);
             }
         }
         return packed;
+    }
+
+    private static Map<String, Object> packed(Map<String, Object> ordered, @Nullable Object quantity) {
+        Map<String, Object> line = new LinkedHashMap<>(ordered);
+        line.remove("substitution");
+        line.put("quantity", quantity);
+        String lessThanOrdered = Objects.equals(quantity, 0) ? "dropped" : "reduced";
+        line.put("outcome", Objects.equals(quantity, ordered.get("quantity")) ? "as_ordered" : lessThanOrdered);
+        return line;
     }
 
     @SuppressWarnings("unchecked")
@@ -329,6 +344,13 @@ final class FakeStore {
         profile.put("version", 1);
         profile.put("registeredAt", "2026-11-23T08:00:00Z");
         return profile;
+    }
+
+    /// Returns the store as a list shows it.
+    Map<String, Object> summary() {
+        Map<String, Object> summary = profile();
+        summary.keySet().retainAll(List.of("id", "name", "address", "phone", "point"));
+        return summary;
     }
 
     Map<String, Object> availability() {

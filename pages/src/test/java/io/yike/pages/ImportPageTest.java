@@ -1,11 +1,11 @@
 package io.yike.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.yike.pages.FakeRecycling.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,17 +25,18 @@ import org.junit.jupiter.api.io.TempDir;
 /// The preview that all imports share.
 class ImportPageTest extends PageTest {
 
-    private static final String NO_HEADING = """
-            {"code": "malformed_request", "fields": [{"field": "body", "code": "no_heading"}]}""";
+    private static final String STORE = "/v1/stores/" + FakeStore.ID;
+    private static final Reply NO_HEADING = Reply.problem(
+            400, "malformed_request", Map.of("fields", List.of(Map.of("field", "body", "code", "no_heading"))));
 
     private final List<String> uploads = new CopyOnWriteArrayList<>();
-    private String earlierImports = "";
+    private volatile String earlierImports = "";
 
     @Test
     void aShopAssignsUnknownColumnsAndSeesPricesInEuros() {
         platform.city.set(FakeCity.PORTO);
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
-        respond(page, "/import", query -> {
+        respondToItemImports(query -> {
             if (!query.contains("columns=")) {
                 return NO_HEADING;
             }
@@ -68,7 +70,7 @@ class ImportPageTest extends PageTest {
     @Test
     void anOperatorCorrectsThePopulationBeforeItReplacesTheOldOne() {
         Page page = outlets("register");
-        respond(page, "/population-imports", query -> {
+        respond("/v1/population-imports", query -> {
             boolean hasComma = query.contains("decimalMark=comma");
             return "{\"people\": %d, \"places\": 1, \"reading\": %s}"
                     .formatted(
@@ -97,7 +99,7 @@ class ImportPageTest extends PageTest {
     @Test
     void spacesUseTheCitysDatumAndNameUnknownKinds() {
         Page page = outlets("spaces");
-        respond(page, "/space-imports", _ -> """
+        respond("/v1/space-imports", _ -> """
                 {"added": 1, "known": 0, "unknownCategories": ["banco"], "reading": %s}""".formatted(reading("", "", "{\"name\": \"Quiosque\"}")));
 
         choose(page.locator("main"));
@@ -111,8 +113,7 @@ class ImportPageTest extends PageTest {
     @Test
     void aRegisterShowsItsNamesBeforeTheImport() {
         Page page = outlets("register");
-        respond(page, "/outlet-imports?datum", _ ->
-                """
+        respond("/v1/outlet-imports", _ -> """
                 {"importId": "1", "lines": 1, "taken": 1, "review": 0, "refused": 0, "added": 1, "merged": 0,
                  "unchanged": 0, "reading": %s}""".formatted(reading("", "", "{\"name\": \"Farmácia São João\"}")));
         Locator card = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Import a register"));
@@ -124,10 +125,7 @@ class ImportPageTest extends PageTest {
         assertThat(card).not().containsText("Farmácia São João");
         assertThat(uploads.getLast()).contains("trial=false", "name=file.csv");
 
-        page.route(
-                "**/v1/map-outlets",
-                route -> route.fulfill(
-                        new Route.FulfillOptions().setContentType("text/csv").setBody("kind,name\r\npharmacy,A\r\n")));
+        platform.stubs.put("GET /v1/map-outlets", _ -> Reply.text(200, "text/csv", "kind,name\r\npharmacy,A\r\n"));
         press(page, "Import the shops from the map");
         assertThat(card).containsText("Farmácia São João");
         assertThat(uploads.getLast()).contains("datum=wgs84", "trial=true", "name=OpenStreetMap");
@@ -141,13 +139,10 @@ class ImportPageTest extends PageTest {
         String unknown = "{\"heading\": \"Ware\", \"example\": \"Bread\"}";
         String name = unknown.replace("}", ", \"field\": \"name\"}");
         UnaryOperator<String> read = columns -> reading("\"sku\", \"name\"", columns, "{\"sku\": \"b1\"}");
-        respond(
-                page,
-                "/import",
-                query -> query.endsWith("columns=auto%2Cname")
-                        ? result.formatted(1, 0, "", read.apply(sku + "," + name))
-                        : result.formatted(
-                                0, 1, "{\"line\": 3, \"code\": \"item_incomplete\"}", read.apply(sku + "," + unknown)));
+        respondToItemImports(query -> query.endsWith("columns=auto%2Cname")
+                ? result.formatted(1, 0, "", read.apply(sku + "," + name))
+                : result.formatted(
+                        0, 1, "{\"line\": 3, \"code\": \"item_incomplete\"}", read.apply(sku + "," + unknown)));
         Locator sheet = page.getByRole(AriaRole.DIALOG);
 
         choose(page.locator("main"));
@@ -170,7 +165,7 @@ class ImportPageTest extends PageTest {
     @Test
     void aShopSaysWhichCategoriesNeedALicence() {
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
-        respond(page, "/import", _ -> """
+        respondToItemImports(_ -> """
                 {"id": "1", "accepted": 3, "rejected": 0, "errors": [], "changes": {"added": 3, "categories": [
                  {"name": "Dairy"}, {"name": "Wine", "licence": "alcohol"}, {"name": "Hard Seltzer"}]}}""");
         Locator sheet = page.getByRole(AriaRole.DIALOG);
@@ -192,7 +187,7 @@ class ImportPageTest extends PageTest {
         Path file = Files.writeString(folder.resolve("stock.csv"), "a;b");
         Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2020-03-04T05:06:07Z")));
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
-        respond(page, "/import", _ -> "{\"id\": \"1\", \"accepted\": 1, \"rejected\": 0, \"errors\": []}");
+        respondToItemImports(_ -> "{\"id\": \"1\", \"accepted\": 1, \"rejected\": 0, \"errors\": []}");
 
         for (int imports = 0; imports < 2; imports++) {
             page.locator("main input[type=file]").setInputFiles(file);
@@ -212,21 +207,18 @@ class ImportPageTest extends PageTest {
         return browsers.open(platform.uri() + "/city/?view=book&kind=outlets&tab=" + tab, 1280, "en");
     }
 
-    /// @param body returns the response to a URL
-    private void respond(Page page, String path, UnaryOperator<String> body) {
-        page.route(url -> url.contains("/v1/") && url.contains(path), route -> {
-            if (route.request().method().equals("GET")) {
-                route.fulfill(new Route.FulfillOptions()
-                        .setContentType("application/json")
-                        .setBody("{\"items\": [" + earlierImports + "]}"));
-                return;
-            }
-            uploads.add(route.request().url());
-            String json = body.apply(route.request().url());
-            route.fulfill(new Route.FulfillOptions()
-                    .setStatus(json.equals(NO_HEADING) ? 400 : 201)
-                    .setContentType("application/json")
-                    .setBody(json));
+    private void respondToItemImports(Function<String, Object> response) {
+        respond(STORE + "/import-trials", response);
+        respond(STORE + "/imports", response);
+        platform.stubs.put("GET " + STORE + "/imports", _ -> json("{'items': [" + earlierImports + "]}"));
+    }
+
+    /// @param response returns JSON text or a [Reply] for an upload's URL
+    private void respond(String path, Function<String, Object> response) {
+        platform.handlers.put("POST " + path, request -> {
+            uploads.add(request.uri().toString());
+            Object body = response.apply(request.uri().toString());
+            return body instanceof String text ? json(text) : body;
         });
     }
 

@@ -188,6 +188,7 @@ class JoiningPageTest extends PageTest {
     private Map<String, Object> decide(Map<String, Object> body, String state) {
         sent.add(body);
         application.putAll(body);
+        application.remove("point");
         application.put("state", state);
         return application;
     }

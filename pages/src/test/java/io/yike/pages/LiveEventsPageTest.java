@@ -5,7 +5,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Page;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +25,8 @@ class LiveEventsPageTest extends PageTest {
     }
 
     private static Map<String, Object> fullPage() {
-        var events = Stream.generate(() -> UUID.randomUUID().toString())
+        return FakeEvents.page(Stream.generate(() -> FakeEvents.event("order.placed.v1"))
                 .limit(100)
-                .map(id -> Map.of("id", id, "subject", id, "type", "order.placed.v1", "time", "2026-03-04T05:06:07Z"));
-        return Map.of("items", events.toList(), "nextCursor", "next");
+                .toList());
     }
 }

@@ -184,21 +184,6 @@ class MapPageTest extends PageTest {
         Page page = placeForm(Map.of("centre", "41.15,-8.61"), "undefined");
         page.getByRole(AriaRole.APPLICATION).waitFor();
 
-        Object kept = page.evaluate("""
-                import('/0/shared/place/outliers.js').then(({ withoutOutliers }) => {
-                  const near = count => Array.from({ length: count }, (_, n) => ({ lat: 41.15 + n / 1000, lng: -8.61 }));
-                  const [zero, nextTown] = [{ lat: 0, lng: 0 }, { lat: 41.3, lng: -8.61 }];
-                  const bounds = { south: 41.1, west: -8.7, north: 41.2, east: -8.5 };
-                  return [
-                    withoutOutliers([zero, ...near(1)]), withoutOutliers([zero, ...near(2)]),
-                    withoutOutliers([nextTown, ...near(20)]), withoutOutliers([nextTown, ...near(1)], bounds),
-                    withoutOutliers([nextTown, ...near(1)]), withoutOutliers([zero], bounds),
-                  ].map(points => `${points.length} from ${points[0].lat}`);
-                })""");
-        assertThat(kept)
-                .isEqualTo(List.of(
-                        "1 from 41.15", "2 from 41.15", "20 from 41.15", "1 from 41.15", "2 from 41.3", "1 from 0"));
-
         Object latitude = page.evaluate("""
                 new Promise(done => {
                   const fit = [{ lat: 41.14, lng: -8.6 }, { lat: 0, lng: 0 }, { lat: 41.142, lng: -8.6 }];
@@ -329,22 +314,6 @@ class MapPageTest extends PageTest {
                 }""");
 
         assertThat(browsers.complaints()).isEmpty();
-    }
-
-    @Test
-    void findsARouteAlongStreetsFromTheTilesAroundATrip() {
-        map.street("street", "Detour", 41_150_000, -8_610_000, 2_000, 0, 0, 2_000, -2_000, 0);
-        map.street("motorway", "Shortcut", 41_150_000, -8_610_000, 0, 2_000);
-        map.street("path", "Yard", 41_149_900, -8_610_000, 0, 10);
-        Page page = placeForm(Map.of(), "undefined");
-
-        Object latitudes = page.evaluate("""
-                import('/0/shared/street-route.js')
-                  .then(({ routeAlongStreets }) => routeAlongStreets({ lat: 41.1499, lng: -8.61 }, { lat: 41.1499, lng: -8.608 }))
-                  .then(route => [...new Set(route.map(({ lat }) => lat))])""");
-
-        assertThat(latitudes).isEqualTo(List.of(41.1499, 41.15, 41.152));
-        assertThat(map.tiles.stream().filter(tile -> tile.startsWith("15/"))).hasSizeBetween(1, 9);
     }
 
     /// Opens a form with nothing but a place on the operator's page.

@@ -4,10 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -15,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -42,10 +38,6 @@ class MarketPageTest extends PageTest {
     @BeforeEach
     void openPorto() {
         platform.city.set(FakeCity.PORTO);
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return Map.of("items", List.of(), "nextCursor", "next");
-        });
         get("/v1/booking-services", "{'markets': true, 'care': true}");
         List.of("/v1/bookings", "/v1/waiting-list", "/v1/markets", "/v1/facilities/f/resources")
                 .forEach(path -> get(path, NONE));
@@ -66,7 +58,7 @@ class MarketPageTest extends PageTest {
         platform.stubs.put("PUT /v1/facilities/f", body -> {
             sent.put("hours", JSON.valueToTree(body).path("hours"));
             facility(String.valueOf(sent.get("hours")));
-            return body;
+            return Map.of("facilityId", "f");
         });
         answer("POST /v1/facilities/f/resources", STALL.replaceFirst("\\[\\{'unitId.*?]", "[]"));
         platform.stubs.put("POST /v1/resources/s/units", body -> {
@@ -114,22 +106,16 @@ class MarketPageTest extends PageTest {
                  'lines': [{'resourceId': 's', 'quantity': 1, 'units': []}]}""".formatted(time()));
         List<Integer> agreed = new CopyOnWriteArrayList<>();
         JsonNode affected = json("""
-                {'code': 'bookings_affected', 'fields': [{'code': 'bookings_now', 'message': '1'},
-                 {'code': 'waiting_now', 'message': '2'}, {'code': 'booking', 'message': 'b'}]}""");
-        Page desk = open("/keeper/?house=f#/market");
-        desk.route("**/v1/facilities/f", route -> {
-            if (!route.request().method().equals("PUT")) {
-                route.fallback();
-                return;
-            }
-            agreed.add(JSON.readTree(route.request().postData())
-                    .path("cancelsAtMost")
-                    .asInt());
-            route.fulfill(new Route.FulfillOptions()
-                    .setStatus(agreed.getLast() < 3 ? 409 : 200)
-                    .setContentType("application/json")
-                    .setBody(agreed.getLast() < 3 ? affected.toString() : "{}"));
+                [{'field': 'cancelsAtMost', 'code': 'bookings_now', 'message': '1'},
+                 {'field': 'cancelsAtMost', 'code': 'waiting_now', 'message': '2'},
+                 {'field': 'cancelsAtMost', 'code': 'booking', 'message': 'b'}]""");
+        platform.stubs.put("PUT /v1/facilities/f", body -> {
+            agreed.add((Integer) body.getOrDefault("cancelsAtMost", 0));
+            return agreed.getLast() < 3
+                    ? Reply.problem(409, "bookings_affected", Map.of("fields", affected))
+                    : Map.of();
         });
+        Page desk = open("/keeper/?house=f#/market");
 
         desk.locator("button[aria-label^=Remove]").click();
         press(desk, "Remove");
@@ -242,16 +228,12 @@ class MarketPageTest extends PageTest {
     @Test
     void aGuestSeesThisWeeksMarketAndRoundOnTheCirclesPage() {
         platform.login = FakePlatform.Login.OUT;
-        platform.publicPaths.addAll(List.of(
-                "/v1/circles/bonfim", "/v1/markets", "/v1/rounds", "/v1/wishes", "/v1/projects", "/v1/rulebook"));
         get("/v1/circles/bonfim", """
                 {'circleId': 'bonfim', 'name': {'en': 'Bonfim', 'zh': '邦芬'}, 'point': {'lat': 41.14, 'lng': -8.61},
                  'minutes': 15, 'version': 1, 'at': '2026-12-01T08:00:00Z', 'rulebookVersion': 1, 'basicPresent': 0,
                  'basicOf': 0, 'qualityPresent': 0, 'qualityOf': 0, 'people': 8100, 'unknownPercent': 2,
                  'categories': [], 'versions': [{'version': 1, 'at': '2026-12-01T08:00:00Z'}]}""");
         market(2);
-        platform.publicPaths.add("/v1/reach");
-        platform.publicPaths.add("/v1/products");
         get("/v1/products", NONE);
         get("/v1/rounds", """
                 {'items': [{'roundId': 'r', 'storeId': 's', 'storeName': 'Mercearia', 'title': 'Oranges', 'skus': ['o'],
@@ -313,7 +295,7 @@ class MarketPageTest extends PageTest {
     }
 
     private static void checkAppearance(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", name + ".png")));
+        screenshot(page, name);
         assertThat(Browsers.obstacles(page)).isEmpty();
     }
 }

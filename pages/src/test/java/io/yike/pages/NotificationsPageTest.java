@@ -35,29 +35,6 @@ class NotificationsPageTest extends PageTest {
             PushManager.prototype.subscribe = async () => { localStorage.subscribed = 1; return subscription; };
             """;
 
-    /// Runs the worker's script with a push message and then a tap, and returns what it asked the browser to do.
-    private static final String PUSH_AND_TAP = """
-            async ([path, openUrls]) => {
-              const did = [], listeners = {}, waits = [];
-              let shown;
-              const scope = `${location.origin}/${path.split('/')[1]}/`;
-              const short = url => url.replace(location.origin, '');
-              const windows = openUrls.map(url => ({
-                url: location.origin + url,
-                focus: async () => did.push(`focus ${url}`),
-                navigate: async next => did.push(`navigate ${short(next)}`),
-              }));
-              runWorker(
-                (type, listener) => { listeners[type] = listener; },
-                { scope, showNotification: (title, options) => { shown = options; did.push(`show ${title}: ${options.body}`); } },
-                { matchAll: async () => windows, openWindow: async url => did.push(`open ${short(url)}`) });
-              const waitUntil = promise => waits.push(promise);
-              listeners.push({ data: { json: () => ({ title: 'Title', body: 'Body', path, tag: '1' }) }, waitUntil });
-              listeners.notificationclick({ notification: { data: shown.data, close: () => {} }, waitUntil });
-              await Promise.all(waits);
-              return did.join(', ');
-            }""";
-
     private final List<Map<String, Object>> sent = new CopyOnWriteArrayList<>();
 
     @BeforeEach
@@ -124,20 +101,6 @@ class NotificationsPageTest extends PageTest {
         page.navigate(platform.uri() + "/resident/me/");
         page.waitForCondition(() ->
                 page.evaluate("!localStorage.subscribed && !localStorage.push").equals(true));
-    }
-
-    @Test
-    void aTapOpensThePageOfTheNotificationWithoutReloadingAnOpenOne() throws IOException {
-        Page page = browsers.open(platform.uri() + "/icon.svg", 390, "en-GB");
-        page.evaluate("() => { globalThis.runWorker = (addEventListener, registration, clients) => {\n"
-                + Files.readString(Path.of("www/shared/notifications/worker.js")) + "}; }");
-
-        assertThat(page.evaluate(PUSH_AND_TAP, List.of("/store/?store=1#/", List.of("/store/#/stock"))))
-                .isEqualTo("show Title: Body, focus /store/#/stock, navigate /store/#/");
-        assertThat(page.evaluate(PUSH_AND_TAP, List.of("/store/?store=1#/", List.of("/store/?store=2"))))
-                .isEqualTo("show Title: Body, open /store/?store=1#/");
-        assertThat(page.evaluate(PUSH_AND_TAP, List.of("/resident/order/?id=1", List.of("/resident/order/"))))
-                .isEqualTo("show Title: Body, open /resident/order/?id=1");
     }
 
     @Test

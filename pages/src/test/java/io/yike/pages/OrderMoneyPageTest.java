@@ -5,14 +5,12 @@ import static io.yike.pages.FakeStore.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,10 +106,8 @@ class OrderMoneyPageTest extends PageTest {
         platform.stubs.put("GET " + PATH + "/money", _ -> account);
         platform.stubs.put("GET " + PATH + "/refunds", _ -> Map.of("items", List.of()));
         platform.stubs.put("GET " + PATH + "/events", _ -> Map.of("items", List.of()));
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
-            return Map.of("items", List.of(Map.of()), "nextCursor", "next");
-        });
+        platform.stubs.put(
+                "GET /v1/events", _ -> FakeEvents.after(Duration.ofMillis(300), FakeEvents.event("refund.due.v1")));
     }
 
     @Test
@@ -296,7 +292,7 @@ class OrderMoneyPageTest extends PageTest {
 
     @Test
     void offersNoClaimForASoldOutLine() {
-        order.put("state", "delivered");
+        order.put("state", "completed");
         order.put(
                 "lines",
                 List.of(
@@ -352,8 +348,7 @@ class OrderMoneyPageTest extends PageTest {
         assertThat(Browsers.obstacles(page)).isEmpty();
         for (int width : new int[] {1280, 390}) {
             page.setViewportSize(width, 800);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(Path.of("target", "screenshots", name + "-" + width + ".png")));
+            screenshot(page, name + "-" + width);
         }
     }
 }

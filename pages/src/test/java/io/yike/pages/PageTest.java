@@ -1,9 +1,11 @@
 package io.yike.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The base of the browser tests. Each test gets its own fake platform.
+/// The base of the browser tests. Each test gets its own fake platform, and fails if an API request or
+/// response violates its contract.
 @Tag("extended")
 abstract class PageTest {
 
@@ -22,6 +25,7 @@ abstract class PageTest {
     static {
         // Generous, because other modules are tested at the same time.
         Awaitility.setDefaultTimeout(A_MINUTE);
+        Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
     }
 
     static Browsers browsers;
@@ -38,13 +42,23 @@ abstract class PageTest {
     void open() {
         platform = new FakePlatform(0);
         browsers.complaints().clear();
+        browsers.onResponse(response -> {
+            if (response.url().contains("/v1/") && !response.headers().containsKey(FakePlatform.HEADER)) {
+                platform.contracts.violations.add(
+                        "A browser route answered " + response.url() + " unchecked. Use platform.handlers instead.");
+            }
+        });
     }
 
     @AfterEach
     void close() {
         browsers.closeWindows();
         platform.close();
-        assertThat(browsers.complaints()).isEmpty();
+        assertAll(
+                () -> assertThat(browsers.complaints()).isEmpty(),
+                () -> assertThat(platform.contracts.violations)
+                        .withFailMessage(() -> String.join("\n", platform.contracts.violations))
+                        .isEmpty());
     }
 
     Page openStoreApp() {
@@ -54,6 +68,19 @@ abstract class PageTest {
     Page openCourierApp() {
         platform.isForCourier = true;
         return browsers.open(platform.uri() + "/courier/", 390, "zh-CN");
+    }
+
+    /// Saves a screenshot in `target/screenshots`, if `pages/test --screenshots` asks for them.
+    static void screenshot(Page page, String name) {
+        screenshot(page, name, false);
+    }
+
+    static void screenshot(Page page, String name, boolean isFullPage) {
+        if (Boolean.getBoolean("yike.screenshots")) {
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setFullPage(isFullPage)
+                    .setPath(Path.of("target", "screenshots", name + ".png")));
+        }
     }
 
     static void press(Page page, String button) {

@@ -4,14 +4,11 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,10 +32,6 @@ class PayingPageTest extends PageTest {
     void aCityWithOnlinePayment() {
         api = new FakeRecycling(platform);
         operatorIsPaidBy(WAYS);
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return Map.of("items", List.of(), "nextCursor", "next");
-        });
         api.stub("GET " + ORDER, order("o1", "placed", "pending"));
     }
 
@@ -150,7 +143,7 @@ class PayingPageTest extends PageTest {
                 })""");
         page.navigate(platform.uri() + "/wechat/receipt.html?sub_mch_id=1900000200&out_trade_no=yb1");
         page.waitForFunction("() => globalThis.shown === 'SHOW_CUSTOM_PAGE'");
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", "wechat-receipt.png")));
+        screenshot(page, "wechat-receipt");
         press(page, "返回查看详情");
         assertThat(page).hasURL(platform.uri() + "/resident/borrow/#/booking/b1");
     }
@@ -241,13 +234,10 @@ class PayingPageTest extends PageTest {
                  "failure": "NOT_ENOUGH", "payee": "Corner shop", "amount": {"amount": 350, "currency": "CNY"},
                  "createdAt": "%s"}""";
         String due = "{\"items\": [%s, %s]}".formatted(refund.formatted("r1", in(-90)), refund.formatted("r2", in(0)));
-        Page page = browsers.open("about:blank", 1280, "en-GB");
-        page.route(
-                url -> url.contains("order-service/refunds?state=due"),
-                route -> route.fulfill(new Route.FulfillOptions()
-                        .setContentType("application/json")
-                        .setBody(due)));
-        page.navigate(platform.uri() + "/city/?view=stuck");
+        platform.handlers.put(
+                "GET /v1/services/order-service/refunds",
+                request -> request.query().contains("state=due") ? FakeRecycling.json(due) : Map.of());
+        Page page = browsers.open(platform.uri() + "/city/?view=stuck", 1280, "en-GB");
 
         var overdue = page.locator(".stuck li:has-text('A refund of ¥3.50 is overdue')");
         assertThat(overdue).containsText("Corner shop");
@@ -289,7 +279,7 @@ class PayingPageTest extends PageTest {
         for (String service : List.of("order", "booking", "recycling")) {
             String path = "/v1/services/" + service + "-service";
             api.lists(path + "/refunds", """
-                    {'refundId': '%s', 'subjectId': '0f0f3d1c2e02', 'provider': 'wechatpay',
+                    {'refundId': '%s', 'subjectId': '0f0f3d1c2e02', 'provider': 'wechatpay', 'state': 'stuck',
                      'failure': 'unverified:NO_AUTH',
                      'checkoutReference': 'yo03d1m4kq8v5x0c7n2b9s6t0aa', 'transactionId': '4200001234202611230000000001',
                      'amount': %s, 'createdAt': '%s'}""".formatted(service, yuan(350), in(-90)));
@@ -416,8 +406,7 @@ class PayingPageTest extends PageTest {
         assertThat(Browsers.obstacles(page)).isEmpty();
         for (int width : List.of(1280, 390)) {
             page.setViewportSize(width, 800);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(Path.of("target", "screenshots", name + "-" + width + ".png")));
+            screenshot(page, name + "-" + width);
         }
     }
 }

@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,10 +29,6 @@ class RealCityPageTest extends PageTest {
         platform.party = "resident:1";
         get("/v1/orders", NONE);
         get("/v1/waiting-list", NONE);
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return Map.of("items", List.of(), "nextCursor", "next");
-        });
         Map<String, Object> kitchen = Map.of(
                 "resourceId",
                 "k",
@@ -89,8 +83,7 @@ class RealCityPageTest extends PageTest {
         assertThat(Browsers.obstacles(page)).isEmpty();
         for (int width : new int[] {1280, 390}) {
             page.setViewportSize(width, 800);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(Path.of("target", "screenshots", name + "-" + width + ".png")));
+            screenshot(page, name + "-" + width);
         }
     }
 
@@ -188,6 +181,7 @@ class RealCityPageTest extends PageTest {
         platform.stubs.put("PUT /v1/resources/k", body -> {
             sent.add(Map.of("lockId", String.valueOf(body.get("lockId"))));
             Map<String, Object> kitchen = new HashMap<>(body);
+            kitchen.remove("cancelsAtMost");
             kitchen.putAll(Map.of("resourceId", "k", "kind", "room", "units", List.of()));
             get("/v1/resources/k", kitchen);
             get("/v1/facilities/f/resources", Map.of("items", List.of(kitchen)));
@@ -195,7 +189,7 @@ class RealCityPageTest extends PageTest {
         });
         platform.stubs.put("PUT /v1/resources/k/offline-code", body -> {
             sent.add(body);
-            return body;
+            return Map.of();
         });
         var full = Map.of("resourceId", "k", "reason", "lock_full", "validFrom", "2026-11-26T09:45:00Z");
         get("/v1/facilities/f/unsent-codes", Map.of("items", List.of(full, full)));
@@ -239,7 +233,7 @@ class RealCityPageTest extends PageTest {
         platform.party = "facility:f";
         platform.stubs.put("PUT /v1/resources/k", body -> {
             sent.add(new HashMap<>(body));
-            return body;
+            return Map.of("resourceId", "k");
         });
         Page desk = open("/keeper/#/things/k");
         desk.getByLabel("Per hour (€)").fill("4,50");

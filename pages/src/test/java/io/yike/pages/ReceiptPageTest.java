@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.Media;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +54,7 @@ class ReceiptPageTest extends PageTest {
         page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
         assertThat(page.getByText("Print or save as PDF")).isHidden();
         assertThat(page.getByText("This receipt is not a tax invoice.")).isVisible();
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", "receipt-print.png")));
+        screenshot(page, "receipt-print");
     }
 
     @Test

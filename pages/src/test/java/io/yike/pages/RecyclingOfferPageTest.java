@@ -9,8 +9,6 @@ import com.microsoft.playwright.options.Geolocation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -28,10 +26,6 @@ class RecyclingOfferPageTest extends PageTest {
         recycling.stub("GET /v1/residents/ana/credit", "{'balance': {'amount': 0, 'currency': 'EUR'}}");
         recycling.lists("/v1/weigh-ins");
         recycling.lists("/v1/orders");
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return Map.of("items", List.of(), "nextCursor", "next");
-        });
     }
 
     @Test
@@ -183,15 +177,9 @@ class RecyclingOfferPageTest extends PageTest {
                 FakeRecycling.slot("too-soon", Duration.ofMinutes(4)),
                 FakeRecycling.slot("soon", Duration.ofMinutes(14)),
                 FakeRecycling.slot("night", Duration.ofHours(9)));
-        recycling.stub("POST /v1/pickup-quotes", "{" + priced(1250) + "}");
+        recycling.stub("POST /v1/pickup-quotes", "{'carrying': %s, %s}".formatted(euros(0), priced(1250)));
         recycling.stub("POST /v1/pickups", pickup("held", 1250));
         recycling.stub("POST /v1/pickups/first/confirm", pickup("booked", 1250));
-        platform.publicPaths.addAll(List.of(
-                "/v1/recycling-services",
-                "/v1/pickup-items",
-                "/v1/pickup-slots",
-                "/v1/pickup-quotes",
-                "/v1/place-lookups"));
     }
 
     private static String pickup(String state, int cents) {
@@ -202,7 +190,7 @@ class RecyclingOfferPageTest extends PageTest {
 
     private static String priced(int cents) {
         return """
-                'price': %1$s, 'credit': %2$s, 'carrying': %3$s,
+                'price': %1$s, 'credit': %2$s,
                 'lines': [{'code': 'sofa', 'name': 'Sofa', 'condition': 'broken', 'quantity': 1, 'price': %1$s, 'credit': %3$s}]""".formatted(euros(cents), euros(5000), euros(0));
     }
 

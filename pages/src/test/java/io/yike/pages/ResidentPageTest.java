@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,10 +26,6 @@ class ResidentPageTest extends PageTest {
         platform.stubs.put("GET /v1/orders", _ -> Map.of("items", List.of(order())));
         platform.stubs.put("GET /v1/orders/" + ORDER, _ -> order());
         platform.stubs.put("GET /v1/orders/" + ORDER + "/events", _ -> Map.of("items", List.of()));
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return Map.of("items", List.of(), "nextCursor", "next");
-        });
     }
 
     @Test

@@ -31,7 +31,6 @@ class RoundPageTest extends PageTest {
     void seventeenOfTwentyHaveJoined() {
         api = new FakeRecycling(platform);
         new FakeShop(platform).sells(product("砂糖橘", "Mandarins", size("toast", "砂糖橘 2.5 kg", "2.5 kg", 2290)));
-        platform.publicPaths.add("/v1/rounds/r1");
         round("'state': 'open'");
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -130,9 +129,7 @@ class SensorNetworksPageTest extends PageTest {
     private static void checkAppearance(Page page, String name) {
         // Contrast is measured wrongly while a dialog or a toast fades in.
         page.waitForFunction("() => document.getAnimations().every(each => each.animationName !== 'rise')");
-        page.screenshot(new Page.ScreenshotOptions()
-                .setFullPage(page.locator("dialog").count() == 0)
-                .setPath(Path.of("target", "screenshots", "sensors-" + name + ".png")));
+        screenshot(page, "sensors-" + name, page.locator("dialog").count() == 0);
         assertThat(Browsers.obstacles(page)).isEmpty();
     }
 }

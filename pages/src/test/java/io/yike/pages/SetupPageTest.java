@@ -7,7 +7,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,7 @@ class SetupPageTest extends PageTest {
         assertThat(step(page, "First store")).containsText("Mercearia has no items on sale yet");
         assertThat(link(page, "Add items")).hasAttribute("href", "/store/?store=7#/stock");
 
-        page.route("**/map/about.json", route -> reply(route, 200, "{\"streets\": 1240, \"credit\": \"© OSM\"}"));
+        page.route("**/map/about.json", route -> reply(route, "{\"streets\": 1240, \"credit\": \"© OSM\"}"));
         get("/v1/message-channels", Map.of("email", true, "sms", false));
         list("/v1/stores", List.of(Map.of("id", "7", "name", "Mercearia", "hasItemsOnSale", true)));
         list("/v1/couriers", List.of(Map.of("courierId", "8", "name", "Rui")));
@@ -80,7 +79,7 @@ class SetupPageTest extends PageTest {
         assertThat(step(page, "Payments").locator(".chip.hot")).isVisible();
         step(page, "Payments").click();
         assertThat(page.getByText("usually needs a payment licence")).isVisible();
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", "setup-payee.png")));
+        screenshot(page, "setup-payee");
 
         get("/v1/payment-methods", Map.of("cash", true, "online", true, "ways", ways, "payee", "store"));
         page.reload();
@@ -99,13 +98,12 @@ class SetupPageTest extends PageTest {
         assertThat(step(page, "Messages")).containsText("Some codes did not arrive");
         step(page, "Messages").click();
         assertThat(page.getByText("PORT_NOT_REGISTERED × 12")).isVisible();
-        page.screenshot(
-                new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", "setup-undelivered.png")));
+        screenshot(page, "setup-undelivered");
     }
 
     @Test
     void callsAStepNeitherDoneNorOpenWhenItCannotBeChecked() {
-        platform.stubs.remove("GET /v1/couriers");
+        get("/v1/couriers", Reply.problem(503, "unavailable"));
 
         Locator courier = step(setup(1280, "en"), "First courier");
 
@@ -229,13 +227,9 @@ class SetupPageTest extends PageTest {
         Page page = tariffs(1280, "en");
         press(page, "Edit: Cancellation terms");
         assertThat(page.getByLabel("Tolerated delay")).hasValue("10");
-        page.route("**/v1/order-tariff", route -> {
-            if ("\"0\"".equals(route.request().headerValue("If-Match"))) {
-                reply(route, 412, "{\"code\": \"stale\"}");
-            } else {
-                route.resume();
-            }
-        });
+        platform.handlers.put(
+                "PUT /v1/order-tariff",
+                request -> "\"0\"".equals(request.header("If-Match")) ? Reply.problem(412, "stale") : Map.of());
 
         press(page, "Save");
 
@@ -250,9 +244,9 @@ class SetupPageTest extends PageTest {
             return contact;
         });
         Page page = setup(1280, "en");
-        page.route(
-                "**/v1/message-channels/test",
-                route -> reply(route, 422, "{\"code\": \"message_not_sent\", \"detail\": \"535 Bad password\"}"));
+        platform.stubs.put(
+                "POST /v1/message-channels/test",
+                _ -> Reply.problem(422, "message_not_sent", Map.of("detail", "535 Bad password")));
 
         step(page, "Help phone").click();
         press(page, "Edit: Help phone");
@@ -300,11 +294,9 @@ class SetupPageTest extends PageTest {
                 AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
-    private static void reply(Route route, int status, String json) {
-        route.fulfill(new Route.FulfillOptions()
-                .setStatus(status)
-                .setContentType("application/json")
-                .setBody(json));
+    private static void reply(Route route, String json) {
+        route.fulfill(
+                new Route.FulfillOptions().setContentType("application/json").setBody(json));
     }
 
     private static Map<String, Object> fee() {

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,10 +46,6 @@ class ShopPageTest extends PageTest {
         api.lists("/v1/orders");
         api.stub("POST /v1/quotes", quote(""));
         api.stub("POST /v1/orders", "{'orderId': 'o1', 'state': 'offered'}");
-        platform.stubs.put("GET /v1/events", _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return Map.of("items", List.of(), "nextCursor", "next");
-        });
     }
 
     @Test
@@ -103,6 +98,7 @@ class ShopPageTest extends PageTest {
         Page phone = open("/resident/", DOOR);
         press(phone, "加入购物车：啤酒");
         press(phone, "去结算");
+        platform.stubs.put("PUT /v1/me/legal-acceptance", _ -> Reply.problem(422, "legal_version_unknown"));
         assertThat(phone.getByText("隐私政策")).hasAttribute("href", "/legal/?version=3#privacy");
 
         press(phone, "提交订单 ¥10.00");

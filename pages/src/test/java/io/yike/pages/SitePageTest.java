@@ -167,13 +167,6 @@ class SitePageTest extends PageTest {
                         "# Hello\nweb.hello@0-none = \n",
                         "# ,\\u0020\n")
                 .doesNotContain("NaN", "undefined", "[object", "texts.language =");
-        assertThat(page.evaluate("""
-                        async () => {
-                          const { withOwnTexts } = await import('/0/shared/own-texts.js');
-                          const own = { 'a.1': 'dwa', n: '{0} rzeczy', 'n@0-few': '{0} sztuki', 'n@0-2': 'para' };
-                          const texts = withOwnTexts({ a: ['one', 'two'], n: () => 'items' }, own, 'pl');
-                          return [...texts.a, ...[2, 3, 5].map(count => texts.n(count))].join();
-                        }""")).isEqualTo("one,dwa,para,3 sztuki,5 rzeczy");
     }
 
     private Page editor(String name) {

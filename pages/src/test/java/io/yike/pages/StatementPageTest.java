@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
 
 /// What a store and a courier see of their money.
 class StatementPageTest extends PageTest {
@@ -33,7 +31,11 @@ class StatementPageTest extends PageTest {
         Map<String, Integer> totals = Map.of("goods", 371_200, "refund", -4210, "commission", -18_350);
         var first = ledger.line("order-000001", "completion", Map.of("goods", 2400, "commission", -120));
         var second = ledger.line("order-000002", "refund", Map.of("refund", -1200));
-        ledger.statement(STORE, 10_000, 116, totals, List.of(first)).put("nextCursor", "next");
+        var firstPage = ledger.statement(STORE, 10_000, 116, totals, List.of(first));
+        firstPage.put("nextCursor", "next");
+        platform.handlers.put(
+                "GET /v1/accounts/" + STORE + "/statement",
+                request -> request.query().endsWith("&cursor=next") ? Map.of("lines", List.of(second)) : firstPage);
         ledger.list(
                 "/v1/transfers",
                 List.of(Map.of(
@@ -60,8 +62,6 @@ class StatementPageTest extends PageTest {
         page.getByText("纯牛奶 × 2，鲜鸡蛋 × 2").click();
         assertThat(page.locator("details[open]")).containsText("-¥1.20");
 
-        String nextPage = JsonMapper.shared().writeValueAsString(Map.of("lines", List.of(second)));
-        page.route(url -> url.endsWith("&cursor=next"), route -> reply(route, nextPage));
         press(page, "显示更多");
         assertThat(page.locator(".entries > li")).hasCount(2);
         assertThat(page.locator(".entries > li").last()).containsText("鲜肉包");
@@ -70,13 +70,16 @@ class StatementPageTest extends PageTest {
 
         page.getByText("昨天").click();
         String yesterday = ledger.today().minusDays(1).toString();
+        List<Request> exports = new CopyOnWriteArrayList<>();
         String csv = "\uFEFForder,goods\r\n1,24.00\r\n";
-        page.route(url -> url.endsWith("/statement-export?from=" + yesterday + "&to=" + yesterday), route -> {
-            assertThat(route.request().headers().get("accept")).startsWith("text/csv");
-            reply(route, csv);
+        platform.handlers.put("GET /v1/accounts/" + STORE + "/statement-export", request -> {
+            exports.add(request);
+            return Reply.text(200, "text/csv", csv);
         });
         Download file = page.waitForDownload(() -> press(page, "原始数据（CSV）"));
         assertThat(Files.readString(file.path())).isEqualTo(csv);
+        assertThat(exports.getFirst().query()).isEqualTo("from=" + yesterday + "&to=" + yesterday);
+        assertThat(exports.getFirst().header("Accept")).startsWith("text/csv");
     }
 
     @Test
@@ -152,10 +155,11 @@ class StatementPageTest extends PageTest {
             ledger.get("/v1/orders/order-000002/money", Map.of("resalePossible", false));
             return Map.of();
         });
-        Page page = browsers.open(platform.uri() + "/store/", 390, "pt-PT");
-        String orders = JsonMapper.shared().writeValueAsString(Map.of("items", List.of(returned)));
-        page.route(url -> url.contains("&state=returned&"), route -> reply(route, orders));
-        page.navigate(platform.uri() + "/store/#/sales");
+        platform.handlers.put(
+                "GET /v1/orders",
+                request ->
+                        Map.of("items", request.query().contains("&state=returned&") ? List.of(returned) : List.of()));
+        Page page = browsers.open(platform.uri() + "/store/#/sales", 390, "pt-PT");
 
         assertThat(card(page, "Encomendas devolvidas")).containsText("Gelado × 2, Arroz × 2");
         assertThat(card(page, "Reembolsos a pagar em dinheiro").locator("li b").first())
@@ -201,9 +205,5 @@ class StatementPageTest extends PageTest {
     static Locator card(Page page, String name) {
         return page.getByRole(
                 AriaRole.REGION, new Page.GetByRoleOptions().setName(name).setExact(true));
-    }
-
-    private static void reply(Route route, String body) {
-        route.fulfill(new Route.FulfillOptions().setBody(body));
     }
 }

@@ -5,7 +5,6 @@ import static io.yike.pages.FakeRecycling.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /// Courier stations and counter services, as a courier, an operator and a resident use them.
@@ -105,9 +104,7 @@ class StationsPageTest extends PageTest {
     }
 
     private static void check(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions()
-                .setFullPage(true)
-                .setPath(Path.of("target", "screenshots", name + ".png")));
+        screenshot(page, name, true);
         assertThat(Browsers.obstacles(page)).isEmpty();
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -42,7 +41,7 @@ class StoreComingPageTest extends PageTest {
         assertThat(needed.locator(".say")).hasText(new String[] {"3", "8"});
         assertThat(needed.last()).containsText("3 short");
         assertThat(Browsers.obstacles(page)).isEmpty();
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", "store-coming.png")));
+        screenshot(page, "store-coming");
 
         page.locator(".coming-days .pick").last().click();
         assertThat(needed).containsText(new String[] {"Toast"});
@@ -68,7 +67,7 @@ class StoreComingPageTest extends PageTest {
         press(page, "Save");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("2 orders are outside the new hours");
         assertThat(platform.store.hours()).doesNotContainKey("exceptions");
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", "store-closing.png")));
+        screenshot(page, "store-closing");
         press(page, "Save and cancel them");
 
         assertThat(page.getByText("Saved")).isVisible();

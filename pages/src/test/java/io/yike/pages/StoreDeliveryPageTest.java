@@ -81,14 +81,12 @@ class StoreDeliveryPageTest extends PageTest {
         Map<String, Object> delivery = platform.store.deliveries().getLast();
         Object id = delivery.getOrDefault("deliveryId", "");
         delivery.keySet().removeAll(List.of("courierName", "pickupEta"));
-        // An empty value stands for an absent one, so that later changes only replace values.
+
         delivery.putAll(Map.of(
                 "state",
                 "pending",
                 "ownDelivery",
                 "optional",
-                "handledBy",
-                "",
                 "courierId",
                 id,
                 "dropoff",
@@ -115,7 +113,8 @@ class StoreDeliveryPageTest extends PageTest {
             if (action.equals("hand-over")) {
                 handOvers.add(body);
             }
-            delivery.putAll(Map.of("state", state, "handledBy", state.equals("pending") ? "" : "store"));
+            delivery.put("state", state);
+            delivery.compute("handledBy", (_, _) -> state.equals("pending") ? null : "store");
             return new HashMap<>(delivery);
         }));
         platform.stubs.put("GET " + path, _ -> new HashMap<>(delivery));

@@ -5,7 +5,6 @@ import static io.yike.pages.FakeStore.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +37,13 @@ class StoreGoodsPageTest extends PageTest {
     void aBagIsWeighedBeforeItIsReady() throws InterruptedException {
         String id = platform.store.offer(A_MINUTE);
         Map<String, Object> offer = platform.store.find(id);
-        offer.put("lines", List.of(porkLine(500, 1490, false)));
+        offer.put("lines", List.of(orderedPork()));
         Page page = store("");
         assertThat(page.locator(".ring .items")).containsText("500 g");
         press(page, "接单");
         assertThat(page.getByText("备货中 · 1")).isVisible();
         capture("POST /v1/offers/" + id + "/accept", () -> {
-            offer.put("acceptedLines", List.of(porkLine(480, 1430, true)));
+            offer.put("acceptedLines", List.of(porkLine(480, 1430, "weighed", true)));
             return offer;
         });
 
@@ -66,7 +65,7 @@ class StoreGoodsPageTest extends PageTest {
     @Test
     void aScaleLabelWeighsALine() throws InterruptedException {
         String id = platform.store.offer(A_MINUTE);
-        platform.store.find(id).put("lines", List.of(porkLine(500, 1490, false)));
+        platform.store.find(id).put("lines", List.of(orderedPork()));
         Page page = store("");
         press(page, "接单");
         assertThat(page.getByText("备货中 · 1")).isVisible();
@@ -96,7 +95,7 @@ class StoreGoodsPageTest extends PageTest {
     @Test
     void aBagIsRestockedInABrowserThatNeverSawItsOrder() throws InterruptedException {
         String id = platform.store.offer(A_MINUTE);
-        platform.store.find(id).put("lines", List.of(porkLine(500, 1490, false)));
+        platform.store.find(id).put("lines", List.of(orderedPork()));
         platform.store.respondToOffer(id, "accept", Map.of());
         platform.store.end(id, "released");
         String bags = "GET " + STORE + "/returned-bags";
@@ -298,11 +297,14 @@ class StoreGoodsPageTest extends PageTest {
         return Map.of("items", List.of(pork), "scaleLabel", Map.of("weightGrams", 480, "price", money(1430)));
     }
 
-    private static Map<String, Object> porkLine(int grams, int price, boolean weighed) {
-        Map<String, Object> line = new HashMap<>(
-                Map.of("line", 1, "sku", "10001", "name", "猪五花", "quantity", 1, "substitution", "allowed"));
-        line.putAll(Map.of(
-                "weightGrams", grams, "pricePerKg", money(2980), "storeUnitPrice", money(price), "weighed", weighed));
+    private static Map<String, Object> orderedPork() {
+        return porkLine(500, 1490, "substitution", "allowed");
+    }
+
+    private static Map<String, Object> porkLine(int grams, int price, String field, Object value) {
+        Map<String, Object> line = new HashMap<>(Map.of("line", 1, "sku", "10001", "name", "猪五花", "quantity", 1));
+        line.putAll(
+                Map.of("weightGrams", grams, "pricePerKg", money(2980), "storeUnitPrice", money(price), field, value));
         return line;
     }
 
@@ -326,8 +328,7 @@ class StoreGoodsPageTest extends PageTest {
         assertThat(Browsers.obstacles(page)).isEmpty();
         for (int width : List.of(1280, 390)) {
             page.setViewportSize(width, 800);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(Path.of("target", "screenshots", name + "-" + width + ".png")));
+            screenshot(page, name + "-" + width);
         }
     }
 }

@@ -165,7 +165,8 @@ class StorePageTest extends PageTest {
     @Test
     void substitutesAMissingItem() {
         Page page = store("");
-        String offer = platform.store.offer(A_MINUTE);
+        platform.store.offer(A_MINUTE);
+
         page.getByText("缺货").click();
         press(page, "减少全脂牛奶 1 升");
 
@@ -176,7 +177,7 @@ class StorePageTest extends PageTest {
         press(page, "确认并接单");
 
         assertThat(page.locator(".digits")).containsText("481 936");
-        assertThat(platform.store.find(offer).get("answer"))
+        assertThat(platform.store.lastAcceptance)
                 .isEqualTo(Map.of(
                         "lines",
                         List.of(Map.of(
@@ -189,8 +190,7 @@ class StorePageTest extends PageTest {
         assertThat(page.locator(".sum")).hasText("¥55.60");
         press(page, "确认修改");
         assertThat(page.locator(".digits")).containsText("481 936");
-        assertThat(platform.store.find(offer).get("answer"))
-                .isEqualTo(Map.of("lines", List.of(Map.of("line", 3, "quantity", 3))));
+        assertThat(platform.store.lastAcceptance).isEqualTo(Map.of("lines", List.of(Map.of("line", 3, "quantity", 3))));
         assertThat(page.locator(".items")).containsText("豆奶 1 升");
     }
 

@@ -203,8 +203,8 @@ class StoreTermsPageTest extends PageTest {
     @Test
     void anOperatorFindsAndConfirmsAWaitingLicence() throws InterruptedException {
         propose(List.of(MEDICINE));
-        store.put("waiting", true);
-        platform.stubs.put("GET /v1/stores", _ -> Map.of("items", List.of(store)));
+        var listed = Map.of("id", FakeStore.ID, "name", "Mercearia Bolhão", "confirmed", true, "waiting", true);
+        platform.stubs.put("GET /v1/stores", _ -> Map.of("items", List.of(listed)));
         accept("POST " + STORE + "/review", _ -> {
             store.remove("proposed");
             store.put("licences", List.of(MEDICINE));
@@ -230,7 +230,10 @@ class StoreTermsPageTest extends PageTest {
                 "GET /v1/organisations/7",
                 _ -> Map.of("id", "7", "kind", "chain", "name", "Pingo", "party", "chain:7"));
         platform.stubs.put("GET /v1/trusted-chains/7", _ -> trust);
-        accept("PUT /v1/trusted-chains/7", trust::putAll);
+        platform.stubs.put("PUT /v1/trusted-chains/7", body -> {
+            trust.putAll(body);
+            return trust;
+        });
         Page page = operator("?view=book&kind=organisations&id=7");
 
         press(page, "Trust this chain");
@@ -248,7 +251,10 @@ class StoreTermsPageTest extends PageTest {
                         List.of(Map.of("licence", "alcohol", "categories", List.of("*wine"))),
                         "exceptions",
                         List.of("料酒")));
-        accept("PUT /v1/restricted-categories", _ -> {});
+        platform.stubs.put("PUT /v1/restricted-categories", body -> {
+            sent.add(body);
+            return body;
+        });
         Page page = operator("?view=book&kind=categories");
 
         assertThat(page.getByLabel("Alcohol")).hasValue("*wine");

@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +45,7 @@ class StuckPageTest extends PageTest {
         Page page = browsers.open(platform.uri() + "/city/?view=stuck", 1440, "zh-CN");
         var decision = page.locator(".stuck").getByText("退回门店").elementHandle();
         double left = decision.boundingBox().x;
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", "stuck.png")));
+        screenshot(page, "stuck");
 
         courier.complete(Map.of("name", "王师傅", "phone", "+8613800138000"));
 
@@ -58,7 +57,7 @@ class StuckPageTest extends PageTest {
     private static Map<String, Object> incident(int number) {
         return Map.of(
                 "incidentId",
-                "incident " + number,
+                "incident-" + number,
                 "courierId",
                 String.valueOf(number),
                 "deliveryId",

@@ -167,7 +167,7 @@ class TodayPageTest extends PageTest {
         List<Map<String, Object>> recorded = new CopyOnWriteArrayList<>();
         platform.stubs.put("POST /v1/transfers", transfer -> {
             recorded.add(transfer);
-            return transfer;
+            return Map.of("party", COURIER);
         });
         Page page = browsers.open(platform.uri() + "/city/?view=accounts&search=rui", 1280, "en");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
@@ -232,23 +232,19 @@ class TodayPageTest extends PageTest {
             String credited) {
         Map<String, Object> posting = new HashMap<>(fields);
         Object code = fields.getOrDefault("kind", "");
-        List<Map<String, Object>> entries = Stream.of(debited, credited)
-                .map(account -> Map.of(
-                        "account",
-                        account,
-                        "accountKind",
-                        account.replaceFirst(":.*", ""),
-                        "code",
-                        code,
-                        "amount",
-                        account.equals(debited) ? -1250 : 1250,
-                        "currency",
-                        "EUR"))
-                .toList();
+        List<Map<String, Object>> entries =
+                List.of(entry("account", debited, code, -1250), entry("account", credited, code, 1250));
+        List<Map<String, Object>> totals = List.of(
+                entry("accountKind", debited.replaceFirst(":.*", ""), code, -1250),
+                entry("accountKind", credited.replaceFirst(":.*", ""), code, 1250));
         String day = ledger.today().toString();
         posting.putAll(Map.of("day", day, "at", day + "T" + time + ":00Z", "subjectId", "s", "entries", entries));
         ledger.list("/v1/services/" + service + "-service/journal", List.of(posting));
-        ledger.list("/v1/services/" + service + "-service/journal-totals", entries);
+        ledger.list("/v1/services/" + service + "-service/journal-totals", totals);
+    }
+
+    private static Map<String, Object> entry(String field, String account, Object code, int amount) {
+        return Map.of(field, account, "code", code, "amount", amount, "currency", "EUR");
     }
 
     private FakeLedger openCity() {

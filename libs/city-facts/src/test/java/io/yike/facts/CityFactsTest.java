@@ -29,6 +29,18 @@ class CityFactsTest {
         assertThat(read(Map.of("name", "Porto")).nameIn("en")).isEqualTo("Porto");
     }
 
+    @ParameterizedTest
+    @CsvSource({"HUF, 2", "KWD, 3", "EUR, 2"})
+    void countsMinorUnitsAsIso4217Does(String currency, int digits) {
+        assertThat(read(Map.of("currency", currency)).currencyDigits()).isEqualTo(digits);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"US, true", "GB, false", "PT, false"})
+    void usesTheCountrysClock(String country, boolean hasTwelveHours) {
+        assertThat(read(Map.of("country", country)).usesTwelveHourClock()).isEqualTo(hasTwelveHours);
+    }
+
     @Test
     void takesTheCentreFromTheBounds() {
         CityFacts city = read(Map.of("country", "jp", "currency", "jpy", "bounds", "35, 139, 36, 140"));
