@@ -27,7 +27,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RunningDemo.Resolver.class)
 class TourIT {
 
-    private static final Duration READING = Boolean.getBoolean("yike.slow-reader") ? Duration.ofSeconds(90) : Duration.ZERO;
+    private static final Duration READING =
+            Boolean.getBoolean("yike.slow-reader") ? Duration.ofSeconds(90) : Duration.ZERO;
     private static final double STEP_WITHIN_MILLIS = 120_000;
     private static final String DELIVERED = "Delivered.";
     private static final int MOST_INSTRUCTIONS = 12;
