@@ -83,6 +83,11 @@
           <groupId>org.springframework.amqp</groupId>
           <artifactId>spring-rabbitmq-client</artifactId>
         </exclusion>
+        <exclusion>
+          <!-- An unused AMQP 1.0 client, whose message converter would also encode RabbitTemplate's texts as JSON. -->
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-amqp</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -103,10 +108,6 @@
         <exclusion>
           <groupId>org.bouncycastle</groupId>
           <artifactId>bcprov-jdk18on</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.github.resilience4j</groupId>
-          <artifactId>resilience4j-spring-boot3</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
