@@ -47,9 +47,8 @@ final class ContractCheck {
     /// Returns the request's operation. If it has none, that is a violation.
     @Nullable Operation operation(Request request) {
         Operation operation = CONTRACTS.stream()
-                .flatMap(contract ->
-                        contract.find(request.method(), request.uri().getRawPath()).stream())
-                .min(Comparator.comparing(found -> found.path().split("\\{", -1).length))
+                .flatMap(contract -> contract.find(request.method(), request.rawPath()).stream())
+                .min(Comparator.comparingInt(found -> found.path().split("\\{", -1).length))
                 .orElse(null);
         if (operation == null) {
             violations.add("The page sent " + request + ", which is in no contract");

@@ -20,7 +20,11 @@ record Request(String method, URI uri, Headers headers, String text) {
     }
 
     String path() {
-        return uri.getPath();
+        return Objects.requireNonNull(uri.getPath());
+    }
+
+    String rawPath() {
+        return Objects.requireNonNull(uri.getRawPath());
     }
 
     /// Returns the decoded query, or an empty string.

@@ -230,7 +230,8 @@ public final class Contract {
 
         private String segment(URI uri, String placeholder) {
             int index = List.of(path.split("/", -1)).indexOf("{" + placeholder + "}");
-            return decoded(uri.getRawPath().split("/", -1)[index].replace("+", "%2B"));
+            String rawPath = Objects.requireNonNull(uri.getRawPath());
+            return decoded(rawPath.split("/", -1)[index].replace("+", "%2B"));
         }
 
         /// Whether the contract documents this header of a response.
