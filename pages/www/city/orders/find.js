@@ -80,8 +80,17 @@ async function find(text, paging, filters) {
   const phone = looksLikePhone(text) && (await readPhone(text).catch(nullIfNotFound));
   if (phone) return byPhone(phone, paging);
   if (text.length > MAX_REFERENCE_LENGTH) return { items: [] };
-  const match = numberIn(text) ? `number=${numberIn(text)}` : `reference=${encodeURIComponent(text)}`;
-  return requestJson('GET', `/v1/orders?contacts=false&${match}&${paging}${filters && `&${filters}`}`);
+  /** @type {(match: string) => Promise<Page>} */
+  const list = match => requestJson('GET', `/v1/orders?contacts=false&${match}&${paging}${filters && `&${filters}`}`);
+  const byReference = () => list(`reference=${encodeURIComponent(text)}`);
+  if (!numberIn(text)) return byReference();
+  // Digits can also be a platform's reference. Those orders come first, on the first page.
+  const [numbered, referenced] = await Promise.all([
+    list(`number=${numberIn(text)}`),
+    /^\d+$/.test(text) && !paging.includes('cursor') ? byReference() : null,
+  ]);
+  const all = new Map([...(referenced?.items ?? []), ...numbered.items].map(order => [order.orderId, order]));
+  return { ...numbered, items: [...all.values()] };
 }
 
 const searches = polledByKey(key => {

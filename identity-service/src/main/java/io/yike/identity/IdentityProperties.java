@@ -132,7 +132,7 @@ public record IdentityProperties(
     /// @param perContactAndDay Maximum number of verification codes per phone number or email address and
     ///     day.
     /// @param perAddressAndHour Maximum number of verification codes requested from one IP address per
-    ///     hour.
+    ///     hour, and of unused ones from one platform or agent.
     /// @param smsPerClientAndDay Maximum number of verification codes by SMS per day that one IP address,
     ///     platform or agent requests. Unset: five times `per-address-and-hour`.
     public record Codes(

@@ -129,14 +129,37 @@ class ResidentsIT {
     }
 
     @Test
+    void limitsTheUnusedCodesThatOneAgentRequestsInAnHour() {
+        ApiClient agent = api.as(someAgent());
+        String phone = somePhone();
+        agent.post("/v1/mandates", Map.of("contact", wire(phone)));
+        jdbc.sql("""
+                INSERT INTO sent_code (id, purpose, address, language, asked_from, created_at, expires_at)
+                SELECT gen_random_uuid(), purpose, address, language, asked_from, created_at, expires_at
+                FROM sent_code, generate_series(2, 1000) WHERE address = :phone
+                """).param("phone", phone).update();
+
+        assertThat(agent.post("/v1/mandates", Map.of("contact", wire(somePhone())))
+                        .status())
+                .isEqualTo(429);
+
+        jdbc.sql("UPDATE sent_code SET used_at = created_at WHERE address = :phone")
+                .param("phone", phone)
+                .update();
+        assertThat(agent.post("/v1/mandates", Map.of("contact", wire(somePhone())))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    @Test
     void limitsTheSmsThatOneAgentRequestsInADay() {
         ApiClient agent = api.as(someAgent());
         String phone = somePhone();
         assertThat(agent.post("/v1/mandates", Map.of("contact", wire(phone))).status())
                 .isEqualTo(201);
         jdbc.sql("""
-                INSERT INTO sent_code (id, purpose, address, language, asked_from, created_at, expires_at)
-                SELECT gen_random_uuid(), purpose, address, language, asked_from, created_at, expires_at
+                INSERT INTO sent_code (id, purpose, address, language, asked_from, created_at, expires_at, used_at)
+                SELECT gen_random_uuid(), purpose, address, language, asked_from, created_at, expires_at, created_at
                 FROM sent_code, generate_series(2, 5000) WHERE address = :phone
                 """).param("phone", phone).update();
 

@@ -118,6 +118,15 @@ class CityWithoutProviderIT extends Journey {
                 .isEqualTo(masked);
     }
 
+    @Test
+    void storesARecipientsNumberAsItIsDialled() {
+        Map<String, Object> recipient = Map.of("name", "Lin", "phone", "+86013800000000");
+
+        var placed = asPlatform().post("/v1/orders", with(cashOrder(), "recipient", recipient));
+
+        assertThat(placed.text("/recipient/phone")).as(placed.body()).isEqualTo("+8613800000000");
+    }
+
     @ParameterizedTest
     @CsvSource({"+861380000001", "+8612345678901"})
     void rejectsARecipientWhoseNumberCannotExist(String phone) {

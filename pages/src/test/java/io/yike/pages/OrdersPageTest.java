@@ -56,6 +56,18 @@ class OrdersPageTest extends PageTest {
     }
 
     @Test
+    void findsAnOrderByAPlatformsReferenceOfFewDigits() {
+        api.lists("/v1/orders?contacts=false&reference=48211&limit=5", order("accepted", "authorised", 0));
+        Page page = open("?view=orders", 1280);
+        assertThat(page.getByText("No orders on this day")).isVisible();
+
+        page.keyboard().press("/");
+        page.keyboard().type("48211");
+
+        assertThat(page.locator("#found a").first()).containsText("#13 · Corner shop");
+    }
+
+    @Test
     void findsAnEndedOrderByPhoneAndRefundsPartOfIt() {
         api.stub("POST /v1/order-lookups", "{'items': [%s]}".formatted(order("completed", "captured", 2500)));
         api.stub("POST " + ORDER + "/refunds", "{}");

@@ -42,6 +42,9 @@ public class Codes {
     /// can be followed at once by a mandate or a login.
     private static final String UNUSED_TO_CONTACT = "address = :value AND used_at IS NULL";
 
+    /// A platform or agent can request any number of mandates that residents agree to.
+    private static final String UNUSED_FROM_REQUESTER = "asked_from = :value AND used_at IS NULL";
+
     private final JdbcClient jdbc;
     private final SecretSeed seed;
     private final IdentityProperties.Codes limits;
@@ -123,10 +126,8 @@ public class Codes {
         if (contact.isPhone()) {
             waits.add(timeUntilAllowed(SMS_FROM_REQUESTER, requesterHash, smsPerClientAndDay, ONE_DAY, now));
         }
-        if (requester.isAnonymous()) {
-            waits.add(timeUntilAllowed(
-                    FROM_REQUESTER, requesterHash, limits.perAddressAndHour(), Duration.ofHours(1), now));
-        }
+        String counted = requester.isAnonymous() ? FROM_REQUESTER : UNUSED_FROM_REQUESTER;
+        waits.add(timeUntilAllowed(counted, requesterHash, limits.perAddressAndHour(), Duration.ofHours(1), now));
         Duration longestWait = Collections.max(waits);
         if (longestWait.isPositive()) {
             return new Limited(

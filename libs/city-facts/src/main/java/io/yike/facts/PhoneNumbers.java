@@ -80,9 +80,10 @@ public record PhoneNumbers(String country) {
         return hidden.append(text.substring(copied)).toString();
     }
 
-    /// Whether a number with its country code can exist.
-    public static boolean canExist(String e164) {
-        return new PhoneNumbers("ZZ").parse(e164).isPresent();
+    /// Returns a number with its country code as it is dialled, for example without the national prefix in
+    /// `+86 0 138…`. Empty if it cannot exist.
+    public static Optional<String> callable(String e164) {
+        return new PhoneNumbers("ZZ").toE164(e164);
     }
 
     /// The text with ASCII digits and signs, and without invisible formatting characters.

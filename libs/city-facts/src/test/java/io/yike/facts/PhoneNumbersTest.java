@@ -52,6 +52,14 @@ class PhoneNumbersTest {
     }
 
     @Test
+    void dropsANationalPrefixBehindTheCountryCode() {
+        assertThat(PhoneNumbers.callable("+86013800000000")).contains("+8613800000000");
+        assertThat(PhoneNumbers.callable("+4402079460018")).contains("+442079460018");
+        assertThat(PhoneNumbers.callable("+390236618300")).contains("+390236618300");
+        assertThat(PhoneNumbers.callable("+868613800000000")).isEmpty();
+    }
+
+    @Test
     void showsTheCountryCodeOfForeignNumbersOnly() {
         var porto = new PhoneNumbers("PT");
 

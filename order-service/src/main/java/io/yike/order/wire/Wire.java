@@ -57,12 +57,11 @@ public final class Wire {
                         : Problem.unprocessable(code, title, new FieldProblem(field, code, null)));
     }
 
-    /// Returns the phone number, or rejects one that no courier could call.
+    /// Returns the phone number as it is dialled, or rejects one that no courier could call.
     public static String phone(String field, String e164) {
-        if (!PhoneNumbers.canExist(e164)) {
-            throw new ProblemException(Problem.malformed(field, "malformed", "must be a phone number that can exist"));
-        }
-        return e164;
+        return PhoneNumbers.callable(e164)
+                .orElseThrow(() -> new ProblemException(
+                        Problem.malformed(field, "malformed", "must be a phone number that can exist")));
     }
 
     /// Returns the ids of the caller's parties in a role. Ids that are not UUIDs are ignored.

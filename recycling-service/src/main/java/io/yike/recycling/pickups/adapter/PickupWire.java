@@ -16,6 +16,8 @@ import io.yike.contracts.recycling.model.QuotedLineJson;
 import io.yike.contracts.recycling.model.StandingJson;
 import io.yike.contracts.recycling.model.TimeWindowJson;
 import io.yike.contracts.recycling.model.WishedItemJson;
+import io.yike.facts.PhoneNumbers;
+import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.problem.Stripped;
 import io.yike.kit.wire.WireValues;
@@ -80,8 +82,15 @@ final class PickupWire {
         return new AddressDetails(
                 address == null ? null : Stripped.text(address, "address"),
                 contact == null ? null : Stripped.text(contact, "contact"),
-                phone,
+                phone == null ? null : callable(phone),
                 photoIds == null ? List.of() : photoIds);
+    }
+
+    /// Returns the phone number as it is dialled, or rejects one that no crew could call.
+    private static String callable(String e164) {
+        return PhoneNumbers.callable(e164)
+                .orElseThrow(() -> new ProblemException(
+                        Problem.malformed("phone", "malformed", "must be a phone number that can exist")));
     }
 
     static ProblemException refusal(OpenSlot.SlotFault reason, String startField, String endField) {

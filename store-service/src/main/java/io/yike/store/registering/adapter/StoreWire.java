@@ -111,14 +111,15 @@ final class StoreWire {
         return before.unattended();
     }
 
-    /// Returns the phone number, or responds with 400 if it is new and cannot exist. An unchanged number is not
-    /// validated.
+    /// Returns the phone number as it is dialled, or responds with 400 if it is new and cannot exist. An unchanged
+    /// number is not validated.
     private static @Nullable String phone(@Nullable String e164, @Nullable String stored) {
-        if (e164 != null && !e164.equals(stored) && !PhoneNumbers.canExist(e164)) {
-            throw new ProblemException(
-                    Problem.malformed("phone", "malformed", "must be a phone number that can exist"));
+        if (e164 == null || e164.equals(stored)) {
+            return e164;
         }
-        return e164;
+        return PhoneNumbers.callable(e164)
+                .orElseThrow(() -> new ProblemException(
+                        Problem.malformed("phone", "malformed", "must be a phone number that can exist")));
     }
 
     /// Returns the new value of an optional text: an absent field keeps its value, and a blank one clears it.
