@@ -114,6 +114,11 @@ channels:
     messages:
       StoreOrderReady: {$ref: '#/components/messages/StoreOrderReady'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  StoreBagRestocked:
+    address: store.bag_restocked.v1
+    messages:
+      StoreBagRestocked: {$ref: '#/components/messages/StoreBagRestocked'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   StoreCounterReserved:
     address: store.counter_reserved.v1
     messages:
@@ -673,6 +678,12 @@ operations:
     channel: {$ref: '#/channels/StoreOrderReady'}
     tags: [{name: order-service}]
     bindings: {$ref: '#/components/operationBindings/order'}
+  orderReceivesStoreBagRestocked:
+    action: receive
+    description: order-service consumes `store.bag_restocked.v1`.
+    channel: {$ref: '#/channels/StoreBagRestocked'}
+    tags: [{name: order-service}]
+    bindings: {$ref: '#/components/operationBindings/order'}
   orderReceivesStoreCounterReserved:
     action: receive
     description: order-service consumes `store.counter_reserved.v1`.
@@ -803,6 +814,11 @@ operations:
     action: send
     description: store-service publishes `store.order_ready.v1`.
     channel: {$ref: '#/channels/StoreOrderReady'}
+    tags: [{name: store-service}]
+  storeSendsStoreBagRestocked:
+    action: send
+    description: store-service publishes `store.bag_restocked.v1`.
+    channel: {$ref: '#/channels/StoreBagRestocked'}
     tags: [{name: store-service}]
   storeSendsStoreCounterReserved:
     action: send
@@ -2306,6 +2322,19 @@ components:
               properties:
                 type: {const: store.order_ready.v1}
                 data: {$ref: './events/store.order_ready.v1.schema.json'}
+    StoreBagRestocked:
+      name: store.bag_restocked.v1
+      title: The store restocked a returned bag
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: store.bag_restocked.v1}
+                data: {$ref: './events/store.bag_restocked.v1.schema.json'}
     StoreCounterReserved:
       name: store.counter_reserved.v1
       title: The store reserved stock for a counter order

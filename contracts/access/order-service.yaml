@@ -86,8 +86,18 @@ order-service:
     own: {store: is the store, chain: one of its stores may}
     any: {operator: makes sure that invoices are issued}
   refundOrder:
-    own: {platform: placed the order and bears the cost}
+    own: {platform: placed the order and bears the cost, store: accepted the order and bears the cost, chain: one of its stores may}
     any: {operator: grants refunds and decides who bears the cost}
+  previewRefund:
+    own: {platform: placed the order and bears the cost, store: accepted the order and bears the cost, chain: one of its stores may}
+    any: {operator: grants refunds and decides who bears the cost}
+  adjustOrder:
+    any: {operator: settles what no rule covers}
+  listOrderAdjustments:
+    any: {operator: keeps the city's books}
+  recordDebtPayment:
+    own: {store: accepted the order, chain: one of its stores may}
+    any: {operator: receives the money for the city}
   listRefunds:
     own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter, agent: has a mandate from the resident}
     any: {operator: oversees all orders}

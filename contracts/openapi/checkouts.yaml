@@ -377,6 +377,8 @@ components:
         storeSecondName: {type: string, description: The store's name in a second language.}
         reference: {type: string, description: "The bank's reference or the receipt number of a transfer or repayment, or the buyer's reference of an order."}
         inCash: {type: boolean, description: True for a transfer that was recorded as paid in cash. Otherwise absent.}
+        reason: {type: string, description: "Only for an adjustment: the operator's reason."}
+        postedBy: {type: string, description: 'Only for an adjustment: the user or client that posted it.'}
         entries:
           type: array
           description: At least two entries.

@@ -188,6 +188,86 @@ components:
           type: array
           description: The checkouts, newest first.
           items: {$ref: '#/components/schemas/Checkout'}
+    PositiveAmount:
+      type: object
+      additionalProperties: false
+      description: An amount of money above zero.
+      required: [amount, currency]
+      properties:
+        amount: {type: integer, format: int64, minimum: 1, maximum: 1000000000000, description: 'The amount, in minor units of the currency.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: ISO 4217 currency code.}
+    RefundItem:
+      type: object
+      additionalProperties: false
+      description: An item to refund.
+      required: [itemId]
+      properties:
+        itemId: {type: string, minLength: 1, maxLength: 60, description: The id of the item in the refund's preview.}
+        quantity: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'The number of pieces. Default: all that are left.'}
+    RefundableItem:
+      type: object
+      description: Something that was charged and can still be refunded.
+      required: [itemId, quantity, amount]
+      properties:
+        itemId: {type: string, description: 'Its id within the order, booking or pickup.'}
+        name: {type: string, description: 'Its name. Absent for a fee, whose id says what it is, such as `delivery_fee`.'}
+        secondName: {type: string, description: The name in a second language.}
+        quantity: {type: integer, format: int32, description: The pieces that are left to refund.}
+        amount: {$ref: '#/components/schemas/Money', description: What the payer was charged for those pieces. Zero if a subsidy paid for them.}
+    RefundBearer:
+      type: object
+      description: A party that can bear a refund.
+      required: [bearer, party]
+      properties:
+        bearer: {type: string, description: 'Its role, to be sent as `bearer`.'}
+        party: {type: string, description: 'The party as `KIND:ID`, or `city`.'}
+    RefundShare:
+      type: object
+      description: What a refund costs one party.
+      required: [party, amount]
+      properties:
+        party: {type: string, description: 'The party as `KIND:ID`, or `city`.'}
+        amount: {$ref: '#/components/schemas/Money', description: 'Its cost. Negative if it gets money back, such as a subsidy.'}
+    RefundPreview:
+      type: object
+      description: What a refund would do.
+      required: [refundable, items, amount, to, bearer, bearers, shares, settlesClaim]
+      properties:
+        refundable: {$ref: '#/components/schemas/Money', description: The most that can be refunded.}
+        items: {type: array, items: {$ref: '#/components/schemas/RefundableItem'}, description: 'All items that can be refunded, whatever the request names.'}
+        amount: {$ref: '#/components/schemas/Money', description: What the payer would get back.}
+        to: {type: string, description: "Where it would go: `original_payment`, `credit`, `cash` (paid in person), `debt` (the payer owes less) or `account` (the city pays it out). More may be added."}
+        bearer: {type: string, description: 'The bearer that `shares` is for: the requested one, or else the usual one for the reason.'}
+        bearers: {type: array, items: {$ref: '#/components/schemas/RefundBearer'}, description: The bearers that the caller may choose.}
+        shares: {type: array, items: {$ref: '#/components/schemas/RefundShare'}, description: 'What each party would bear, largest first. The amounts sum to `amount`. Empty for a test order.'}
+        settlesClaim: {type: boolean, description: Whether the refund would grant the payer's open claim.}
+    NewAdjustment:
+      type: object
+      additionalProperties: false
+      required: [from, to, amount, reason]
+      properties:
+        from: {type: string, minLength: 1, maxLength: 60, description: 'The party that pays, as `KIND:ID` or `city`.'}
+        to: {type: string, minLength: 1, maxLength: 60, description: 'The party that is paid, as `KIND:ID` or `city`.'}
+        amount: {$ref: '#/components/schemas/PositiveAmount', description: The amount to move.}
+        reason: {type: string, minLength: 1, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$', description: 'Both parties can read it. It is never erased, so it must hold no personal data.'}
+    Adjustment:
+      type: object
+      description: Money that an operator has moved between two parties.
+      required: [adjustmentId, from, to, amount, reason, postedBy, postedAt]
+      properties:
+        adjustmentId: {type: string, format: uuid, description: Id of the adjustment and of its posting.}
+        from: {type: string, description: The party that pays.}
+        to: {type: string, description: The party that is paid.}
+        amount: {$ref: '#/components/schemas/Money', description: The amount.}
+        reason: {type: string, description: The operator's reason.}
+        postedBy: {type: string, description: The user or client that posted it.}
+        postedAt: {type: string, format: date-time, description: When it was posted.}
+    AdjustmentList:
+      type: object
+      required: [parties, items]
+      properties:
+        parties: {type: array, items: {type: string}, description: The parties between which an adjustment can be posted now.}
+        items: {type: array, items: {$ref: '#/components/schemas/Adjustment'}, description: 'The adjustments, oldest first.'}
     Problem:
       type: object
       description: RFC 9457 problem details. `code` is stable. `fields` lists the invalid fields.

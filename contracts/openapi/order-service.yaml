@@ -31,6 +31,8 @@ tags:
     description: Paying for an order at WeChat Pay, Alipay or Stripe.
   - name: Refunds
     description: Refunds granted by an operator, by the order's platform or by a rule.
+  - name: Adjustments
+    description: Money that an operator moves between two parties of an order.
   - name: Ratings
     description: Buyers' ratings of completed orders, and the stores' replies.
   - name: Rounds
@@ -1421,14 +1423,15 @@ paths:
       operationId: refundOrder
       summary: Refund an order
       description: >-
-        Allowed for operators, and for the platform that placed the order, with the fault `platform` only.
-        Refunds all or part of the amount paid for an order that has ended. Only one refund can be in progress, and it cannot exceed the
-        remaining amount. The store and the seller each give back their own share of the goods, and a carrier or platform at fault compensates the store.
-        A refunded delivery fee is borne by the party at fault, or else by the city. The payment is a separate step that is
+        Refunds items, an amount or all that is left of an order that has ended. An operator chooses who bears it. The platform that placed the order
+        refunds at its own cost, and so does the store that accepted it, for `yike.refunds.within` after the end. `previewRefund` shows the result first.
+        Only one refund can be in progress. The store and the seller each give back their own share of the goods, and another bearer compensates the store.
+        A refunded delivery fee is borne by the bearer, or else by the city. The payment is a separate step that is
         retried until it takes effect. Until then the refund is `pending`. A refund of money paid at the door is
         `pending` until somebody records paying it (`payCashRefund`) or the resident takes it as credit.
-        A programme's subsidy is reversed in proportion. If it paid for all the goods, a whole refund for any reason but `late` reverses it with a
-        refund of zero, which is `done` at once.
+        If a resident has not paid, the refund forgives the debt and is `done` at once.
+        A programme's subsidy is reversed with its goods; if it paid for them in full, the amount is zero.
+        The refund grants the buyer's open claim, unless a store or platform refunds only other lines than the claim names.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1439,6 +1442,7 @@ paths:
             examples:
               part: {value: {amount: {amount: 500, currency: CNY}, reason: item_damaged, fault: store}}
               allThatIsLeft: {value: {reason: goodwill, fault: nobody}}
+              items: {value: {items: [{itemId: '2', quantity: 1}, {itemId: delivery_fee}], reason: item_damaged, bearer: carrier}}
       responses:
         '201':
           description: The refund is recorded and is being paid.
@@ -1454,7 +1458,7 @@ paths:
         '409':
           description: >-
             `nothing_to_refund`: nothing was paid, or all of it was refunded. `refund_in_progress`: another refund is still pending.
-            `idempotency_key_in_progress`.
+            `refund_too_late`: the store's time for refunds is over. `idempotency_key_in_progress`.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -1466,7 +1470,7 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: '`refund_too_large`: the amount exceeds the refundable amount. `fault_not_possible`: a platform named another party. `currency_mismatch`. `idempotency_key_reused`.'
+          description: '`refund_too_large`: the amount exceeds the refundable amount. `fault_not_possible`: a platform or store named another party. `bearer_not_possible`: the caller may not choose this bearer, or the order has none. `line_unknown`, `item_unknown`: the order has no such line or item. `item_refunded`: fewer pieces are left. `currency_mismatch`. `idempotency_key_reused`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -1712,6 +1716,170 @@ paths:
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/orders/{orderId}/refund-previews:
+    parameters:
+      - {$ref: '#/components/parameters/OrderId'}
+    post:
+      tags: [Refunds]
+      operationId: previewRefund
+      summary: Preview a refund
+      description: >-
+        Returns what `refundOrder` would do with this request, and changes nothing. It is allowed for the same callers.
+        Without `bearer` and `fault`, it suggests a bearer for the reason.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RefundRequest'}
+            example: {items: [{itemId: '1', quantity: 1}], reason: item_damaged}
+      responses:
+        '200':
+          description: The items that can be refunded, the amount, and who would bear it.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RefundPreview'}
+              example:
+                refundable: {amount: 2180, currency: CNY}
+                items:
+                  - {itemId: '1', name: Whole milk 1 l, quantity: 2, amount: {amount: 1780, currency: CNY}}
+                  - {itemId: delivery_fee, quantity: 1, amount: {amount: 400, currency: CNY}}
+                amount: {amount: 890, currency: CNY}
+                to: original_payment
+                bearer: store
+                bearers: [{bearer: store, party: 'store:01937f3c-0000-7000-8000-000000000001'}, {bearer: city, party: city}]
+                shares: [{party: 'store:01937f3c-0000-7000-8000-000000000001', amount: {amount: 890, currency: CNY}}]
+                settlesClaim: false
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: "As for `refundOrder`: `nothing_to_refund`, `refund_in_progress`, `refund_too_late`."
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:nothing_to_refund', title: There is nothing to refund, status: 409, code: nothing_to_refund}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: "As for `refundOrder`: `refund_too_large`, `fault_not_possible`, `bearer_not_possible`, `line_unknown`, `item_unknown`, `item_refunded`, `currency_mismatch`."
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:item_refunded', title: Fewer pieces of an item are left to refund, status: 422, code: item_refunded}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/orders/{orderId}/adjustments:
+    parameters:
+      - {$ref: '#/components/parameters/OrderId'}
+    post:
+      tags: [Adjustments]
+      operationId: adjustOrder
+      summary: Post an adjustment between two parties of an order
+      description: >-
+        Operators only. Moves an amount from one party's account to another's, for a case that no rule covers. It appears in both statements and in the
+        journal, with the code `adjustment`. It changes neither what the buyer paid nor the receipt. To undo it, post the opposite.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewAdjustment'}
+            example: {from: city, to: 'store:01937f3c-0000-7000-8000-000000000001', amount: {amount: 1200, currency: CNY}, reason: The bag was soaked at the station}
+      responses:
+        '201':
+          description: Posted.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Adjustment'}
+              example: {adjustmentId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b21, from: city, to: 'store:01937f3c-0000-7000-8000-000000000001', amount: {amount: 1200, currency: CNY}, reason: The bag was soaked at the station, postedBy: 01937f3c-0000-7000-8000-0000000000e1, postedAt: '2026-11-23T12:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: "`adjustment_not_possible`: the order has not ended, or is a test order. `idempotency_key_in_progress`."
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:adjustment_not_possible', title: There are no accounts to adjust yet, status: 409, code: adjustment_not_possible}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: "`party_not_involved`: `listOrderAdjustments` does not list the party. `parties_equal`. `currency_mismatch`. `idempotency_key_reused`."
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:party_not_involved', title: The party has no part in this, status: 422, code: party_not_involved}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [Adjustments]
+      operationId: listOrderAdjustments
+      summary: List the adjustments of an order
+      description: Operators only. Also lists the order's parties.
+      responses:
+        '200':
+          description: The parties and the adjustments.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AdjustmentList'}
+              example:
+                parties: [city, 'store:01937f3c-0000-7000-8000-000000000001']
+                items:
+                  - {adjustmentId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b21, from: city, to: 'store:01937f3c-0000-7000-8000-000000000001', amount: {amount: 1200, currency: CNY}, reason: The bag was soaked at the station, postedBy: 01937f3c-0000-7000-8000-0000000000e1, postedAt: '2026-11-23T12:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/orders/{orderId}/debt-payment:
+    parameters:
+      - {$ref: '#/components/parameters/OrderId'}
+    post:
+      tags: [OrderMoney]
+      operationId: recordDebtPayment
+      summary: Record that a resident has paid an order's debt
+      description: >-
+        For an order that was to be paid at the door, and ended with a charge. The store that accepted it, or an operator, has received all of `unpaid`
+        in person, and holds that money in the ledger.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DebtPayment'}
+            example: {amount: {amount: 8000, currency: CNY}}
+      responses:
+        '200':
+          description: The order's money after the payment.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrderMoney'}
+              example: {orderId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b03, method: cash, ended: true, paid: {amount: 8000, currency: CNY}, kept: {amount: 8000, currency: CNY}, refunded: {amount: 0, currency: CNY}, refundDue: {amount: 0, currency: CNY}, released: {amount: 0, currency: CNY}, unpaid: {amount: 0, currency: CNY}, keptFor: [{reason: goods, amount: {amount: 8000, currency: CNY}}], refunds: [], resalePossible: true}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: "`debt_not_payable`: no resident owes anything for this order, it was not to be paid at the door, or a courier still has the bag. `idempotency_key_in_progress`."
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:debt_not_payable', title: The order has no debt that can be paid in person, status: 409, code: debt_not_payable}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: "`amount_not_due`: the amount is not `unpaid`. `idempotency_key_reused`."
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:amount_not_due', title: The amount differs from the debt, status: 422, code: amount_not_due}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/refund-claims/{claimId}/decision:
@@ -3289,7 +3457,7 @@ components:
         `currency_mismatch`, `amount_too_large`, `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`,
         `window_not_possible`, `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`. Parties: `platform_unknown`,
         `store_unknown`, `resident_unknown`: the resident is unknown or has given no mandate, `resident_required`. Hand-over: `recipient_required`,
-        `address_required`, `age_not_confirmed`, `leave_at_door_not_possible`, `locker_not_possible`. Payment: `payment_method_not_possible`, `payment_method_not_offered`: the
+        `address_required`, `age_not_confirmed`, `leave_at_door_not_possible`, `locker_not_possible`. Payment: `debt_unpaid`: the resident owes money for an earlier order, and cannot pay in person. `payment_method_not_possible`, `payment_method_not_offered`: the
         city has no payment provider, or has turned off this way to pay at the door, `paid_already_not_allowed`: only counters and listed platforms may take the money themselves,
         `quote_required` and `store_required`: a checkout that pays the store directly needs a quote and its store,
         `store_not_payable_online`: that store has no confirmed merchant id, `payment_token_required`, `payment_token_not_possible`. Appliance take-back: `take_back_not_possible`,
@@ -3586,6 +3754,7 @@ components:
         storeSecondName: {type: string, description: The store's name in a second language.}
         roundId: {type: string, format: uuid, description: The round that the quote is for. Absent if there is none or the basket is not serviceable.}
         checkoutWays: {type: array, items: {type: string}, description: 'Present only if the city has checkouts paid directly to the store: the ways to pay that this store takes, such as `wechat_h5`. Empty if it takes payment at the door only. An order with a checkout must then use a quote and name its store.'}
+        debts: {type: array, items: {$ref: '#/components/schemas/OrderDebt'}, description: "Only in a resident's quote: what the resident owes now, newest first. With a debt, an order cannot be paid at the door or at the counter."}
         distanceMetres: {type: integer, format: int32, minimum: 0, description: 'The straight-line distance from the store to the destination, in metres.'}
         travelBasis: {$ref: '#/components/schemas/TravelBasis'}
         roadMetres: {type: integer, format: int32, minimum: 0, description: 'The length of the route from the store to the destination, in metres. Only if `travelBasis` is `road`. The delivery fee then follows this distance instead of `distanceMetres`.'}
@@ -4363,11 +4532,27 @@ components:
     RefundRequest:
       type: object
       additionalProperties: false
-      required: [reason, fault]
+      required: [reason]
       properties:
-        amount: {$ref: '#/components/schemas/RefundAmount', description: 'The amount to refund. Default: the whole refundable amount.'}
+        items: {type: array, maxItems: 401, items: {$ref: '#/components/schemas/RefundItem'}, description: "The items to refund. An item's id is its line's number, such as `2`; `2-substitute` if the line also has a substitute; or `delivery_fee`. Default: none."}
+        lines: {type: array, maxItems: 200, items: {type: integer, format: int32, minimum: 1, maximum: 200}, description: "Numbers of the order's lines to refund in full, in addition to `items`. Default: none."}
+        amount: {$ref: '#/components/schemas/RefundAmount', description: 'The amount to refund. Default: the price of `items` and `lines`, or without any the whole refundable amount.'}
         reason: {$ref: '#/components/schemas/RefundReason'}
-        fault: {$ref: '#/components/schemas/Fault', description: The party that bears the cost of the refund.}
+        bearer: {type: string, minLength: 1, maxLength: 20, description: "Who bears the cost: `store`, `carrier`, `platform` or `city`. Default: the party at fault. An operator must send `bearer` or `fault`."}
+        fault: {$ref: '#/components/schemas/Fault', description: "The party at fault, which bears the cost. With `bearer`, the fault is that party's instead, or `nobody` for the city."}
+    DebtPayment:
+      type: object
+      additionalProperties: false
+      required: [amount]
+      properties:
+        amount: {$ref: '#/components/schemas/PositiveAmount', description: "What the resident has paid. It must be the order's `unpaid`."}
+    OrderDebt:
+      type: object
+      description: What a resident still owes for an order.
+      required: [orderId, amount]
+      properties:
+        orderId: {type: string, format: uuid, description: The order.}
+        amount: {$ref: '#/components/schemas/Money', description: The amount.}
     RefundAmount:
       type: object
       additionalProperties: false
@@ -4388,6 +4573,7 @@ components:
         status: {$ref: '#/components/schemas/RefundStatus'}
         requestedAt: {type: string, format: date-time, description: When the refund was requested.}
         settledAt: {type: string, format: date-time, description: When the refund took effect or was refused.}
+        lines: {type: array, items: {type: integer, format: int32}, description: "Numbers of the order's lines that it is for. Empty if it names none."}
     RefundList:
       type: object
       required: [items]
@@ -4455,10 +4641,10 @@ components:
       required: [reason]
       properties:
         reason: {$ref: '#/components/schemas/RefundReason'}
-        amount: {$ref: '#/components/schemas/RefundAmount', description: 'The amount claimed. Default: the whole amount paid.'}
+        amount: {$ref: '#/components/schemas/RefundAmount', description: 'The amount claimed. Default: the price of `lines`; without any, the delivery fee for the reason `late`, or else the whole amount paid.'}
         note: {type: string, minLength: 1, maxLength: 500, pattern: '^[\s\S]*\S[\s\S]*$', description: The buyer's explanation.}
         photoIds: {type: array, maxItems: 10, description: The ids of photos uploaded with `POST /v1/photos`., items: {type: string, format: uuid}}
-        lines: {type: array, maxItems: 200, items: {type: integer, format: int32, minimum: 1, maximum: 200}, description: "Numbers of the order's lines that the claim is about. They do not change `amount`. Default: none."}
+        lines: {type: array, maxItems: 200, items: {type: integer, format: int32, minimum: 1, maximum: 200}, description: "Numbers of the order's lines that the claim is about. Default: none."}
     RefundClaimState:
       type: string
       description: '`open`: awaiting a decision. `granted`: a refund was made. `declined`: no refund is made.'
@@ -4470,7 +4656,7 @@ components:
         claimId: {type: string, format: uuid, description: The id of the refund claim.}
         orderId: {type: string, format: uuid, description: The id of the order.}
         reason: {$ref: '#/components/schemas/RefundReason'}
-        amount: {$ref: '#/components/schemas/Money', description: 'The amount claimed. Default: the whole amount paid.'}
+        amount: {$ref: '#/components/schemas/Money', description: 'The amount claimed. Default: the price of `lines`; without any, the delivery fee for the reason `late`, or else the whole amount paid.'}
         note: {type: string, description: The buyer's explanation.}
         photoIds: {type: array, items: {type: string, format: uuid}, description: The ids of the buyer's photos.}
         lines: {type: array, items: {type: integer, format: int32}, description: "Numbers of the order's lines that the claim is about. Empty if the buyer named none."}
@@ -4495,7 +4681,7 @@ components:
       required: [decision]
       properties:
         decision: {type: string, enum: [granted, declined], description: '`granted`: refund the buyer. `declined`: reject the claim.'}
-        amount: {$ref: '#/components/schemas/RefundAmount', description: 'With `granted`: the amount to refund. Default: the amount claimed.'}
+        amount: {$ref: '#/components/schemas/RefundAmount', description: 'With `granted`: the amount to refund. Default: what was claimed.'}
         fault: {$ref: '#/components/schemas/Fault', description: 'With `granted`: the party that bears the cost.'}
         answer: {type: string, minLength: 1, maxLength: 500, pattern: '^[\s\S]*\S[\s\S]*$', description: 'With `declined`: the reason shown to the buyer.'}
     HandOver:
@@ -4565,6 +4751,8 @@ components:
         refundDue: {$ref: '#/components/schemas/Money', description: "The part of `paid` that is still owed to the buyer."}
         released: {$ref: '#/components/schemas/Money', description: "Held at the provider or in credit, and never taken. For a checkout, it was paid and is refunded; `listOrderCheckouts` shows the progress."}
         unpaid: {$ref: '#/components/schemas/Money', description: "Still owed by the buyer: the fee of a cancelled or returned order that was to be paid at the door, or a refused capture."}
+        forgiven: {$ref: '#/components/schemas/Money', description: "The part of a resident's debt that refunds have forgiven. Absent if none."}
+        debtPayable: {type: boolean, description: "Whether `recordDebtPayment` is possible now."}
         keptFor: {type: array, items: {$ref: '#/components/schemas/OrderCharge'}, description: "What the buyer is charged for. The amounts sum to `kept` plus `unpaid`."}
         taxes: {type: array, items: {$ref: '#/components/schemas/IncludedTax'}, description: "The tax that the goods in `keptFor` include, lowest rate first. Fees and goods without a rate are left out. Absent if no goods with a rate are charged."}
         refunds: {type: array, items: {$ref: '#/components/schemas/OrderRepayment'}, description: "The refunds, oldest first."}
@@ -4591,7 +4779,7 @@ components:
       required: [refundId, cause, amount, status, to, requestedAt, creditPossible]
       properties:
         refundId: {type: string, format: uuid, description: "The refund."}
-        cause: {type: string, enum: [refund, resale, overpayment], description: "`refund`: granted by an operator or a rule. `resale`: returned goods that the store can sell again. `overpayment`: more was collected at the door, or paid already, than was due in the end."}
+        cause: {type: string, enum: [refund, resale, overpayment], description: "`refund`: granted by staff or a rule. `resale`: returned goods that the store can sell again. `overpayment`: more was collected at the door, or paid already, than was due in the end."}
         reason: {$ref: '#/components/schemas/RefundReason', description: "Only with the cause `refund`."}
         amount: {$ref: '#/components/schemas/Money', description: "The amount."}
         status: {$ref: '#/components/schemas/RefundStatus', description: "Whether the buyer has it back."}
@@ -4599,7 +4787,7 @@ components:
         requestedAt: {type: string, format: date-time, description: "When it became due."}
         settledAt: {type: string, format: date-time, description: "When it was paid or refused."}
         creditPossible: {type: boolean, description: "Whether the resident can take it as credit now."}
-        lines: {type: array, items: {type: integer, format: int32}, description: "Numbers of the order's lines that a claim or a resale named. Empty if the refund names none."}
+        lines: {type: array, items: {type: integer, format: int32}, description: "Numbers of the order's lines that it is for. Empty if the refund names none."}
     ResaleRequest:
       type: object
       additionalProperties: false
@@ -4642,7 +4830,8 @@ components:
         settlesWith: {type: string, description: "`city`, or `fleet:ID` for a fleet's courier."}
         balance: {$ref: '#/components/schemas/Money', description: "The sum of all entries. Positive if owed to the party."}
         cashHeld: {$ref: '#/components/schemas/Money', description: "Collected at the door and not yet handed in. Zero except for couriers and fleets: a store's takings are set off against its sales."}
-        payable: {$ref: '#/components/schemas/Money', description: "`balance` plus `cashHeld`: the next payout. Negative if the party owes this amount."}
+        payable: {$ref: '#/components/schemas/Money', description: "`balance` plus `cashHeld`, less `withheld`: the next payout. Negative if the party owes this amount."}
+        withheld: {$ref: '#/components/schemas/Money', description: "Only for a store: its share of cancelled and returned orders whose buyers have not paid yet. Absent if none."}
     PartyAccountPage:
       type: object
       description: "A page of results."
@@ -4674,7 +4863,7 @@ components:
         orders: {type: integer, format: int64, description: "The number of ended orders, or of trips for a courier or fleet."}
         refunds: {type: integer, format: int64, description: "The number of refunds that changed the account."}
         earned: {$ref: '#/components/schemas/Money', description: "The sum of earnings and costs, without movements of money."}
-        amounts: {type: object, additionalProperties: {type: integer, format: int64}, description: "Minor units by code; positive if owed to the party. Codes with a sum of zero are absent, and more may be added. Earnings and costs: `goods`, `refund`, `commission`, `commission_refund`, `margin`, `coupon`, `coupon_refund`, `compensation`, `delivery_fee` (the carrier's pay), `courier_pay` (the pay of a fleet's courier), `delivery_charge`, `delivery_cost`, `free_delivery`, `delivery_refund`, `provider_fee`, `chargeback`. Movements of money: `payment_held`, `payment_lost`, `refund_due`, `payout`, `cash_hand_in`, `payment_received`, `repayment_by_hand`, `deduction` (taken from a store's payment by the provider), `deduction_return`."}
+        amounts: {type: object, additionalProperties: {type: integer, format: int64}, description: "Minor units by code; positive if owed to the party. Codes with a sum of zero are absent, and more may be added. Earnings and costs: `goods`, `refund`, `commission`, `commission_refund`, `margin`, `coupon`, `coupon_refund`, `compensation`, `delivery_fee` (the carrier's pay), `courier_pay` (the pay of a fleet's courier), `delivery_charge`, `delivery_cost`, `free_delivery`, `delivery_refund`, `provider_fee`, `chargeback`, `adjustment`. Movements of money: `payment_held`, `payment_lost`, `refund_due`, `payout`, `cash_hand_in`, `payment_received`, `repayment_by_hand`, `deduction` (taken from a store's payment by the provider), `deduction_return`."}
         courierPay: {$ref: '#/components/schemas/Money', description: "Only for a fleet: what its couriers earned. It is not deducted from the other amounts."}
     AccountDay:
       type: object
@@ -4701,8 +4890,9 @@ components:
         orderReference: {type: string, description: "The buyer's reference. Only in the statements of the buyer and of internal accounts."}
         day: {type: string, format: date, description: "The day of the line's first entry."}
         at: {type: string, format: date-time, description: "The time of the line's first entry."}
-        kind: {type: string, description: "What caused the first entry: `completion`, `cancellation`, `return`, `trip` (the courier's trip for an order that was not completed), `late_collection`, `prepayment` (the part of an order that was paid already but not charged), `unpaid`, `refund`, `refund_paid`, `deduction`, `deduction_return`, `chargeback`, or the kind of a transfer. More may be added."}
+        kind: {type: string, description: "What caused the first entry: `completion`, `cancellation`, `return`, `trip` (the courier's trip for an order that was not completed), `late_collection`, `prepayment` (the part of an order that was paid already but not charged), `unpaid`, `refund`, `refund_paid`, `goods_lost`, `goods_checked`, `adjustment`, `deduction`, `deduction_return`, `chargeback`, or the kind of a transfer. More may be added."}
         amounts: {type: object, additionalProperties: {type: integer, format: int64}, description: "Minor units by code; positive if owed to the party. Codes with a sum of zero are absent, and more may be added. Earnings and costs: `goods`, `refund`, `commission`, `commission_refund`, `margin`, `coupon`, `coupon_refund`, `compensation`, `delivery_fee` (the carrier's pay), `courier_pay` (the pay of a fleet's courier), `delivery_charge`, `delivery_cost`, `free_delivery`, `delivery_refund`, `provider_fee`, `chargeback`. Movements of money: `payment_held`, `payment_lost`, `refund_due`, `payout`, `cash_hand_in`, `payment_received`, `repayment_by_hand`, `deduction` (taken from a store's payment by the provider), `deduction_return`."}
+        adjustmentReasons: {type: array, items: {type: string}, description: "The operator's reasons for the adjustments in `amounts`, oldest first."}
         net: {$ref: '#/components/schemas/Money', description: "The sum of `amounts`."}
         courierPay: {$ref: '#/components/schemas/Money', description: "Only for a fleet: what its couriers earned. It is not deducted from the other amounts."}
     AccountTransferKind:
@@ -5148,6 +5338,15 @@ components:
     CheckoutRefund: {$ref: 'common.yaml#/components/schemas/CheckoutRefund'}
     Checkout: {$ref: 'common.yaml#/components/schemas/Checkout'}
     CheckoutList: {$ref: 'common.yaml#/components/schemas/CheckoutList'}
+    PositiveAmount: {$ref: 'common.yaml#/components/schemas/PositiveAmount'}
+    RefundItem: {$ref: 'common.yaml#/components/schemas/RefundItem'}
+    RefundableItem: {$ref: 'common.yaml#/components/schemas/RefundableItem'}
+    RefundBearer: {$ref: 'common.yaml#/components/schemas/RefundBearer'}
+    RefundShare: {$ref: 'common.yaml#/components/schemas/RefundShare'}
+    RefundPreview: {$ref: 'common.yaml#/components/schemas/RefundPreview'}
+    NewAdjustment: {$ref: 'common.yaml#/components/schemas/NewAdjustment'}
+    Adjustment: {$ref: 'common.yaml#/components/schemas/Adjustment'}
+    AdjustmentList: {$ref: 'common.yaml#/components/schemas/AdjustmentList'}
     Money: {$ref: 'common.yaml#/components/schemas/Money'}
     GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
     TimeWindow: {$ref: 'common.yaml#/components/schemas/TimeWindow'}

@@ -4126,6 +4126,7 @@ components:
         at: {type: string, format: date-time, description: "The time of the line's first entry."}
         kind: {type: string, description: "What caused the first entry, such as `booking_paid`, `pickup_paid_at_door` or the kind of a transfer. More may be added."}
         amounts: {type: object, additionalProperties: {type: integer, format: int64}, description: "Minor units by code; positive if owed to the party. Codes with a sum of zero are absent, and more may be added. Earnings and costs: `booking_fee`, `kept_deposit`, `pickups`, `recycled_material`, `orders` (credit spent on orders). Movements of money: `collected_cash` (by a keeper), `cash` (by a crew), `captured` (by the provider), `payout`, `cash_hand_in`, `payment_received`."}
+        adjustmentReasons: {type: array, items: {type: string}, description: "The operator's reasons for the adjustments in `amounts`, oldest first."}
         net: {$ref: '#/components/schemas/Money', description: "The sum of `amounts`."}
 
     LedgerTransferKind:

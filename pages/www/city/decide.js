@@ -1,12 +1,13 @@
 /// Dialogs for an operator's decisions that need input: the fault, an amount or a reason.
 import { requestJson, requestWithRetry, sendRequest } from '../shared/api.js';
-import { city } from '../shared/city.js';
 import { openFormDialog } from '../shared/forms.js';
 import { html, nothing } from '../shared/render.js';
 import { cachedResource } from '../shared/polling.js';
 import { goodsList } from '../shared/statement/goods.js';
 import { formatMoney } from '../shared/i18n.js';
 import { nameOf } from '../shared/names.js';
+import { refundOrder } from '../shared/refund/order.js';
+import { partyName } from './accounts/party-names.js';
 import { storeNameOf } from './lists.js';
 import { texts } from './texts.js';
 
@@ -113,55 +114,40 @@ const claimed = (order, { lines = [] }) => ({
  * @param {Reload} reload
  */
 export function decideClaim(claim, isGranted, reload) {
-  const order = () => cachedResource(`/v1/orders/${claim.orderId}`);
-  const paid = claim.amount ?? order()?.total;
-  /** @param {import('../types.js').RefundDecision} decision */
-  const decide = decision =>
-    requestWithRetry('POST', `/v1/refund-claims/${claim.claimId}/decision`, decision).then(reload);
-  const text = () =>
-    html`<p>${texts.refundReasons[claim.reason]}${claim.note ? html`<small>${claim.note}</small>` : nothing}</p>
+  const { orderId, reason, lines = [], amount } = claim;
+  const order = () => cachedResource(`/v1/orders/${orderId}`);
+  /** @param {boolean} hasGoods */
+  const summary = hasGoods =>
+    html`<p>${texts.refundReasons[reason]}${claim.note ? html`<small>${claim.note}</small>` : nothing}</p>
       ${
         order()
           ? html`<p class="soft">${texts.orderWas(storeNameOf(order()), formatMoney(order().total))}</p>
-              ${goodsList(claimed(order(), claim))}`
+              ${hasGoods ? goodsList(claimed(order(), claim)) : nothing}`
           : nothing
       }${photos(claim)}`;
-  if (isGranted) {
-    openFormDialog({
+  /** @param {string} itemId starts with the number of its line, unless it is the delivery fee */
+  const isTicked = itemId =>
+    lines.length ? lines.includes(parseInt(itemId)) : !amount && (reason !== 'late' || itemId === 'delivery_fee');
+  if (isGranted)
+    return refundOrder({ orderId }, reload, {
       title: texts.grantRefund,
-      text,
-      button: texts.grant,
-      successText: texts.granted,
-      fields: [
-        {
-          name: 'amount',
-          label: texts.howMuch,
-          kind: 'money',
-          value: paid?.amount || undefined,
-          currency: paid?.currency,
-          min: 1,
-          isOptional: true,
-          hint: texts.allIfEmpty,
-        },
-        faultField(FAULTS, 'store'),
-      ],
-      run: ({ amount, fault }) =>
-        decide({
-          decision: 'granted',
-          fault: /** @type {any} */ (fault),
-          ...(amount && { amount: { amount: Number(amount), currency: paid?.currency ?? city.currency } }),
-        }),
+      intro: () => summary(false),
+      reason,
+      amount: amount?.amount,
+      isTicked,
+      partyName,
     });
-  } else {
-    openFormDialog({
-      title: texts.refuseRefund,
-      text,
-      button: texts.refuse,
-      successText: texts.refused,
-      fields: [{ name: 'answer', label: texts.whatBuyerHears, kind: 'long', max: 500 }],
-      run: ({ answer }) => decide({ decision: 'declined', answer }),
-    });
-  }
+  return openFormDialog({
+    title: texts.refuseRefund,
+    text: () => summary(true),
+    button: texts.refuse,
+    successText: texts.refused,
+    fields: [{ name: 'answer', label: texts.whatBuyerHears, kind: 'long', max: 500 }],
+    run: ({ answer }) =>
+      requestWithRetry('POST', `/v1/refund-claims/${claim.claimId}/decision`, { decision: 'declined', answer }).then(
+        reload,
+      ),
+  });
 }
 
 /**

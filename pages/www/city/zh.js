@@ -114,10 +114,7 @@ export default {
   refuse: '拒绝',
   grantRefund: '同意退款',
   refuseRefund: '拒绝退款',
-  howMuch: '退款金额',
-  allIfEmpty: '不填则全额退款',
   whatBuyerHears: '给顾客的回复',
-  granted: '退款中',
   refused: '已拒绝',
   weighInHeld: '称重待审核',
   weighed: (/** @type {string} */ material, /** @type {number} */ kilos, /** @type {string} */ sum) =>

@@ -1,6 +1,5 @@
 /// What a platform can do with one of its orders: open the tracking link, and refund at its own cost.
-import { requestWithRetry } from '../shared/api.js';
-import { openFormDialog } from '../shared/forms.js';
+import { queueImport } from '../shared/lazy.js';
 import { html, icon, nothing } from '../shared/render.js';
 import { texts } from './texts.js';
 
@@ -10,23 +9,8 @@ import { texts } from './texts.js';
  * @param {Order} order
  * @param {() => Promise<void>} reload
  */
-const openRefund = ({ orderId, total: { currency } }, reload) =>
-  openFormDialog({
-    title: texts.refund,
-    text: () => html`<p>${texts.refundMeans}</p>`,
-    fields: [
-      { name: 'amount', label: texts.refundAmount, kind: 'money', currency, min: 1 },
-      { name: 'reason', label: texts.refundReason, kind: 'choice', options: Object.entries(texts.refundReasons) },
-    ],
-    button: texts.confirmRefund,
-    successText: texts.refundBegun,
-    run: ({ amount, reason }) =>
-      requestWithRetry('POST', `/v1/orders/${orderId}/refunds`, {
-        amount: { amount: Number(amount), currency },
-        reason,
-        fault: 'platform',
-      }).then(reload),
-  });
+const openRefund = async (order, reload) =>
+  (await queueImport(() => import('../shared/refund/order.js'))).refundOrder(order, reload);
 
 /**
  * A programme's office gets neither the link nor the payment, and so sees no button.

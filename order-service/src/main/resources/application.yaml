@@ -26,6 +26,7 @@ yike:
       - store.offer_expired.v1
       - store.routing_failed.v1
       - store.order_ready.v1
+      - store.bag_restocked.v1
       - store.counter_reserved.v1
       - delivery.created.v1
       - delivery.assigned.v1

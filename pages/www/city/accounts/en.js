@@ -59,6 +59,7 @@ export default {
   recent: 'Recently recorded',
   forFleet: name =>
     `This records money between the courier and ${name}. The fleet’s account with the city does not change.`,
+  openOrder: 'Open the order',
   reverse: 'Reverse',
   reverseQuestion: 'Was this recorded by mistake?',
   reverseMeans: 'The opposite amount is booked today, and both stay visible. Record the right amount afterwards.',

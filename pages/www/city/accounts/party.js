@@ -59,7 +59,13 @@ function describe(line) {
   const note = storeNameIn(line);
   // The order is not loaded for a fleet, which has no access to orders.
   const order = orderId && !viewer.fleet ? endedOrder(orderId) : undefined;
-  return order ? { title: goodsText(order), note, details: () => goodsList(order) } : { note };
+  if (!order) return { note };
+  const link = viewLink({ view: 'orders', id: order.orderId }, {});
+  return {
+    title: goodsText(order),
+    note,
+    details: () => html`${goodsList(order)}<a href=${link}>${texts.openOrder}</a>`,
+  };
 }
 
 /**

@@ -60,6 +60,7 @@ export default {
   confirm: 'Registar',
   recent: 'Últimos registos',
   forFleet: name => `Isto regista dinheiro entre o estafeta e ${name}. A conta da frota com a cidade não muda.`,
+  openOrder: 'Abrir a encomenda',
   reverse: 'Estornar',
   reverseQuestion: 'Foi registado por engano?',
   reverseMeans: 'O valor oposto é lançado hoje e ambos ficam visíveis. Registe depois o valor correto.',

@@ -56,6 +56,7 @@ export default {
   confirm: '确认登记',
   recent: '最近登记',
   forFleet: (/** @type {string} */ name) => `这里登记的是骑手与${name}之间的款项，车队与城市之间的账目不变。`,
+  openOrder: '查看订单',
   reverse: '冲销',
   reverseQuestion: '这笔记录登记错了吗？',
   reverseMeans: '系统会在今天记入一笔相反的金额，两笔记录都会保留。之后请重新登记正确的金额。',

@@ -14,7 +14,7 @@ import { texts } from './texts.js';
 
 const lists = pagedBy((/** @type {CashRefund} */ refund) => refund.refundId);
 
-/** @param {CashRefund} refund */
+/** @param {Pick<CashRefund, 'orderId' | 'lines'>} refund */
 function orderOf({ orderId, lines }) {
   const order = endedOrder(orderId);
   const { name, phone } = order?.recipient ?? {};
@@ -23,6 +23,24 @@ function orderOf({ orderId, lines }) {
       >${[storeNameIn(order), name, phone, !lines?.length && goodsText(order)].filter(Boolean).join(' · ')}</small
     >`;
 }
+
+/**
+ * Asks whether a cash refund has been paid, and records it.
+ * @param {Pick<CashRefund, 'refundId' | 'amount' | 'orderId' | 'lines'>} refund
+ * @param {() => Promise<unknown>} changed
+ * @param {string} [path]
+ * @param {() => unknown} [subject] what it is for
+ */
+export const recordCashRefund = (refund, changed, path = '/v1/cash-refunds', subject = () => orderOf(refund)) =>
+  openFormDialog({
+    title: texts.refundQuestion,
+    text: () =>
+      html`<p class="grow">${subject()}</p>
+        <p class="soft">${texts.cannotUndo}</p>`,
+    button: texts.refundPaid(formatMoney(refund.amount)),
+    successText: texts.recorded,
+    run: () => requestWithRetry('POST', `${path}/${refund.refundId}/payment`).finally(changed),
+  });
 
 /**
  * Renders the cash refunds that are due, or nothing if there are none. The page must also render `dialogView`.
@@ -40,18 +58,12 @@ export function cashRefundsCard(
   const due = items.filter(refund => refund.state !== 'crediting' && isShown(refund));
   /** @param {CashRefund} refund */
   const record = refund =>
-    openFormDialog({
-      title: texts.refundQuestion,
-      text: () =>
-        html`<p class="grow">${subject(refund)}</p>
-          <p class="soft">${texts.cannotUndo}</p>`,
-      button: texts.refundPaid(formatMoney(refund.amount)),
-      successText: texts.recorded,
-      run: () =>
-        requestWithRetry('POST', `${path}/${refund.refundId}/payment`).finally(() =>
-          Promise.all([reload(), changed()]),
-        ),
-    });
+    recordCashRefund(
+      refund,
+      () => Promise.all([reload(), changed()]),
+      path,
+      () => subject(refund),
+    );
   if (!due.length && more === nothing) return source.error ? card(texts.cashRefunds, loadingNote(source)) : nothing;
   return card(
     texts.cashRefunds,

@@ -2,7 +2,7 @@
 import { redraw, html, icon, nothing, repeat } from '../render.js';
 import { formatMoney } from '../i18n.js';
 import { pagedBy } from './paged.js';
-import { amountRows, billRow, dayAndTime, kindName, shortId, signed } from './parts.js';
+import { adjustmentNotes, amountRows, billRow, dayAndTime, kindName, shortId, signed } from './parts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./types.js').Line} Line */
@@ -63,6 +63,7 @@ function entry(line, { title, note, amount = line.net.amount, details }) {
                   line.courierPay ? billRow(texts.fleetPay, formatMoney(line.courierPay)) : nothing
                 }
               </dl>
+              ${adjustmentNotes(line)}
             </div>`
           : nothing
       }

@@ -85,6 +85,13 @@ export const amountRows = (amounts, currency) =>
     amounts[code] ? billRow(nameOf(texts.codes, code), formatMoney({ amount: amounts[code], currency })) : [],
   );
 
+/**
+ * The operator's reasons for the adjustments in a line.
+ * @param {import('./types.js').Line} line
+ */
+export const adjustmentNotes = ({ adjustmentReasons = [] }) =>
+  adjustmentReasons.map(reason => html`<small>${texts.adjustedFor(reason)}</small>`);
+
 /** @typedef {Pick<import('../polling.js').Polled<unknown>, 'value' | 'error' | 'reload'>} Source */
 
 /**

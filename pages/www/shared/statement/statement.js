@@ -58,6 +58,7 @@ function billCard(account, { from, to, currency, opening, closing, totals }) {
         ${amountRows(totals.amounts, currency)}
         ${since ? billRow(texts.since(formatDay(to)), formatMoney({ amount: since, currency })) : nothing}
         ${account.cashHeld?.amount ? billRow(texts.cashApart, formatMoney(account.cashHeld)) : nothing}
+        ${account.withheld ? billRow(texts.withheld, formatMoney({ amount: -account.withheld.amount, currency })) : nothing}
         ${billRow(...amountDue(account), 'sum')}
       </dl>
       ${

@@ -8,7 +8,8 @@ export default {
   goesOffSale: 'Missing items go off sale until you count or receive them.',
   declineOrder: 'Decline the order',
   whatIsSaleable: 'What can be sold again?',
-  restockMeans: 'Ticked goods are added to the stock, and refunded if the customer was charged for them.',
+  restockMeans:
+    'Ticked goods are added to the stock, and refunded if the customer was charged for them. If the courier is at fault, the carrier pays you for the others.',
   addToStock: 'Add to the stock',
   missingSince: time => `Reported missing ${time}. Off sale until you count it`,
   countIt: 'Count',

@@ -10,7 +10,8 @@ export default {
   goesOffSale: 'Os artigos em falta saem de venda até nova contagem ou receção.',
   declineOrder: 'Recusar a encomenda',
   whatIsSaleable: 'O que pode voltar a ser vendido?',
-  restockMeans: 'Os artigos marcados voltam ao stock e são reembolsados se o cliente os pagou.',
+  restockMeans:
+    'Os artigos marcados voltam ao stock e são reembolsados se o cliente os pagou. Se a culpa for do estafeta, o transportador paga-lhe os restantes.',
   addToStock: 'Repor no stock',
   missingSince: time => `Em falta desde ${time}. Fora de venda até nova contagem`,
   countIt: 'Contar',

@@ -172,6 +172,7 @@ export function askSoldOut(offer, decline) {
 /** @param {Offer} offer */
 export function askRestock(offer) {
   const lines = (offer.acceptedLines ?? []).filter(line => line.quantity > 0);
+  const isRuined = offer.reason === 'goods_damaged' || offer.reason === 'bag_lost';
   /** @param {FormData} form */
   const send = form =>
     runAction(
@@ -211,7 +212,7 @@ export function askRestock(offer) {
       modal(
         goodsTexts.whatIsSaleable,
         html`<form class="stack" @submit=${submit(send)}>
-          ${checkboxList(lines, true)}
+          ${checkboxList(lines, !isRuined)}
           <p class="soft">${goodsTexts.restockMeans}</p>
           <button class="go big" ?disabled=${isRunning('restock')}>${goodsTexts.addToStock}</button>
         </form>`,

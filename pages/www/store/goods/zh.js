@@ -6,7 +6,7 @@ export default {
   goesOffSale: '缺的商品会暂停售卖，重新盘点或进货后恢复。',
   declineOrder: '确认拒单',
   whatIsSaleable: '哪些商品可以再次销售？',
-  restockMeans: '勾选的商品会加回库存；已向顾客收钱的，会退给顾客。',
+  restockMeans: '勾选的商品会加回库存；已向顾客收钱的，会退给顾客。属于骑手责任的，其余商品由承运方赔偿。',
   addToStock: '加回库存',
   missingSince: (/** @type {string} */ time) => `${time} 报了缺货，盘点后恢复售卖`,
   countIt: '盘点',

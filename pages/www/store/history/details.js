@@ -1,11 +1,12 @@
-/// One entry of the history: its goods, what the store gets, its steps and its ticket.
+/// One entry of the history: its goods, what the store gets, its refunds, its steps and its ticket.
 import { requestJson } from '../../shared/api.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { itemPicture } from '../../shared/goods.js';
 import { commonTexts, formatDay, formatMoney, formatTime, localDate, UserError } from '../../shared/i18n.js';
-import { cachedResource } from '../../shared/polling.js';
+import { cachedResource, polledByKey } from '../../shared/polling.js';
+import { debtNote, orderMoneyButtons } from '../../shared/refund/order.js';
 import { html, icon, nothing } from '../../shared/render.js';
-import { amountRows, billRow, dayAndTime } from '../../shared/statement/parts.js';
+import { adjustmentNotes, amountRows, billRow, dayAndTime } from '../../shared/statement/parts.js';
 import { stateChip } from '../../shared/table/table.js';
 import { printTicket } from '../printing.js';
 import { amountOf, lineName, seesDeliveries, storeState } from '../store-state.js';
@@ -64,9 +65,24 @@ function bill({ orderId }) {
       Object.fromEntries(Object.entries(line.amounts).filter(([code]) => MOVEMENTS.includes(code) === isMovement)),
       line.net.currency,
     );
-  return html`<dl class="bill">
-    ${rows(false)}${billRow(texts.youGet, formatMoney(line.earned), 'sum')}${rows(true)}
-  </dl>`;
+  return html`<dl class="bill">${rows(false)}${billRow(texts.youGet, formatMoney(line.earned), 'sum')}${rows(true)}</dl>
+    ${adjustmentNotes(line)}`;
+}
+
+/** @type {(orderId: string) => import('../../shared/polling.js').Polled<import('../../types.js').OrderMoney>} */
+const moneyOf = polledByKey(orderId => requestJson('GET', `/v1/orders/${orderId}/money`), 10);
+
+/**
+ * @param {Order} order
+ * @param {() => Promise<unknown>} reloadList
+ */
+function moneyActions(order, reloadList) {
+  const source = order.endedAt ? moneyOf(order.orderId) : undefined;
+  const money = source?.value;
+  const reload = () => Promise.all([source?.reload(), reloadList()]);
+  return money
+    ? html`${order.platformId ? nothing : debtNote(money)}${orderMoneyButtons(order, money, reload)}`
+    : nothing;
 }
 
 /** @param {Order} order */
@@ -101,8 +117,9 @@ const reprint = ({ orderId }) =>
 /**
  * @param {Entry | undefined} entry
  * @param {boolean} isChosen whether the URL names it. A narrow screen then shows it instead of the list
+ * @param {() => Promise<unknown>} reload reloads the list and its amounts
  */
-export function detailsCard(entry, isChosen) {
+export function detailsCard(entry, isChosen, reload) {
   if (!entry) return html`<section class="card past-order"><p class="soft empty">${texts.choose}</p></section>`;
   const { order, offer, goods, at } = entry;
   return html`<section class="card past-order ${isChosen ? 'chosen' : ''}" tabindex="0" aria-label=${texts.order}>
@@ -119,7 +136,7 @@ export function detailsCard(entry, isChosen) {
     </ul>
     ${
       order
-        ? html`${bill(order)}${steps(order)}${
+        ? html`${bill(order)}${moneyActions(order, reload)}${steps(order)}${
             order.number
               ? html`<button ?disabled=${isRunning('reprint')} @click=${() => reprint(order)}>
                   ${storeTexts.printTicket}

@@ -1,4 +1,5 @@
 /// The store's past orders, by day or by number.
+import { dialogView } from '../../shared/forms.js';
 import { itemPicture } from '../../shared/goods.js';
 import { addDays, commonTexts, formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
 import { cachedResource, startPolling } from '../../shared/polling.js';
@@ -120,49 +121,50 @@ export function historyPage(id, tabs) {
   const chosen = id && entries ? (entries.find(entry => entry.id === id) ?? unlistedEntry(id)) : undefined;
   const shown = id ? chosen : entries?.[0];
   return html`<main class="paned history">
-    <div class="row wrap">
-      ${tabs}
-      <label class="find"
-        >${icon('search')}<input
-          type="search"
-          inputmode="numeric"
-          maxlength="10"
-          aria-label=${texts.search}
-          placeholder=${texts.search}
-          .value=${live(view.search)}
-          @input=${update('search')}
-      /></label>
-      ${select('period', texts.periods, Boolean(typed))}
-      ${
-        view.period === 'day' && !typed
-          ? html`<input
-              type="date"
-              aria-label=${texts.day}
-              max=${today()}
-              value=${view.day || today()}
-              @change=${update('day')}
-            />`
-          : nothing
-      }
-      ${select('result', texts.filters)}
-    </div>
-    <div class="panes">
-      <div class="stack">
-        ${typed ? html`<p class="soft">${number ? texts.searchesYear : texts.notANumber}</p>` : totals(range)}
-        ${dataTable({
-          label: storeTexts.views.history,
-          isPlain: true,
-          source: { error: failed[0]?.error, reload: () => failed.map(source => source.reload()) },
-          rows: entries,
-          key: entry => entry.id,
-          href: entry => `#/history/${entry.id}`,
-          rowClass: entry => (entry.id === shown?.id ? 'picked' : ''),
-          columns: COLUMNS,
-          empty: { icon: 'bag', text: texts.none, hint: typed ? '' : texts.noneHint },
-        })}
-        ${more}
+      <div class="row wrap">
+        ${tabs}
+        <label class="find"
+          >${icon('search')}<input
+            type="search"
+            inputmode="numeric"
+            maxlength="10"
+            aria-label=${texts.search}
+            placeholder=${texts.search}
+            .value=${live(view.search)}
+            @input=${update('search')}
+        /></label>
+        ${select('period', texts.periods, Boolean(typed))}
+        ${
+          view.period === 'day' && !typed
+            ? html`<input
+                type="date"
+                aria-label=${texts.day}
+                max=${today()}
+                value=${view.day || today()}
+                @change=${update('day')}
+              />`
+            : nothing
+        }
+        ${select('result', texts.filters)}
       </div>
-      ${detailsCard(shown, Boolean(chosen))}
-    </div>
-  </main>`;
+      <div class="panes">
+        <div class="stack">
+          ${typed ? html`<p class="soft">${number ? texts.searchesYear : texts.notANumber}</p>` : totals(range)}
+          ${dataTable({
+            label: storeTexts.views.history,
+            isPlain: true,
+            source: { error: failed[0]?.error, reload: () => failed.map(source => source.reload()) },
+            rows: entries,
+            key: entry => entry.id,
+            href: entry => `#/history/${entry.id}`,
+            rowClass: entry => (entry.id === shown?.id ? 'picked' : ''),
+            columns: COLUMNS,
+            empty: { icon: 'bag', text: texts.none, hint: typed ? '' : texts.noneHint },
+          })}
+          ${more}
+        </div>
+        ${detailsCard(shown, Boolean(chosen), () => Promise.all([...sources, totalsOf(range)].map(source => source.reload())))}
+      </div>
+    </main>
+    ${dialogView()}`;
 }

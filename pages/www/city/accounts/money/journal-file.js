@@ -121,7 +121,7 @@ function rowsOf(posting, number, ledger, names) {
       entries.length === 2 ? names.get(entries[1 - index]?.account ?? '') : '',
       entry.account.includes(':') ? entry.account.slice(entry.account.lastIndexOf(':') + 1) : '',
       subjectId,
-      description,
+      [description, posting.reason].filter(Boolean).join(' · '),
     ]),
   );
 }

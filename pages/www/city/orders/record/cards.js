@@ -5,9 +5,13 @@ import { lazyView } from '../../../shared/lazy.js';
 import { nameOf } from '../../../shared/names.js';
 import { formatPhone } from '../../../shared/phone.js';
 import { cachedResource } from '../../../shared/polling.js';
+import { refundedGoods } from '../../../shared/refund-subject.js';
+import { adjustmentsCard } from '../../../shared/refund/adjustment.js';
+import { orderMoneyButtons } from '../../../shared/refund/order.js';
 import { html, icon, nothing } from '../../../shared/render.js';
 import { weight } from '../../../shared/weights.js';
 import { viewLink } from '../../../shared/url-state.js';
+import { partyName } from '../../accounts/party-names.js';
 import { timeText } from '../../figures.js';
 import { findStore, organisationName, recordLink, storeNameOf } from '../../lists.js';
 import { memoized } from '../../parts.js';
@@ -90,9 +94,10 @@ const goodsAndMoney = ({ order, money }) =>
           ${order.fulfilment === 'delivery' ? moneyRow(texts.deliveryFee, order.deliveryFee) : nothing}
           ${moneyRow(listTexts.total, order.total, 'sum')} ${money.ended ? moneyRow(texts.paid, money.paid) : nothing}
           ${
-            /** @type {const} */ (['released', 'unpaid', 'refunded', 'refundDue']).map(name =>
-              money[name].amount ? moneyRow(texts.amounts[name], money[name]) : nothing,
-            )
+            /** @type {const} */ (['released', 'unpaid', 'forgiven', 'refunded', 'refundDue']).map(name => {
+              const sum = money[name];
+              return sum?.amount ? moneyRow(texts.amounts[name], sum) : nothing;
+            })
           }
         </dl>
         ${money.refunds.map(
@@ -101,6 +106,7 @@ const goodsAndMoney = ({ order, money }) =>
               ${[
                 timeText(refund.requestedAt),
                 formatMoney(refund.amount),
+                refundedGoods(order, refund.lines),
                 refund.reason && texts.refundReasons[refund.reason],
                 refund.status === 'pending' && order.payment?.method === 'cash'
                   ? texts.cashRefundWaits
@@ -114,9 +120,20 @@ const goodsAndMoney = ({ order, money }) =>
     </div>
   </section>`;
 
-/** @param {OrderRecord} record */
-export const mainCards = record =>
-  html`${goodsAndMoney(record)} ${record.order.kind === 'routed' ? routing(m => m.routingCard(record.order)) : nothing}
+/**
+ * @param {OrderRecord} record
+ * @param {() => Promise<unknown>} reload
+ */
+export const moneyButtons = ({ order, money }, reload) => orderMoneyButtons(order, money, reload, partyName);
+
+/**
+ * @param {OrderRecord} record
+ * @param {() => Promise<unknown>} reload
+ */
+export const mainCards = (record, reload) =>
+  html`${goodsAndMoney(record)}
+    ${record.order.endedAt ? adjustmentsCard(`/v1/orders/${record.order.orderId}`, reload, partyName) : nothing}
+    ${record.order.kind === 'routed' ? routing(m => m.routingCard(record.order)) : nothing}
     ${record.order.recipient || record.order.payer ? accessLog(record.order.orderId) : nothing}
     <p class="soft">
       ${record.order.recipient || record.order.payer ? texts.readIsLogged : ''} ${texts.orderId}

@@ -1,4 +1,4 @@
-/// The operator's actions on an order: cancel it, refund it, and issue a new code.
+/// The operator's actions on an order: cancel it, and issue a new code.
 import { requestJson, requestWithRetry } from '../../../shared/api.js';
 import { openFormDialog } from '../../../shared/forms.js';
 import { commonTexts, errorMessage, formatCode, formatMoney, UserError } from '../../../shared/i18n.js';
@@ -96,49 +96,6 @@ export function cancel({ order }, reload) {
         Promise.all([reload(), reloadTerms()]),
       );
     },
-  });
-}
-
-/**
- * @param {OrderRecord} record
- * @param {Reload} reload
- */
-export function refund({ order, money: { kept } }, reload) {
-  openFormDialog({
-    title: order.number ? texts.refundNumber(order.number) : texts.refund,
-    text: () => html`<p class="soft">${texts.refundMeans(formatMoney(kept))}</p>`,
-    fields: [
-      // A meal that a subsidy paid in full is refunded without an amount.
-      ...(kept.amount
-        ? [
-            /** @type {const} */ ({
-              name: 'amount',
-              label: texts.amount,
-              kind: 'money',
-              value: kept.amount,
-              currency: kept.currency,
-              min: 1,
-              max: kept.amount,
-            }),
-          ]
-        : []),
-      { name: 'reason', label: texts.reason, kind: 'choice', options: Object.entries(texts.refundReasons) },
-      {
-        name: 'fault',
-        label: texts.whoIsResponsible,
-        kind: 'choice',
-        value: 'nobody',
-        options: FAULTS.map(fault => [fault, texts.faults[fault]]),
-      },
-    ],
-    button: texts.refund,
-    successText: order.payment?.method === 'cash' ? texts.cashRefundRecorded : texts.refundRecorded,
-    run: ({ amount, reason, fault }) =>
-      requestWithRetry('POST', `/v1/orders/${order.orderId}/refunds`, {
-        reason,
-        fault,
-        amount: amount ? { ...kept, amount: Number(amount) } : undefined,
-      }).finally(reload),
   });
 }
 

@@ -25,6 +25,7 @@ export default {
   paid: 'Paid',
   amounts: {
     released: 'Not charged',
+    forgiven: 'Debt forgiven',
     unpaid: 'Unpaid',
     refunded: 'Refunded',
     refundDue: 'Refund on its way',
@@ -63,12 +64,6 @@ export default {
   backToBuyer: 'Back to the buyer',
   termsFirst: 'Wait until the amounts are shown.',
   cancelled: 'Order cancelled',
-  refund: 'Refund',
-  refundNumber: number => `Refund order #${number}`,
-  refundMeans: sum => `Up to ${sum} can be refunded. This cannot be undone.`,
-  amount: 'Amount',
-  cashRefundRecorded: 'The buyer can now collect the refund in cash',
-  refundRecorded: 'The refund is on its way',
   newCodes: {
     delivery: 'New delivery code',
     pickup: 'New collection code',

@@ -50,6 +50,12 @@ const records = polledByKey(async id => {
   return record;
 }, 4);
 
+/** @param {Order} order */
+function reloadOrder({ orderId }) {
+  versions.delete(orderId);
+  return records(orderId).reload();
+}
+
 /** @param {OrderRecord} record */
 function stages({ order, timeline }) {
   const at = (/** @type {string} */ type) => timeline.find(entry => entry.type === type)?.at;
@@ -114,24 +120,16 @@ function stateCard(record) {
  * @param {OrderRecord} record
  */
 function actions(record) {
-  const { order, money } = record;
-  const reload = () => {
-    versions.delete(order.orderId);
-    return records(order.orderId).reload();
-  };
-  /** @type {(label: string, name: 'cancel' | 'refund' | 'reissueCode') => unknown} */
+  const { order } = record;
+  const reload = () => reloadOrder(order);
+  /** @type {(label: string, name: 'cancel' | 'reissueCode') => unknown} */
   const button = (label, name) =>
     html`<button
       @click=${() => runAction(name, async () => (await queueImport(() => import('./dialogs.js')))[name](record, reload))}
     >
       ${label}
     </button>`;
-  if (order.endedAt) {
-    const isPending = money.refunds.some(refund => refund.status === 'pending');
-    const isSubsidised =
-      order.programmeId && order.state === 'completed' && !money.paid.amount && !money.refunds.length;
-    return (money.kept.amount || isSubsidised) && !isPending ? button(texts.refund, 'refund') : nothing;
-  }
+  if (order.endedAt) return cards(m => m.moneyButtons(record, reload));
   const hasCode =
     order.fulfilment === 'pickup'
       ? order.number
@@ -169,7 +167,7 @@ export function orderPage(id) {
     actions: actions(record),
     ids: [id],
     main: html`${source.error ? html`<p class="note hot" role="alert">${texts.outOfDate(formatTime(source.at))}</p>` : nothing}
-    ${stateCard(record)}${cards(m => m.mainCards(record))}`,
+    ${stateCard(record)}${cards(m => m.mainCards(record, () => reloadOrder(order)))}`,
     side: cards(m => m.sideCards(record)),
   });
 }

@@ -27,6 +27,7 @@ export default {
   paid: 'Pago',
   amounts: {
     released: 'Não cobrado',
+    forgiven: 'Dívida perdoada',
     unpaid: 'Por pagar',
     refunded: 'Reembolsado',
     refundDue: 'Reembolso em curso',
@@ -65,12 +66,6 @@ export default {
   backToBuyer: 'A devolver ao comprador',
   termsFirst: 'Aguarde até os valores aparecerem.',
   cancelled: 'Encomenda cancelada',
-  refund: 'Reembolsar',
-  refundNumber: number => `Reembolsar a encomenda #${number}`,
-  refundMeans: sum => `Pode reembolsar até ${sum}. Não é possível anular.`,
-  amount: 'Valor',
-  cashRefundRecorded: 'O comprador já pode levantar o reembolso em dinheiro',
-  refundRecorded: 'O reembolso está em curso',
   newCodes: {
     delivery: 'Novo código de entrega',
     pickup: 'Novo código de levantamento',

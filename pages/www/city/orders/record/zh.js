@@ -23,6 +23,7 @@ export default {
   paid: '已付',
   amounts: {
     released: '未扣款',
+    forgiven: '已免除欠款',
     unpaid: '未收到',
     refunded: '已退款',
     refundDue: '退款中',
@@ -61,12 +62,6 @@ export default {
   backToBuyer: '退还顾客',
   termsFirst: '请等金额显示后再操作。',
   cancelled: '订单已取消',
-  refund: '退款',
-  refundNumber: (/** @type {number} */ number) => `订单 #${number} 退款`,
-  refundMeans: (/** @type {string} */ sum) => `最多可退 ${sum}，退款后无法撤销。`,
-  amount: '金额',
-  cashRefundRecorded: '顾客现在可以领取现金退款',
-  refundRecorded: '已发起退款',
   newCodes: {
     delivery: '重发收货码',
     pickup: '重发自提码',

@@ -33,6 +33,8 @@ export default {
   back: 'Refund',
   nothingTaken: 'You were not charged.',
   released: sum => `${sum} was reserved but not charged, and has been released.`,
+  payDebt: store => `Pay it at ${store}. Until then, new orders must be paid online.`,
+  forgiven: sum => `You no longer have to pay ${sum}.`,
   unpaid: sum => `You still owe ${sum}.`,
   keptTitle: sum => `Why it cost you ${sum}`,
   keptFor: {

@@ -130,9 +130,14 @@ function sums(order, account) {
   }
   ${
     unpaid.amount
-      ? html`<p class="note hot">${icon('warn')}<span>${texts.unpaid(formatMoney(unpaid))}</span></p>`
+      ? html`<p class="note hot">
+          ${icon('warn')}<span
+            >${texts.unpaid(formatMoney(unpaid))} ${account.debtPayable ? texts.payDebt(storeNameIn(order)) : ''}</span
+          >
+        </p>`
       : nothing
   }
+  ${account.forgiven ? html`<p>${texts.forgiven(formatMoney(account.forgiven))}</p>` : nothing}
   ${order.state !== 'completed' && account.keptFor.length ? keptFor(order, account) : nothing}
   ${resalePossible ? html`<p class="soft">${texts.resale}</p>` : nothing}
   ${released.amount ? html`<p class="soft">${texts.released(formatMoney(released))}</p>` : nothing}

@@ -35,6 +35,8 @@ export default {
   back: 'Reembolso',
   nothingTaken: 'Nada foi cobrado.',
   released: sum => `O valor reservado de ${sum} não foi cobrado e foi libertado.`,
+  payDebt: store => `Pague em ${store}. Até lá, as novas encomendas têm de ser pagas online.`,
+  forgiven: sum => `Já não tem de pagar ${sum}.`,
   unpaid: sum => `Tem ${sum} por pagar.`,
   keptTitle: sum => `Porque lhe custou ${sum}`,
   keptFor: {

@@ -33,6 +33,8 @@ export default {
   back: '退款',
   nothingTaken: '没有扣款。',
   released: (/** @type {string} */ sum) => `预授权的 ${sum} 没有扣款，已原路解冻。`,
+  payDebt: (/** @type {string} */ store) => `请到${store}付清。付清之前，新订单只能在线支付。`,
+  forgiven: (/** @type {string} */ sum) => `已为您免除 ${sum}。`,
   unpaid: (/** @type {string} */ sum) => `您还需支付 ${sum}。`,
   keptTitle: (/** @type {string} */ sum) => `您承担的 ${sum}`,
   keptFor: { goods: '商品', delivery_fee: '配送费', cancellation_fee: '取消费用', not_resaleable: '无法再售' },

@@ -45,6 +45,9 @@ export default {
   demoCard: { name: 'Demo card', hint: 'A simulated payment' },
   credit: 'Recycling credit',
   balance: sum => `${sum} available`,
+  debt: sum => `You owe ${sum} for an earlier order. Until it is paid, you cannot pay at the door or at the store.`,
+  seeOrder: 'See the order',
+  payDebtFirst: 'Pay your earlier order first.',
   noPayment: 'This delivery cannot be paid at the door or online. Choose pickup, and pay at the store.',
   choosePayment: 'Your payment method is not available for this order. Please choose another.',
 

@@ -36,6 +36,8 @@ function wallet(way) {
   };
 }
 
+const debts = () => priced?.debts ?? [];
+
 /** @returns {Option[]} */
 function options() {
   if (quoteState.quote?.total) priced = quoteState.quote;
@@ -47,9 +49,11 @@ function options() {
   const offered = cachedGet('/v1/payment-methods');
   // Many cities take no cards, so that option waits for the response.
   const takesCards = offered ? offered.cardAtDoor !== false : loadErrorOf('/v1/payment-methods');
-  if (isDelivered ? offered?.cashAtDoor !== false : !scope.machineId)
+  const paysInPerson = !debts().length || priced?.total?.amount === 0;
+  if (paysInPerson && (isDelivered ? offered?.cashAtDoor !== false : !scope.machineId))
     list.push({ method: 'cash', icon: 'till', ...(isDelivered ? texts.cash : texts.cashAtStore) });
-  if (isDelivered && takesCards) list.push({ method: 'card_at_door', icon: 'scan', ...texts.cardAtDoor });
+  if (paysInPerson && isDelivered && takesCards)
+    list.push({ method: 'card_at_door', icon: 'scan', ...texts.cardAtDoor });
   if (balance && priced?.total && balance.amount >= priced.total.amount)
     list.push({ method: 'credit', icon: 'again', name: texts.credit, hint: texts.balance(formatMoney(balance)) });
   if (!usableWays().length && canPayOnline() && offered?.online !== false)
@@ -57,7 +61,8 @@ function options() {
   return list;
 }
 
-export const noPaymentText = () => (scope.machineId ? texts.machineNeedsPayment : texts.noPayment);
+export const noPaymentText = () =>
+  scope.machineId ? texts.machineNeedsPayment : debts().length ? texts.payDebtFirst : texts.noPayment;
 
 export const hasPaymentOptions = () => options().length > 0;
 
@@ -97,8 +102,18 @@ const isSame = (option, current) => option.method === current?.method && option.
 const weChatNote = () =>
   needsWeChat(priced?.checkoutWays) ? html`<p class="note">${texts.openInWeChat}</p>` : nothing;
 
+const debtNotes = () =>
+  debts().map(
+    ({ orderId, amount }) =>
+      html`<p class="note hot">
+        <span>${texts.debt(formatMoney(amount))}</span><a href="/resident/order/?id=${orderId}">${texts.seeOrder}</a>
+      </p>`,
+  );
+
+const notes = () => html`${debtNotes()}${weChatNote()}`;
+
 export function paymentList() {
-  if (!hasPaymentOptions()) return weChatNote();
+  if (!hasPaymentOptions()) return notes();
   const current = selected();
   return html`<fieldset>
       <legend class="sr">${texts.payment}</legend>
@@ -119,7 +134,7 @@ export function paymentList() {
         )}
       </ul>
     </fieldset>
-    ${weChatNote()}`;
+    ${notes()}`;
 }
 
 /** The payment step as a separate screen, used in large-text mode. */
@@ -136,7 +151,7 @@ export function paymentView() {
             ? nothing
             : html`<li class="stack">
                 <p class="note hot">${noPaymentText()}</p>
-                ${scope.machineId ? nothing : html`<button @click=${() => chooseFulfilment('pickup')}>${shopTexts.pickUpInstead}</button>`}
+                ${scope.machineId || debts().length ? nothing : html`<button @click=${() => chooseFulfilment('pickup')}>${shopTexts.pickUpInstead}</button>`}
               </li>`
         }
         ${options().map(
@@ -155,6 +170,6 @@ export function paymentView() {
             </li>`,
         )}
       </ul>
-      ${weChatNote()}${current ? html`<button class="go big end" @click=${() => goToNextStep('payment')}>${texts.next}</button>` : nothing}`,
+      ${notes()}${current ? html`<button class="go big end" @click=${() => goToNextStep('payment')}>${texts.next}</button>` : nothing}`,
   };
 }

@@ -46,6 +46,9 @@ export default {
   demoCard: { name: 'Cartão de teste', hint: 'Pagamento simulado' },
   credit: 'Saldo de reciclagem',
   balance: sum => `${sum} disponíveis`,
+  debt: sum => `Deve ${sum} de uma encomenda anterior. Até pagar, não pode pagar à porta nem na loja.`,
+  seeOrder: 'Ver a encomenda',
+  payDebtFirst: 'Pague primeiro a encomenda anterior.',
   noPayment: 'Esta entrega não pode ser paga à porta nem online. Escolha o levantamento e pague na loja.',
   choosePayment: 'O método de pagamento não está disponível para esta encomenda. Escolha outro.',
 

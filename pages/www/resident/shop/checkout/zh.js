@@ -41,6 +41,9 @@ export default {
   demoCard: { name: '演示卡', hint: '模拟支付，不会真实扣款' },
   credit: '回收余额',
   balance: (/** @type {string} */ sum) => `可用 ${sum}`,
+  debt: (/** @type {string} */ sum) => `您之前的订单还有 ${sum} 未付。付清之前，不能货到付款或到店付款。`,
+  seeOrder: '查看订单',
+  payDebtFirst: '请先付清之前的订单。',
   noPayment: '本单配送不支持货到付款或在线支付，请改为自提，到店付款。',
   choosePayment: '原支付方式不适用于本单，请重新选择。',
 

@@ -12,6 +12,7 @@ export default {
   store: 'Store',
   otherParty: 'Paid to or by',
   reference: 'Reference',
+  adjustmentReason: 'Reason for the adjustment',
   total: 'Total',
   balance: 'Balance',
   currency: 'Currency',

@@ -12,6 +12,7 @@ export default {
   store: 'Loja',
   otherParty: 'Pago a ou por',
   reference: 'Referência',
+  adjustmentReason: 'Motivo do ajuste',
   total: 'Total',
   balance: 'Saldo',
   currency: 'Moeda',

@@ -69,6 +69,7 @@ export async function downloadStatement(request) {
     [texts.store, line => (path.includes('/store:') ? '' : storeNameIn(line))],
     [texts.otherParty, line => otherParties.get(line.transferParty)],
     [texts.reference, line => referenceCell(line.transferReference ?? line.orderReference, line.inCash)],
+    [texts.adjustmentReason, line => line.adjustmentReasons?.join(' / ')],
     [statementTexts.fleetPay, line => optional(line.courierPay?.amount)],
   ];
   const details = possible.filter(([, cell]) => lines.some(cell));

@@ -10,6 +10,7 @@ export default {
   store: '门店',
   otherParty: '对方',
   reference: '流水号或参考号',
+  adjustmentReason: '调账原因',
   total: '合计',
   balance: '余额',
   currency: '币种',

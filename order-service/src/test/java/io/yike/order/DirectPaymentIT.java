@@ -122,6 +122,25 @@ class DirectPaymentIT extends MoneyJourney {
     }
 
     @Test
+    void returnsTheDeductionAfterTheStoresOwnRefundAndAfterAnAdjustment() {
+        UUID orderId = packedWithDeduction(500);
+        handedOver(orderId, null, 400, 0);
+        awaitDeducted(orderId, 514);
+        String path = "/v1/orders/" + orderId;
+
+        api.as(store).post(path + "/refunds", Map.of("reason", "item_damaged", "lines", List.of(1)));
+        awaitDeducted(orderId, 454);
+        await(() -> refunds().contains("1200 from 1900000109"));
+        asOperator()
+                .post(
+                        path + "/adjustments",
+                        Map.of("from", "city", "to", SHOP, "amount", yuan(54), "reason", "Waived"));
+        awaitDeducted(orderId, 400);
+
+        assertThat(shares(orderId)).isEqualTo(Map.of("provider", -400L, courierParty, 400L));
+    }
+
+    @Test
     void leavesTheRestAboveTheCapADebt() {
         UUID orderId = packedWithDeduction(2500);
 

@@ -64,8 +64,12 @@ abstract class MoneyJourney extends Journey {
 
     /// The fleet's courier brings the bag back and earns 3.00.
     protected UUID broughtBack(UUID orderId, String fault) {
+        return broughtBack(orderId, "recipient_unreachable", fault);
+    }
+
+    protected UUID broughtBack(UUID orderId, String reason, String fault) {
         Map<String, Object> data = trip(fleetId, 300);
-        data.putAll(Map.of("reason", "recipient_unreachable", "fault", fault));
+        data.putAll(Map.of("reason", reason, "fault", fault));
         sendDeliveryEvent("delivery.returned.v1", UUID.randomUUID(), orderId, data);
         return settled(orderId, "delivery.returned");
     }
@@ -103,6 +107,34 @@ abstract class MoneyJourney extends Journey {
         assertThat(answer.status()).as(answer.body()).isEqualTo(201);
         settled(orderId, "order.placed");
         return answer.text("/refundId");
+    }
+
+    /// Previews a refund and then makes it, and asserts that the ledger changes as the preview said.
+    ///
+    /// @return the preview
+    protected JsonNode refundedAsPreviewed(ApiClient staff, UUID orderId, Map<String, Object> request) {
+        String path = "/v1/orders/" + orderId;
+        ApiResponse preview = staff.post(path + "/refund-previews", request);
+        assertThat(preview.status()).as(preview.body()).isEqualTo(200);
+        Map<String, Long> expected = shares(orderId);
+        preview.json()
+                .path("shares")
+                .forEach(share -> expected.merge(share.path("party").asString(), -fen(share, "amount"), Long::sum));
+
+        ApiResponse refund = staff.post(path + "/refunds", with(request, "bearer", preview.text("/bearer")));
+        assertThat(refund.status()).as(refund.body()).isEqualTo(201);
+        settled(orderId, "order.placed");
+
+        assertThat(fen(refund.json(), "amount")).isEqualTo(fen(preview.json(), "amount"));
+        assertThat(bearersShares(shares(orderId))).as(preview.body()).isEqualTo(bearersShares(expected));
+        return preview.json();
+    }
+
+    private static Map<String, Long> bearersShares(Map<String, Long> shares) {
+        shares.entrySet()
+                .removeIf(share ->
+                        share.getValue() == 0 || !share.getKey().matches("city|(store|platform|fleet|courier):.*"));
+        return shares;
     }
 
     /// Returns the summary of the order's money, and asserts that it adds up.

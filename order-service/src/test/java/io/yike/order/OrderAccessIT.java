@@ -32,6 +32,8 @@ import org.springframework.context.annotation.Import;
 @Import(FakeWallet.Offered.class)
 class OrderAccessIT extends ProgrammeJourney {
 
+    private static final Map<String, Object> GOODWILL = Map.of("reason", "goodwill");
+
     private static final Map<String, Object> POINT = Map.of("lat", 31.2304, "lng", 121.4737);
 
     private final UUID otherPlatformId = UUID.randomUUID();
@@ -362,7 +364,25 @@ class OrderAccessIT extends ProgrammeJourney {
                         () -> by(operator)
                                 .post(
                                         "/v1/orders/" + collected() + "/refunds",
-                                        Map.of("reason", "goodwill", "fault", "nobody")));
+                                        Map.of("reason", "goodwill", "fault", "nobody")))
+                .as(Role.STORE, () -> by(store).post("/v1/orders/" + collected() + "/refunds", GOODWILL));
+        Map.of(Role.PLATFORM, platform, Role.STORE, store, Role.OPERATOR, operator)
+                .forEach((role, caller) -> walk.on("previewRefund")
+                        .as(role, () -> by(caller).post("/v1/orders/" + collected() + "/refund-previews", GOODWILL)));
+        Map<String, Object> adjustment = Map.of("from", "city", "to", SHOP, "amount", yuan(1), "reason", "Rain");
+        walk.on("adjustOrder")
+                .as(Role.OPERATOR, () -> by(operator).post("/v1/orders/" + collected() + "/adjustments", adjustment))
+                .on("listOrderAdjustments")
+                .as(Role.OPERATOR, () -> by(operator).get("/v1/orders/" + collected() + "/adjustments"))
+                .on("recordDebtPayment")
+                .as(Role.STORE, () -> debtPayment(store))
+                .as(Role.OPERATOR, () -> debtPayment(operator));
+    }
+
+    private OwnersCall debtPayment(Caller caller) {
+        Caller debtor = Tokens.caller(Role.RESIDENT, "resident:" + UUID.randomUUID());
+        UUID orderId = broughtBack(packed(debtor, inCash()), "resident");
+        return by(caller).post("/v1/orders/" + orderId + "/debt-payment", Map.of("amount", yuan(2680)));
     }
 
     private void checkouts(AccessWalk walk) {
@@ -746,6 +766,12 @@ class OrderAccessIT extends ProgrammeJourney {
                 .as(Role.CHAIN, () -> by(chain).get("/v1/orders/" + accepted(delivery())))
                 .on("getOrderMoney")
                 .as(Role.CHAIN, () -> by(chain).get("/v1/orders/" + accepted(delivery()) + "/money"))
+                .on("refundOrder")
+                .as(Role.CHAIN, () -> by(chain).post("/v1/orders/" + collected() + "/refunds", GOODWILL))
+                .on("previewRefund")
+                .as(Role.CHAIN, () -> by(chain).post("/v1/orders/" + collected() + "/refund-previews", GOODWILL))
+                .on("recordDebtPayment")
+                .as(Role.CHAIN, () -> debtPayment(chain))
                 .on("markResaleable")
                 .as(
                         Role.CHAIN,

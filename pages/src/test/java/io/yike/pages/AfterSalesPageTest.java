@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -58,19 +59,20 @@ class AfterSalesPageTest extends PageTest {
                 List.of(ORDER + "/events", "/v1/webhook-deliveries", "/v1/webhook-endpoints", "/v1/event-types")) {
             platform.stubs.put("GET " + list, _ -> Map.of("items", List.of()));
         }
-        platform.stubs.put("POST " + ORDER + "/refunds", body -> {
-            sent.add(body);
-            return Map.of();
-        });
+        var refunds = new FakeRefunds(platform, ORDER, "CNY", "platform");
         Page page = browsers.open(platform.uri() + "/developer/?view=orders&id=" + ID, 1280, "en-GB");
 
         assertThat(page.getByText("Tracking link")).hasAttribute("href", "/track/#abc");
         press(page, "Refund");
         page.getByLabel("Amount").fill("5");
-        press(page, "Send refund");
+        page.getByLabel("Reason").selectOption("goodwill");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Borne by: Platform");
+        page.locator("dialog form button").click();
 
-        assertThat(page.getByText("Refund started")).isVisible();
-        assertThat(sent).containsExactly(Map.of("amount", yuan(500), "reason", "goodwill", "fault", "platform"));
+        assertThat(page.getByText("Refund recorded")).isVisible();
+        assertThat(refunds.sent).containsExactly(FakeRecycling.json("""
+                {'items': [], 'amount': {'amount': 500, 'currency': 'CNY'}, 'reason': 'goodwill', 'bearer': 'platform'}\
+                """));
     }
 
     @Test

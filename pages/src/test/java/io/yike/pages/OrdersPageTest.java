@@ -25,6 +25,7 @@ class OrdersPageTest extends PageTest {
         api.lists("/v1/stores", """
                 {'id': 's1', 'name': 'Mercearia', 'secondName': 'Corner shop', 'address': 'Rua Nova 1'}""");
         api.lists("/v1/orders");
+        api.stub("GET " + ORDER + "/adjustments", "{'parties': [], 'items': []}");
         api.lists(ORDER + "/events", "{'type': 'order.placed', 'at': '%s', 'actor': {}}".formatted(AT));
     }
 
@@ -70,7 +71,7 @@ class OrdersPageTest extends PageTest {
     @Test
     void findsAnEndedOrderByPhoneAndRefundsPartOfIt() {
         api.stub("POST /v1/order-lookups", "{'items': [%s]}".formatted(order("completed", "captured", 2500)));
-        api.stub("POST " + ORDER + "/refunds", "{}");
+        var refunds = new FakeRefunds(platform, ORDER, "EUR", "store", "city");
         Page page = open("?view=orders", 320);
 
         page.getByLabel("Number or phone").fill("912 345 678");
@@ -85,10 +86,61 @@ class OrdersPageTest extends PageTest {
         page.getByLabel("Amount").fill("3,50");
         page.locator("dialog form button").click();
 
-        assertThat(api.received("POST " + ORDER + "/refunds").path("amount")).isEqualTo(FakeRecycling.json(euros(350)));
+        assertThat(page.getByText("Refund recorded")).isVisible();
+        assertThat(refunds.sent.getFirst().path("amount")).isEqualTo(FakeRecycling.json(euros(350)));
         assertThat(api.received("POST /v1/order-lookups").path("phone").asString())
                 .isEqualTo("+351912345678");
         assertThat(platform.requests).noneMatch(request -> request.contains("912"));
+    }
+
+    @Test
+    void refundsOnePieceAndNamesWhoBearsIt() {
+        order("completed", "captured", 2500);
+        var refunds = new FakeRefunds(platform, ORDER, "EUR", "store", "city");
+        Page page = open("?view=orders&id=o1", 320);
+        Locator dialog = page.getByRole(AriaRole.DIALOG);
+
+        press(page, "Refund");
+        page.locator("dialog form button").click();
+        assertThat(dialog).containsText("Tick what you refund");
+        dialog.getByRole(AriaRole.CHECKBOX).first().check();
+        press(page, "One less: Milk");
+        assertThat(dialog).containsText("Borne by: Corner shop (Store) €8.90");
+        page.getByLabel("Reason").selectOption("goodwill");
+        assertThat(dialog).containsText("Borne by: City €8.90");
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        press(page, "Refund €8.90");
+
+        assertThat(page.getByText("Refund recorded")).isVisible();
+        assertThat(refunds.sent).containsExactly(FakeRecycling.json("""
+                {'items': [{'itemId': '1', 'quantity': 1}], 'amount': %s, 'reason': 'goodwill', 'bearer': 'city'}\
+                """.formatted(euros(890))));
+    }
+
+    @Test
+    void postsAnAdjustmentAfterShowingIt() {
+        order("completed", "captured", 2500);
+        api.stub("GET " + ORDER + "/adjustments", "{'parties': ['store:s1', 'city'], 'items': []}");
+        api.stub("POST " + ORDER + "/adjustments", "{}");
+        Page page = open("?view=orders&id=o1", 1280);
+
+        press(page, "Post an adjustment");
+        page.getByLabel("Who pays?").selectOption("city");
+        page.getByLabel("Who is paid?").selectOption("city");
+        page.getByLabel("Amount").fill("12");
+        page.getByLabel("Reason").fill("Soaked in the rain");
+        press(page, "Continue");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Choose two different parties");
+        page.getByLabel("Who is paid?").selectOption("store:s1");
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        press(page, "Continue");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("City pays Corner shop (Store)");
+        press(page, "Post €12.00");
+
+        assertThat(api.received("POST " + ORDER + "/adjustments"))
+                .isEqualTo(FakeRecycling.json(
+                        "{'from': 'city', 'to': 'store:s1', 'amount': %s, 'reason': 'Soaked in the rain'}"
+                                .formatted(euros(1200))));
     }
 
     @Test

@@ -51,6 +51,8 @@ class ChaosIT {
                     .extracting(Invariant::statement)
                     .as("the invariants that had rows to check")
                     .contains(
+                            "Every acknowledged refund is in the ledger once",
+                            "Every acknowledged adjustment is in the ledger once",
                             "No round is oversold",
                             "Every order of a failed round is cancelled and refunded once",
                             "No allowance is exceeded");

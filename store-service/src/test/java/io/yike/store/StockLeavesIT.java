@@ -6,6 +6,7 @@ import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
+import io.yike.kit.testing.PublishedEvents;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
@@ -40,6 +41,9 @@ class StockLeavesIT {
 
     @Autowired
     private StoreIndex index;
+
+    @Autowired
+    private PublishedEvents published;
 
     private StoreFixtures city;
     private UUID store;
@@ -148,6 +152,11 @@ class StockLeavesIT {
             }
         }
 
+        assertThat(published
+                        .await("store.bag_restocked.v1", order)
+                        .at("/data/saleable")
+                        .toString())
+                .isEqualTo("[{\"line\":1,\"sku\":\"milk\"}]");
         assertThat(pos.post(restock, Map.of("lines", List.of())).code()).isEqualTo("bag_restocked");
         assertThat(city.stockOf(store, "milk")).isEqualTo("10/0/0");
         assertThat(returnedBags()).isEmpty();

@@ -5,6 +5,7 @@ import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
+import io.yike.kit.security.Role;
 import io.yike.order.invoicing.InvoiceDetails;
 import io.yike.order.invoicing.InvoiceRequests;
 import io.yike.order.lockers.LockerDrop;
@@ -23,12 +24,17 @@ import io.yike.order.quoting.domain.BasketRules;
 import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.RequestedBasket;
+import io.yike.order.refunds.UnpaidOrders;
 import io.yike.order.rounds.RoundRequests;
+import io.yike.order.settlement.StaffOrders;
 import io.yike.order.takeback.ArrangeTakeBack;
 import io.yike.order.takeback.TakeBackRequest;
+import io.yike.order.wire.ChainStores;
+import io.yike.order.wire.Wire;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +57,9 @@ class PrepareOrder {
     private final RequestLockerCell lockers;
     private final InvoiceRequests invoices;
     private final ArrangeTakeBack takeBacks;
+    private final UnpaidOrders unpaidOrders;
+    private final StaffOrders staffOrders;
+    private final ChainStores chainStores;
 
     PrepareOrder(
             CheckBasket checkBasket,
@@ -62,7 +71,10 @@ class PrepareOrder {
             ResolveBarcodes barcodes,
             RequestLockerCell lockers,
             InvoiceRequests invoices,
-            ArrangeTakeBack takeBacks) {
+            ArrangeTakeBack takeBacks,
+            UnpaidOrders unpaidOrders,
+            StaffOrders staffOrders,
+            ChainStores chainStores) {
         this.checkBasket = checkBasket;
         this.buyers = buyers;
         this.priceOrder = priceOrder;
@@ -73,6 +85,9 @@ class PrepareOrder {
         this.lockers = lockers;
         this.invoices = invoices;
         this.takeBacks = takeBacks;
+        this.unpaidOrders = unpaidOrders;
+        this.staffOrders = staffOrders;
+        this.chainStores = chainStores;
     }
 
     /// Makes the remote calls now, but defers the placing and any refusal to the returned supplier, so that a retried
@@ -95,6 +110,9 @@ class PrepareOrder {
                     price(programme == null ? requested : requested.forProgramme(), buyer, request);
             OrderDraft draft = OrderForms.draft(request, buyer, price, requested.stores());
             List<OrderOption> options = options(request, programme);
+            if (buyer.role() == Buyer.Role.RESIDENT) {
+                options.addAll(residentOptions(caller));
+            }
             return () -> placeOrder.place(draft, options);
         } catch (ProblemException | ServiceUnavailable refused) {
             return () -> {
@@ -114,6 +132,14 @@ class PrepareOrder {
             case PriceOrder.Price.Forbidden(BasketRefusal refusal) -> throw BasketProblems.refused(refusal);
             case PriceOrder.Price.Unavailable _ -> throw new ProblemException(Problem.unavailable(RETRY_AFTER));
         };
+    }
+
+    /// Returns the options that check a resident's debt, and record an order by a store's own staff.
+    private List<OrderOption> residentOptions(Caller caller) {
+        Set<UUID> employers = Wire.partyIds(chainStores.expand(caller), Role.STORE);
+        return employers.isEmpty()
+                ? List.of(unpaidOrders.option())
+                : List.of(unpaidOrders.option(), (order, _) -> staffOrders.add(order.id(), employers));
     }
 
     /// Returns the order's options in the sequence in which they run: programme, round, locker, invoice, take-back.

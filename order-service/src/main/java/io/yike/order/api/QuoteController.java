@@ -4,6 +4,7 @@ import io.yike.contracts.order.api.QuotesApi;
 import io.yike.contracts.order.model.FulfilmentJson;
 import io.yike.contracts.order.model.KindJson;
 import io.yike.contracts.order.model.MissingLineJson;
+import io.yike.contracts.order.model.OrderDebtJson;
 import io.yike.contracts.order.model.QuoteJson;
 import io.yike.contracts.order.model.QuoteRequestJson;
 import io.yike.contracts.order.model.QuotedLineJson;
@@ -27,7 +28,9 @@ import io.yike.order.quoting.domain.BelowMinimum;
 import io.yike.order.quoting.domain.Listing;
 import io.yike.order.quoting.domain.Quote;
 import io.yike.order.quoting.domain.Quote.Answer;
+import io.yike.order.settlement.Debts;
 import io.yike.order.wire.Wire;
+import io.yike.payments.Money;
 import java.net.URI;
 import java.util.Objects;
 import java.util.UUID;
@@ -43,6 +46,7 @@ class QuoteController implements QuotesApi {
     private final CurrentCaller currentCaller;
     private final DirectPayments directPayments;
     private final PrepareQuote prepareQuote;
+    private final Debts debts;
 
     QuoteController(
             Quotes quotes,
@@ -50,13 +54,15 @@ class QuoteController implements QuotesApi {
             Idempotency idempotency,
             CurrentCaller currentCaller,
             DirectPayments directPayments,
-            PrepareQuote prepareQuote) {
+            PrepareQuote prepareQuote,
+            Debts debts) {
         this.directPayments = directPayments;
         this.quotes = quotes;
         this.mandates = mandates;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.prepareQuote = prepareQuote;
+        this.debts = debts;
     }
 
     /// Creates a quote. It calls store-service before the transaction begins, so that no transaction stays open
@@ -70,10 +76,20 @@ class QuoteController implements QuotesApi {
             var quote = prepared.get();
             quotes.add(quote);
             return ResponseEntity.created(URI.create("/v1/quotes/" + quote.id()))
-                    .body(view(quote));
+                    .body(viewWithDebts(quote));
         });
         addPaymentMethods(Objects.requireNonNull(response.getBody()));
         return response;
+    }
+
+    private QuoteJson viewWithDebts(Quote quote) {
+        QuoteJson view = view(quote);
+        String currency = view.getGoodsTotal().getCurrency();
+        return quote.askedBy().startsWith(Role.RESIDENT.claim() + ":")
+                ? view.debts(debts.of(quote.askedBy()).stream()
+                        .map(debt -> new OrderDebtJson(debt.orderId(), Wire.money(new Money(debt.amount(), currency))))
+                        .toList())
+                : view;
     }
 
     /// Adds the payment methods that the store accepts now. They are not stored with the quote or with its
@@ -97,7 +113,7 @@ class QuoteController implements QuotesApi {
                         || Party.find(quote.askedBy())
                                 .filter(party -> withMandate(caller, party).actsAs(party))
                                 .isPresent())
-                .map(quote -> ResponseEntity.ok(addPaymentMethods(view(quote))))
+                .map(quote -> ResponseEntity.ok(addPaymentMethods(viewWithDebts(quote))))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
     }
 

@@ -14,6 +14,7 @@ public interface OrderListener {
         LOCKER,
         TAKE_BACK,
         PROGRAMME,
+        LOST_GOODS,
         DEDUCTION
     }
 

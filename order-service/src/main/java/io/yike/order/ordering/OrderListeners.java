@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 
 /// Calls all listeners in the sequence of their positions.
 @Component
-class OrderListeners {
+public class OrderListeners {
 
     private final List<OrderListener> listeners;
 
@@ -22,7 +22,8 @@ class OrderListeners {
         listeners.forEach(listener -> listener.on(order, event));
     }
 
-    void afterPostings(Order order) {
+    /// Call it after any posting for the order that is no part of a change.
+    public void afterPostings(Order order) {
         listeners.forEach(listener -> listener.afterPostings(order));
     }
 }

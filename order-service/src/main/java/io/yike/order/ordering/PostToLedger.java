@@ -1,5 +1,11 @@
 package io.yike.order.ordering;
 
+import static io.yike.order.ordering.OrderParties.buyer;
+import static io.yike.order.ordering.OrderParties.debtor;
+import static io.yike.order.ordering.OrderParties.seller;
+import static io.yike.order.ordering.OrderParties.store;
+import static io.yike.order.ordering.OrderParties.storeId;
+
 import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.Charge;
 import io.yike.order.ordering.domain.Delivery;
@@ -11,20 +17,15 @@ import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.ProgrammeOrders;
-import io.yike.order.ordering.domain.Refund;
-import io.yike.order.ordering.domain.RefundReason;
 import io.yike.order.ordering.domain.SettlementTerms;
 import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.quoting.domain.Fulfilment;
-import io.yike.order.settlement.Codes;
 import io.yike.order.settlement.EndedOrder;
 import io.yike.order.settlement.EndedOrder.Kind;
 import io.yike.order.settlement.Parties;
-import io.yike.order.settlement.Resales;
-import io.yike.order.settlement.Resales.Resale;
-import io.yike.order.settlement.Reversal;
 import io.yike.order.settlement.SettleOrder;
 import io.yike.order.settlement.Shares;
+import io.yike.order.settlement.StaffOrders;
 import io.yike.order.settlement.Trip;
 import io.yike.payments.Money;
 import java.time.Instant;
@@ -39,14 +40,21 @@ import org.springframework.stereotype.Component;
 public class PostToLedger {
 
     private final SettleOrder settleOrder;
-    private final Resales resales;
+    private final PostRefund postRefund;
+    private final StaffOrders staffOrders;
     private final OrderListeners listeners;
     private final AnnounceCashRefund cashRefunds;
 
-    PostToLedger(SettleOrder settleOrder, Resales resales, OrderListeners listeners, AnnounceCashRefund cashRefunds) {
+    PostToLedger(
+            SettleOrder settleOrder,
+            PostRefund postRefund,
+            StaffOrders staffOrders,
+            OrderListeners listeners,
+            AnnounceCashRefund cashRefunds) {
         this.cashRefunds = cashRefunds;
         this.settleOrder = settleOrder;
-        this.resales = resales;
+        this.postRefund = postRefund;
+        this.staffOrders = staffOrders;
         this.listeners = listeners;
     }
 
@@ -66,7 +74,7 @@ public class PostToLedger {
             } else if (event instanceof OrderEvent.Returned returned) {
                 settle(order, Kind.RETURN, debtor(order), null, returned.at());
             } else if (event instanceof OrderEvent.Refunded refunded) {
-                refunded(order, refunded.refund(), refunded.at());
+                postRefund.paid(order, refunded.refund(), refunded.at());
             }
         }
         if (order.payBy() == PaymentMethod.PAID_ALREADY && events.stream().anyMatch(OrderEvent::endsOrder)) {
@@ -97,7 +105,7 @@ public class PostToLedger {
             }
             settleOrder.tripEnded(order.id(), trip, tripPayer(order), at);
             if (collected != null && order.payBy().isAtTheDoor()) {
-                Money debt = Charge.of(order).total().minus(waived(order));
+                Money debt = Charge.of(order).total().minus(postRefund.waived(order));
                 settleOrder
                         .collectedLate(order.id(), collected, collector(order, trip), buyer(order), debt, at)
                         .ifPresent(refund -> cashRefunds.announce(order, refund));
@@ -136,11 +144,16 @@ public class PostToLedger {
         }
     }
 
-    /// Builds a trip of the store's own staff. The store earns the tariff, and pays its staff outside this ledger.
-    private static Trip storeTrip(Order order, UUID courierId, Money cash) {
+    /// Builds a trip of the store's own staff. The store earns the tariff, and pays its staff outside this ledger. For
+    /// an order from its own counter or staff, it earns only what the buyer is charged, so the city pays nothing.
+    private Trip storeTrip(Order order, UUID courierId, Money cash) {
         SettlementTerms terms = order.agreement().settlement();
+        UUID storeId = Objects.requireNonNull(storeId(order));
         Money tariff = terms == null ? order.deliveryFee() : terms.deliveryTariff();
-        return new Trip(courierId, null, tariff, zero(order), cash, Objects.requireNonNull(storeId(order)));
+        Money charged = Charge.of(order).deliveryFee();
+        boolean isPaidByCity = tariff.isGreaterThan(charged) && order.buyer().platformId() == null;
+        boolean isUnpaid = isPaidByCity && (order.takenAt() != null || staffOrders.isByStaffOf(storeId, order.id()));
+        return new Trip(courierId, null, isUnpaid ? charged : tariff, zero(order), cash, storeId);
     }
 
     /// Builds a trip with the carrier's and the courier's pay. A courier without a fleet is owed exactly the pay
@@ -200,92 +213,9 @@ public class PostToLedger {
         }
     }
 
-    /// Posts a refund that is paid by hand, as soon as it is granted.
-    public void cashRefundGranted(Order order, Refund refund) {
-        cashRefunds.announce(
-                order,
-                settleOrder.cashRefundDue(order.id(), refund.id(), reversal(order, refund), refund.requestedAt()));
-        listeners.afterPostings(order);
-    }
-
-    /// Posts a refund that has reached the buyer. A cash refund is already posted, unless an earlier release
-    /// granted it; the seller pays those.
-    private void refunded(Order order, Refund refund, Instant at) {
-        boolean cash = order.payBy().isAtTheDoor();
-        settleOrder.refunded(
-                order.id(),
-                refund.id(),
-                reversal(order, refund),
-                cash ? seller(order) : debtor(order),
-                cash ? Codes.REFUND_DUE : Codes.PAYMENT_HELD,
-                at);
-    }
-
-    /// Posts resaleable lines that the buyer has not paid for, which reduces the buyer's debt.
-    public void waive(Order order, Resale resale, Instant at) {
-        if (!order.isTest()) {
-            settleOrder.refunded(
-                    order.id(),
-                    order.id(),
-                    reversal(order, resale.amount(), false, resale.storePrice(), null),
-                    buyer(order),
-                    order.payBy().isAtTheDoor() ? Codes.PAYMENT_HELD : Codes.PAYMENT_LOST,
-                    at);
-            listeners.afterPostings(order);
-        }
-    }
-
-    /// Whether a subsidy alone has paid for the order's goods, and is not yet reversed.
-    public boolean isPaidBySubsidyAlone(Order order) {
-        return order.goods().isZero()
-                && ProgrammeOrders.paidSubsidy(order).isPositive()
-                && settleOrder.coupon(order.id()) > 0;
-    }
-
-    /// The amount that resaleable lines took off the buyer's debt.
-    public Money waived(Order order) {
-        return resales.find(order.id())
-                .filter(resale -> resale.refundId() == null)
-                .map(Resale::amount)
-                .orElse(zero(order));
-    }
-
-    private Reversal reversal(Order order, Refund refund) {
-        return resales.find(order.id())
-                .filter(resale -> refund.id().equals(resale.refundId()))
-                .map(resale -> reversal(order, refund.amount(), false, resale.storePrice(), null))
-                .orElseGet(() -> reversal(
-                        order,
-                        refund.amount(),
-                        refund.reason() == RefundReason.LATE,
-                        refund.amount().isZero() ? ProgrammeOrders.paidSubsidy(order) : null,
-                        atFault(order, refund.fault())));
-    }
-
-    private static Reversal reversal(
-            Order order, Money amount, boolean ofDelivery, @Nullable Money storePrice, @Nullable String atFault) {
-        Charge charge = Charge.of(order);
-        return new Reversal(
-                amount,
-                ofDelivery,
-                charge.goods(),
-                charge.deliveryFee(),
-                storePrice,
-                store(order),
-                seller(order),
-                atFault);
-    }
-
-    private static @Nullable String atFault(Order order, Fault fault) {
-        return switch (fault) {
-            case STORE -> store(order);
-            case COURIER, CARRIER ->
-                order.delivery().handledByTheStore()
-                        ? store(order)
-                        : order.delivery().carrier();
-            case PLATFORM -> seller(order);
-            case RESIDENT, NOBODY -> null;
-        };
+    /// Posts a resident's debt that `holder` has received in person.
+    public void debtPaid(Order order, Money amount, String holder, Instant at) {
+        settleOrder.collectedLate(order.id(), amount, holder, buyer(order), amount, at);
     }
 
     /// Posts the settlement of an ended order. The store of a counter order that has not yet reported its goods
@@ -325,36 +255,6 @@ public class PostToLedger {
         return ordered == 0
                 ? discount
                 : new Money(Shares.proRata(discount.amount(), order.goods().amount(), ordered), discount.currency());
-    }
-
-    private static @Nullable UUID storeId(Order order) {
-        return order.state().findStoreId().orElse(order.takenAt());
-    }
-
-    private static String store(Order order) {
-        UUID storeId = storeId(order);
-        return storeId == null ? seller(order) : Parties.store(storeId);
-    }
-
-    private static String buyer(Order order) {
-        return order.buyer().party();
-    }
-
-    /// Returns the seller's account: the platform that placed the order, or else the city.
-    private static String seller(Order order) {
-        return order.buyer().platformId() == null ? Parties.CITY : buyer(order);
-    }
-
-    /// The account that owes the buyer's money as long as nothing is collected at the door.
-    private static String debtor(Order order) {
-        if (order.payBy().isAtTheDoor() || order.payBy() == PaymentMethod.PAID_ALREADY) {
-            return buyer(order);
-        }
-        UUID payee = order.agreement().payeeStoreId();
-        if (payee != null) {
-            return Parties.store(payee);
-        }
-        return order.payBy() == PaymentMethod.CREDIT ? Parties.CREDIT : Parties.PROVIDER;
     }
 
     private static Money zero(Order order) {

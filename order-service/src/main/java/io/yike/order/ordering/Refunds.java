@@ -21,8 +21,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class Refunds {
 
-    /// Marks a platform's id in `requested_by`. Any other value is an operator's.
-    private static final String PLATFORM = "platform:";
+    /// The actors whose id has their kind as a prefix in `requested_by`. Any other value is an operator's id.
+    private static final List<Actor.Kind> PREFIXED = List.of(Actor.Kind.PLATFORM, Actor.Kind.STORE);
 
     private final JdbcClient jdbc;
 
@@ -94,13 +94,19 @@ public class Refunds {
     }
 
     private static @Nullable String stored(Actor actor) {
-        return actor.kind() == Actor.Kind.PLATFORM ? PLATFORM + actor.id() : actor.id();
+        return PREFIXED.contains(actor.kind()) ? prefix(actor.kind()) + actor.id() : actor.id();
     }
 
     private static Actor actor(String stored) {
-        return stored.startsWith(PLATFORM)
-                ? new Actor(Actor.Kind.PLATFORM, stored.substring(PLATFORM.length()))
-                : new Actor(Actor.Kind.OPERATOR, stored);
+        return PREFIXED.stream()
+                .filter(kind -> stored.startsWith(prefix(kind)))
+                .map(kind -> new Actor(kind, stored.substring(prefix(kind).length())))
+                .findFirst()
+                .orElseGet(() -> new Actor(Actor.Kind.OPERATOR, stored));
+    }
+
+    private static String prefix(Actor.Kind kind) {
+        return WireValues.wireValue(kind) + ":";
     }
 
     private static Refund refund(Row row) throws SQLException {

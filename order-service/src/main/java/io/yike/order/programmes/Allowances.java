@@ -214,12 +214,12 @@ public class Allowances {
     /// Lists an order's refunds for missing goods, oldest first. A cash refund is posted while its claim is still open.
     List<MissingGoods.Refunded> refundsOfMissingGoods(UUID orderId) {
         return jdbc.sql("""
-                        select r.amount, coalesce((
+                        select r.amount - coalesce(s.fee, 0) as amount, coalesce(to_json(s.lines), (
                             select to_json(c.lines) from refund_claim c
                             where c.order_id = r.order_id and c.reason = r.reason
                                 and (c.refund_id = r.id or (c.state = 'open' and c.claimed_at <= r.requested_at))
                             order by c.claimed_at limit 1), '[]') as lines
-                        from refund r
+                        from refund r left join refund_scope s on s.refund_id = r.id
                         where r.order_id = :order and r.reason = 'item_missing' and r.status <> 'refused'
                         order by r.requested_at, r.id
                         """)

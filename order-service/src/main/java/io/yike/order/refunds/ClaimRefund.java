@@ -8,6 +8,7 @@ import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.Refunds;
 import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.Actor;
+import io.yike.order.ordering.domain.Charge;
 import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Order;
@@ -120,20 +121,26 @@ class ClaimRefund {
                         : claim);
     }
 
-    /// Grants the claimed amount. Without one, a claim for a delay is for the delivery fee, and another for everything.
     private ClaimResult grantTestClaim(RefundClaim claim, Order order) {
-        boolean isForFee = claim.amount() == null
-                && claim.reason() == RefundReason.LATE
-                && order.deliveryFee().isPositive();
-        return switch (grant(claim, isForFee ? order.deliveryFee() : claim.amount(), Fault.NOBODY, Actor.RULE)) {
+        return switch (grant(claim, claimedAmount(claim, order), claim.lines(), Fault.NOBODY, Actor.RULE)) {
             case DecisionResult.Decided(RefundClaim granted) -> new ClaimResult.Claimed(granted);
             case DecisionResult.Forbidden(RefundRefusal refusal) -> new ClaimResult.Forbidden(refusal);
             case DecisionResult.AlreadyDecided _ -> throw new IllegalStateException("a new claim has no decision");
         };
     }
 
+    /// Returns the claimed amount. A claim for a delay that names no amount and no lines is for the delivery fee.
+    private static @Nullable Money claimedAmount(RefundClaim claim, Order order) {
+        Money fee = Charge.of(order).deliveryFee();
+        boolean isForFee = claim.amount() == null
+                && claim.lines().isEmpty()
+                && claim.reason() == RefundReason.LATE
+                && fee.isPositive();
+        return isForFee ? fee : claim.amount();
+    }
+
     private RefundClaim grantAutomatically(RefundClaim claim, Order order, Fault fault) {
-        return grant(claim, order.deliveryFee(), fault, Actor.RULE)
+        return grant(claim, order.deliveryFee(), List.of(), fault, Actor.RULE)
                         instanceof DecisionResult.Decided(RefundClaim granted)
                 ? granted
                 : claim;
@@ -169,12 +176,21 @@ class ClaimRefund {
                 : completed.completedAt();
         if (!arrivedAt.isAfter(promise.plus(tolerance))) {
             // The store kept its own promise, but the buyer may have agreed to an earlier time.
+            // It answers for the time that it gave at its own counter.
             return arrivedAt.isAfter(acceptance.agreedPromiseAt().plus(tolerance))
-                    ? Optional.of(Fault.NOBODY)
+                    ? Optional.of(order.takenAt() == null ? Fault.NOBODY : Fault.STORE)
                     : Optional.empty();
         }
-        Instant readyAt = completed.readyAt();
-        return Optional.of(readyAt == null || readyAt.isAfter(promise) ? Fault.STORE : Fault.CARRIER);
+        return Optional.of(lateParty(order));
+    }
+
+    /// Returns the party at fault if an order was late: the carrier if the bag was packed in time.
+    static Fault lateParty(Order order) {
+        return order.state() instanceof OrderState.Completed completed
+                        && completed.readyAt() instanceof Instant readyAt
+                        && !readyAt.isAfter(completed.acceptance().firstPromiseAt())
+                ? Fault.CARRIER
+                : Fault.STORE;
     }
 
     /// The result of deciding a claim.
@@ -189,18 +205,21 @@ class ClaimRefund {
 
     /// Grants a claim on an operator's decision.
     ///
-    /// @param amount null for the claimed amount
+    /// @param amount null for what was claimed
     public DecisionResult grant(UUID claimId, @Nullable Money amount, Fault fault, Actor operator) {
         RefundClaim claim = locked(claimId);
         if (!(claim.state() instanceof State.Open)) {
             return new DecisionResult.AlreadyDecided();
         }
-        return grant(claim, amount == null ? claim.amount() : amount, fault, operator);
+        Order order = orders.find(claim.orderId()).orElseThrow();
+        return grant(claim, amount == null ? claimedAmount(claim, order) : amount, claim.lines(), fault, operator);
     }
 
-    private DecisionResult grant(RefundClaim claim, @Nullable Money amount, Fault fault, Actor actor) {
-        return switch (refundOrder.refund(claim.orderId(), amount, claim.reason(), fault, actor)) {
-            case RefundOrder.RefundResult.Begun(var refund) ->
+    private DecisionResult grant(
+            RefundClaim claim, @Nullable Money amount, List<Integer> lines, Fault fault, Actor actor) {
+        return switch (refundOrder.refund(
+                claim.orderId(), new RefundRequest(amount, lines, claim.reason(), fault, actor))) {
+            case RefundOrder.RefundResult.Begun(var refund, var _) ->
                 decided(claim.withState(new State.Granted(refund.id(), clock.instant())));
             case RefundOrder.RefundResult.Forbidden(RefundRefusal refusal) -> new DecisionResult.Forbidden(refusal);
         };

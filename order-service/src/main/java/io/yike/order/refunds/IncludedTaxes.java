@@ -32,10 +32,13 @@ final class IncludedTaxes {
 
     /// Deducts a refund for goods: first from the lines that it is for, and the rest from all lines in proportion.
     ///
-    /// @param lineNumbers empty if the refund names no lines
-    void refund(long amount, List<Integer> lineNumbers) {
-        long rest = amount
-                - deduct(amount, index -> lineNumbers.contains(lines.get(index).line()));
+    /// @param byLine the parts of the amount that are for particular goods, by their position in the bag
+    void refund(long amount, Map<Integer, Long> byLine) {
+        long rest = amount;
+        for (Map.Entry<Integer, Long> part : byLine.entrySet()) {
+            int position = part.getKey();
+            rest -= deduct(Math.min(rest, part.getValue()), index -> index == position);
+        }
         deduct(rest, _ -> true);
     }
 

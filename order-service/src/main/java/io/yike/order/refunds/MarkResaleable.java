@@ -3,7 +3,7 @@ package io.yike.order.refunds;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.order.ordering.Orders;
-import io.yike.order.ordering.PostToLedger;
+import io.yike.order.ordering.PostRefund;
 import io.yike.order.ordering.Refunds;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.Charge;
@@ -19,9 +19,7 @@ import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.quoting.domain.PricedBy;
 import io.yike.order.settlement.Resales;
 import io.yike.order.settlement.Resales.Resale;
-import io.yike.order.wire.Wire;
 import io.yike.payments.Money;
-import io.yike.payments.PaymentState;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -40,7 +38,7 @@ class MarkResaleable {
     private final Resales resales;
     private final Payments payments;
     private final RefundOrder refundOrder;
-    private final PostToLedger postToLedger;
+    private final PostRefund postRefund;
     private final Clock clock;
 
     MarkResaleable(
@@ -49,14 +47,14 @@ class MarkResaleable {
             Resales resales,
             Payments payments,
             RefundOrder refundOrder,
-            PostToLedger postToLedger,
+            PostRefund postRefund,
             Clock clock) {
         this.orders = orders;
         this.refunds = refunds;
         this.resales = resales;
         this.payments = payments;
         this.refundOrder = refundOrder;
-        this.postToLedger = postToLedger;
+        this.postRefund = postRefund;
         this.clock = clock;
     }
 
@@ -79,11 +77,7 @@ class MarkResaleable {
             throw new ProblemException(
                     Problem.conflict("resale_not_possible", "The order has no returned goods to mark"));
         }
-        for (int index = 0; index < lines.size(); index++) {
-            if (lines.get(index) > order.lines().size()) {
-                throw Wire.refused("line_unknown", "The order has no such line", "lines[" + index + "]");
-            }
-        }
+        RefundRequests.lines(order, lines);
         Money amount = sum(order, lines, FilledLine::total);
         Money subsidy = sum(order, lines, FilledLine::discount)
                 .max(Money.zero(amount.currency()))
@@ -96,25 +90,24 @@ class MarkResaleable {
             refund(
                     order,
                     amount,
+                    marked,
                     refund -> resales.add(
                             orderId, new Resale(marked, amount, storePrice, refund.id()), markedBy, clock.instant()));
         } else {
             Resale resale = new Resale(marked, amount, storePrice, null);
             resales.add(orderId, resale, markedBy, clock.instant());
-            postToLedger.waive(order, resale, clock.instant());
+            postRefund.waive(order, resale, clock.instant());
         }
     }
 
     private boolean isPaid(Order order) {
-        return !order.payBy().isAtTheDoor()
-                && order.payBy() != PaymentMethod.NOTHING
-                && !(payments.lock(order.id()).state() instanceof PaymentState.CaptureRefused);
+        return order.payBy() != PaymentMethod.NOTHING && !UnpaidOrders.isUnpaid(payments.lock(order.id()));
     }
 
-    private void refund(Order order, Money amount, Consumer<Refund> storeResale) {
+    private void refund(Order order, Money amount, List<Integer> lines, Consumer<Refund> storeResale) {
         Ending ending = order.state().findEnding().orElseThrow();
-        if (refundOrder.refund(order.id(), amount, RefundReason.OTHER, ending.fault(), Actor.RULE, storeResale)
-                instanceof RefundOrder.RefundResult.Forbidden) {
+        var request = new RefundRequest(amount, lines, RefundReason.OTHER, ending.fault(), Actor.RULE);
+        if (refundOrder.refund(order.id(), request, storeResale) instanceof RefundOrder.RefundResult.Forbidden) {
             throw new ProblemException(
                     Problem.conflict("refund_in_progress", "The payment is still being captured; retry later"));
         }

@@ -3,6 +3,7 @@ package io.yike.order.refunds;
 import io.yike.contracts.order.api.OrderMoneyApi;
 import io.yike.contracts.order.model.CashRefundJson;
 import io.yike.contracts.order.model.CashRefundPageJson;
+import io.yike.contracts.order.model.DebtPaymentJson;
 import io.yike.contracts.order.model.OrderMoneyJson;
 import io.yike.contracts.order.model.ResaleRequestJson;
 import io.yike.kit.idempotency.Idempotency;
@@ -24,6 +25,7 @@ import io.yike.order.settlement.Parties;
 import io.yike.order.tracking.OrderVisibility;
 import io.yike.order.wire.ChainStores;
 import io.yike.order.wire.Wire;
+import io.yike.payments.Money;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,7 @@ class OrderMoneyController implements OrderMoneyApi {
     private final OrderVisibility visibility;
     private final OrderMoneyViews views;
     private final MarkResaleable markResaleable;
+    private final UnpaidOrders unpaidOrders;
     private final CashRefunds cashRefunds;
     private final RefundedLines refundedLines;
     private final SettleCashRefund settleCashRefund;
@@ -52,6 +55,7 @@ class OrderMoneyController implements OrderMoneyApi {
             OrderVisibility visibility,
             OrderMoneyViews views,
             MarkResaleable markResaleable,
+            UnpaidOrders unpaidOrders,
             CashRefunds cashRefunds,
             RefundedLines refundedLines,
             SettleCashRefund settleCashRefund,
@@ -62,6 +66,7 @@ class OrderMoneyController implements OrderMoneyApi {
         this.visibility = visibility;
         this.views = views;
         this.markResaleable = markResaleable;
+        this.unpaidOrders = unpaidOrders;
         this.cashRefunds = cashRefunds;
         this.refundedLines = refundedLines;
         this.settleCashRefund = settleCashRefund;
@@ -94,6 +99,24 @@ class OrderMoneyController implements OrderMoneyApi {
         return idempotency.once(
                 "markResaleable", idempotencyKey, List.of(orderId, request), OrderMoneyJson.class, () -> {
                     markResaleable.mark(orderId, request.getLines(), caller.subject());
+                    return ResponseEntity.ok(views.view(orderId));
+                });
+    }
+
+    @Override
+    public ResponseEntity<OrderMoneyJson> recordDebtPayment(
+            String idempotencyKey, UUID orderId, DebtPaymentJson request) {
+        Caller caller = chainStores.expand(currentCaller.get());
+        caller.require(Role.STORE, Role.OPERATOR);
+        String holder = ownStore(order(orderId), caller)
+                .map(Parties::store)
+                .or(() -> Optional.of(Parties.TREASURY).filter(_ -> caller.has(Role.OPERATOR)))
+                .orElseThrow(OrderMoneyController::notFound);
+        Money amount =
+                new Money(request.getAmount().getAmount(), request.getAmount().getCurrency());
+        return idempotency.once(
+                "recordDebtPayment", idempotencyKey, List.of(orderId, request), OrderMoneyJson.class, () -> {
+                    unpaidOrders.recordPayment(orderId, amount, holder);
                     return ResponseEntity.ok(views.view(orderId));
                 });
     }

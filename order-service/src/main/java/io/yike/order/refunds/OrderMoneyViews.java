@@ -10,32 +10,28 @@ import io.yike.contracts.order.model.PaymentMethodJson;
 import io.yike.contracts.order.model.RefundReasonJson;
 import io.yike.contracts.order.model.RefundStatusJson;
 import io.yike.kit.wire.WireValues;
+import io.yike.order.ordering.OrderParties;
 import io.yike.order.ordering.Orders;
-import io.yike.order.ordering.Refunds;
-import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.Charge;
 import io.yike.order.ordering.domain.FilledLine;
 import io.yike.order.ordering.domain.Line;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.Refund;
-import io.yike.order.ordering.domain.RefundReason;
 import io.yike.order.payments.Payments;
 import io.yike.order.payments.domain.Payment;
 import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.settlement.CashRefund;
 import io.yike.order.settlement.CashRefunds;
-import io.yike.order.settlement.Resales;
+import io.yike.order.settlement.Debts;
 import io.yike.order.settlement.Resales.Resale;
-import io.yike.order.settlement.Reversal;
 import io.yike.order.wire.Wire;
 import io.yike.payments.Money;
 import io.yike.payments.PaymentState;
 import io.yike.payments.paidfirst.CheckoutRefunds;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -51,31 +47,25 @@ class OrderMoneyViews {
 
     private final Orders orders;
     private final Payments payments;
-    private final Refunds refunds;
-    private final RefundClaims claims;
+    private final RefundHistory.Reader histories;
     private final CashRefunds cashRefunds;
-    private final RefundedLines refundedLines;
-    private final Resales resales;
+    private final Debts debts;
     private final MarkResaleable markResaleable;
     private final CheckoutRefunds checkoutRefunds;
 
     OrderMoneyViews(
             Orders orders,
             Payments payments,
-            Refunds refunds,
-            RefundClaims claims,
+            RefundHistory.Reader histories,
             CashRefunds cashRefunds,
-            RefundedLines refundedLines,
-            Resales resales,
+            Debts debts,
             MarkResaleable markResaleable,
             CheckoutRefunds checkoutRefunds) {
         this.orders = orders;
         this.payments = payments;
-        this.refunds = refunds;
-        this.claims = claims;
+        this.histories = histories;
         this.cashRefunds = cashRefunds;
-        this.refundedLines = refundedLines;
-        this.resales = resales;
+        this.debts = debts;
         this.checkoutRefunds = checkoutRefunds;
         this.markResaleable = markResaleable;
     }
@@ -86,17 +76,15 @@ class OrderMoneyViews {
     OrderMoneyJson view(UUID orderId) {
         Order order = orders.find(orderId).orElseThrow();
         Payment payment = payments.of(List.of(orderId)).get(orderId);
-        Resale resale = resales.find(orderId).orElse(null);
-        // Skip refunds of zero: they only reverse a subsidy, and move none of the buyer's money.
-        List<Refund> granted = refunds.list(orderId, Integer.MAX_VALUE).reversed().stream()
-                .filter(refund -> refund.amount().isPositive())
+        RefundHistory history = histories.of(order);
+        Resale resale = history.resale();
+        // A refund that forgives a debt or only reverses a subsidy moves none of the buyer's money.
+        List<Refund> granted = history.refunds().stream()
+                .filter(refund -> refund.amount().isPositive() && !history.forgivesDebt(refund))
                 .toList();
         List<CashRefund> inCash = cashRefunds.of(orderId);
         List<OrderRepaymentJson> repayments = repayments(order, granted, inCash, resale);
-        if (!granted.isEmpty()) {
-            Map<UUID, List<Integer>> lines = refundedLines.ofOrders(List.of(orderId));
-            repayments.forEach(repayment -> repayment.lines(lines.getOrDefault(repayment.getRefundId(), List.of())));
-        }
+        repayments.forEach(repayment -> repayment.lines(history.linesOf(repayment.getRefundId())));
         if (payment != null && payment.method() == PaymentMethod.CHECKOUT) {
             List<UUID> owed = checkoutRefunds.owedRefundIds(orderId);
             repayments.stream()
@@ -107,10 +95,16 @@ class OrderMoneyViews {
 
         Charge charge = Charge.of(order);
         Money none = Money.zero(order.total().currency());
-        Money waived = resale != null && resale.refundId() == null ? resale.amount() : none;
-        Money due = charge.total().minus(waived);
-        Money taken =
+        Money due = charge.total().minus(history.waived());
+        Money captured =
                 payment == null ? none : capturedAmount(payment.state(), none).min(due);
+        Money unpaid = due.minus(captured);
+        if (unpaid.isPositive() && order.buyer().role() == Buyer.Role.RESIDENT && !order.isTest()) {
+            // The resident may have paid into their account since.
+            unpaid = unpaid.min(new Money(debts.of(OrderParties.buyer(order), orderId), none.currency()));
+        }
+        Money taken = due.minus(unpaid);
+        RemainingCharges remaining = history.remaining();
         Money paid = inCash.stream()
                 .filter(CashRefund::overpayment)
                 .map(CashRefund::amount)
@@ -127,48 +121,18 @@ class OrderMoneyViews {
                         Wire.money(refunded),
                         Wire.money(refundDue),
                         Wire.money(payment == null ? none : released(payment, none)),
-                        Wire.money(due.minus(taken)),
-                        remainingCharges(order, charge, waived, granted, resale),
+                        Wire.money(unpaid),
+                        remainingCharges(order, charge, remaining, resale),
                         repayments,
                         markResaleable.isPossible(order))
-                .taxes(taxes(order, charge, granted, resale))
+                .taxes(taxes(remaining, none.currency()))
+                .forgiven(history.forgiven().isZero() ? null : Wire.money(history.forgiven()))
+                .debtPayable(unpaid.isPositive() && UnpaidOrders.isPayable(order, payment))
                 .paidAlready(order.payBy() == PaymentMethod.PAID_ALREADY ? Boolean.TRUE : null);
     }
 
-    /// Returns the tax in the goods that the buyer is still charged for. Refunds are split between goods and delivery
-    /// fee as in the ledger.
-    private List<IncludedTaxJson> taxes(Order order, Charge charge, List<Refund> granted, @Nullable Resale resale) {
-        List<FilledLine> bag =
-                order.state().findAcceptance().map(Acceptance::lines).orElse(List.of());
-        if (!charge.inFull() || bag.stream().allMatch(line -> line.taxRate() == null)) {
-            return List.of();
-        }
-        IncludedTaxes taxes = new IncludedTaxes(bag);
-        long goods = charge.goods().amount();
-        long fee = charge.deliveryFee().amount();
-        Map<UUID, List<Integer>> linesByRefund = new HashMap<>();
-        for (RefundClaim claim : claims.of(order.id())) {
-            if (claim.state() instanceof RefundClaim.State.Granted(UUID refundId, var _)) {
-                linesByRefund.put(refundId, claim.lines());
-            }
-        }
-        if (resale != null && resale.refundId() != null) {
-            linesByRefund.put(resale.refundId(), resale.lines());
-        } else if (resale != null) {
-            taxes.refund(resale.amount().amount(), resale.lines());
-            goods -= resale.amount().amount();
-        }
-        for (Refund refund : granted) {
-            if (refund.status() != Refund.Status.REFUSED) {
-                long amount = refund.amount().amount();
-                long feePart = Reversal.feePart(amount, refund.reason() == RefundReason.LATE, goods, fee);
-                taxes.refund(amount - feePart, linesByRefund.getOrDefault(refund.id(), List.of()));
-                goods -= amount - feePart;
-                fee -= feePart;
-            }
-        }
-        String currency = order.total().currency();
-        return taxes.byRate().stream()
+    private static List<IncludedTaxJson> taxes(RemainingCharges remaining, String currency) {
+        return remaining.taxes().stream()
                 .map(tax -> new IncludedTaxJson(
                         tax.rate(),
                         Wire.money(new Money(tax.gross(), currency)),
@@ -249,7 +213,7 @@ class OrderMoneyViews {
         return repayments;
     }
 
-    private static ToEnum destination(Order order, @Nullable CashRefund cash) {
+    static ToEnum destination(Order order, @Nullable CashRefund cash) {
         boolean asCredit = cash != null
                 && (cash.state() == CashRefund.State.CREDITING || cash.state() == CashRefund.State.CREDITED);
         if (asCredit || order.payBy() == PaymentMethod.CREDIT) {
@@ -263,21 +227,12 @@ class OrderMoneyViews {
         return cash != null && cash.state() == CashRefund.State.DUE && creditRecipient(order) != null;
     }
 
-    /// Lists what the buyer is still charged for. Refunds are taken off the goods and the delivery fee in the same
-    /// sequence as in the ledger.
+    /// Lists what the buyer is still charged for.
     private static List<OrderChargeJson> remainingCharges(
-            Order order, Charge charge, Money waived, List<Refund> granted, @Nullable Resale resale) {
-        long goods = charge.goods().minus(waived).amount();
-        long fee = charge.deliveryFee().amount();
-        for (Refund refund : granted) {
-            if (refund.status() != Refund.Status.REFUSED) {
-                long amount = refund.amount().amount();
-                long feePart = Reversal.feePart(amount, refund.reason() == RefundReason.LATE, goods, fee);
-                goods -= amount - feePart;
-                fee -= feePart;
-            }
-        }
-        String currency = waived.currency();
+            Order order, Charge charge, RemainingCharges remaining, @Nullable Resale resale) {
+        long goods = remaining.goods();
+        long fee = remaining.fee();
+        String currency = order.total().currency();
         List<OrderChargeJson> charges = new ArrayList<>();
         if (resale != null && goods == charge.goods().minus(resale.amount()).amount()) {
             for (Line line : order.lines()) {

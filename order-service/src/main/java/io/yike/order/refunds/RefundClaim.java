@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A buyer's request for a refund.
 ///
-/// @param amount null for all that was charged
+/// @param amount null for the price of the lines, or without any for all that was charged
 /// @param note the buyer's explanation
 /// @param photoIds photos of the problem
 /// @param lines the numbers of the order's lines that the claim is about

@@ -3,20 +3,19 @@ package io.yike.order.refunds;
 import io.yike.contracts.order.api.RefundsApi;
 import io.yike.contracts.order.model.FaultJson;
 import io.yike.contracts.order.model.NewRefundClaimJson;
-import io.yike.contracts.order.model.RefundAmountJson;
 import io.yike.contracts.order.model.RefundClaimJson;
 import io.yike.contracts.order.model.RefundClaimPageJson;
 import io.yike.contracts.order.model.RefundClaimStateJson;
 import io.yike.contracts.order.model.RefundDecisionJson;
 import io.yike.contracts.order.model.RefundJson;
 import io.yike.contracts.order.model.RefundListJson;
+import io.yike.contracts.order.model.RefundPreviewJson;
 import io.yike.contracts.order.model.RefundReasonJson;
 import io.yike.contracts.order.model.RefundRequestJson;
 import io.yike.contracts.order.model.RefundStatusJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
-import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
@@ -38,8 +37,10 @@ import io.yike.order.refunds.RefundClaim.State;
 import io.yike.order.wire.Wire;
 import io.yike.payments.Money;
 import io.yike.payments.RefundRefusal;
+import io.yike.payments.refund.RefundProblems;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,6 +55,9 @@ class RefundController implements RefundsApi {
     private static final int MAX_REFUNDS = 200;
 
     private final RefundOrder refundOrder;
+    private final RefundRequests requests;
+    private final PreviewRefund previewRefund;
+    private final RefundedLines refundedLines;
     private final ClaimRefund claimRefund;
     private final Refunds refunds;
     private final RefundClaims claims;
@@ -65,6 +69,9 @@ class RefundController implements RefundsApi {
 
     RefundController(
             RefundOrder refundOrder,
+            RefundRequests requests,
+            PreviewRefund previewRefund,
+            RefundedLines refundedLines,
             ClaimRefund claimRefund,
             Refunds refunds,
             RefundClaims claims,
@@ -74,6 +81,9 @@ class RefundController implements RefundsApi {
             RefundClaimSettings settings,
             CurrentCaller currentCaller) {
         this.refundOrder = refundOrder;
+        this.requests = requests;
+        this.previewRefund = previewRefund;
+        this.refundedLines = refundedLines;
         this.claimRefund = claimRefund;
         this.refunds = refunds;
         this.claims = claims;
@@ -86,28 +96,25 @@ class RefundController implements RefundsApi {
 
     @Override
     public ResponseEntity<RefundJson> refundOrder(String idempotencyKey, UUID orderId, RefundRequestJson request) {
-        Caller caller = currentCaller.get();
-        caller.require(Role.OPERATOR, Role.PLATFORM);
-        boolean isOperator = caller.has(Role.OPERATOR);
-        Order order = findOwn(orderId, found -> isOperator || isPlatformOf(found, caller));
-        Money amount = amount(request.getAmount());
-        RefundReason reason =
-                WireValues.constant(RefundReason.class, request.getReason().getValue());
-        Fault fault = WireValues.constant(Fault.class, request.getFault().getValue());
-        if (!isOperator && fault != Fault.PLATFORM) {
-            throw Wire.refused("fault_not_possible", "A platform can refund only at its own cost", "fault");
-        }
-        Actor actor = isOperator ? new Actor(Actor.Kind.OPERATOR, caller.subject()) : Actor.of(order.buyer());
+        RefundRequest permitted = requests.read(orderId, request, false).request();
         return idempotency.once(
                 "refundOrder",
                 idempotencyKey,
                 List.of(orderId, request),
                 RefundJson.class,
-                () -> switch (refundOrder.refund(orderId, amount, reason, fault, actor)) {
-                    case RefundOrder.RefundResult.Begun(var refund) ->
-                        ResponseEntity.status(HttpStatus.CREATED).body(view(refund));
-                    case RefundOrder.RefundResult.Forbidden(RefundRefusal refusal) -> throw problem(refusal);
+                () -> switch (refundOrder.refund(orderId, permitted)) {
+                    case RefundOrder.RefundResult.Begun(var refund, var lines) ->
+                        ResponseEntity.status(HttpStatus.CREATED)
+                                .body(view(refund).lines(lines));
+                    case RefundOrder.RefundResult.Forbidden(RefundRefusal refusal) -> throw RefundProblems.of(refusal);
                 });
+    }
+
+    @Override
+    public ResponseEntity<RefundPreviewJson> previewRefund(UUID orderId, RefundRequestJson request) {
+        return ResponseEntity.ok(previewRefund
+                .preview(orderId, requests.read(orderId, request, true))
+                .as(RefundPreviewJson.class));
     }
 
     @Override
@@ -118,8 +125,9 @@ class RefundController implements RefundsApi {
         Predicate<Order> seesClaims = order -> caller.has(Role.OPERATOR) || OrderAccess.isBuyer(order, acting);
         Order order = findOwn(orderId, seesClaims.or(found -> OrderAccess.isOffice(found, caller)));
         List<RefundClaim> shownClaims = seesClaims.test(order) ? claims.of(orderId) : List.of();
+        Map<UUID, List<Integer>> lines = refundedLines.ofOrders(List.of(orderId));
         return ResponseEntity.ok(new RefundListJson(refunds.list(orderId, MAX_REFUNDS).stream()
-                        .map(RefundController::view)
+                        .map(refund -> view(refund).lines(lines.getOrDefault(refund.id(), List.of())))
                         .toList())
                 .claims(shownClaims.stream().map(this::claimView).toList()));
     }
@@ -130,20 +138,14 @@ class RefundController implements RefundsApi {
         Caller caller = currentCaller.get();
         caller.require(Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.AGENT);
         Order order = access.getAsBuyer(orderId, caller);
-        Money amount = amount(request.getAmount());
+        Money amount = RefundRequests.amount(request.getAmount());
         if (amount != null && !amount.currency().equals(order.total().currency())) {
-            throw problem(RefundRefusal.CURRENCY_MISMATCH);
+            throw RefundProblems.of(RefundRefusal.CURRENCY_MISMATCH);
         }
         RefundReason reason =
                 WireValues.constant(RefundReason.class, request.getReason().getValue());
         List<UUID> photoIds = request.getPhotoIds() == null ? List.of() : request.getPhotoIds();
-        List<Integer> lines = request.getLines() == null ? List.of() : request.getLines();
-        for (int index = 0; index < lines.size(); index++) {
-            Integer line = lines.get(index);
-            if (line == null || line > order.lines().size()) {
-                throw Wire.refused("line_unknown", "The order has no such line", "lines[" + index + "]");
-            }
-        }
+        List<Integer> lines = RefundRequests.lines(order, request.getLines());
         return idempotency.once(
                 "claimRefund",
                 idempotencyKey,
@@ -153,8 +155,8 @@ class RefundController implements RefundsApi {
                         orderId, reason, amount, request.getNote(), photoIds, lines, caller.subject())) {
                     case ClaimResult.Claimed(var claim) ->
                         ResponseEntity.status(HttpStatus.CREATED).body(claimView(claim));
-                    case ClaimResult.NothingPaid _ -> throw problem(RefundRefusal.NOTHING_TO_REFUND);
-                    case ClaimResult.Forbidden(RefundRefusal refusal) -> throw problem(refusal);
+                    case ClaimResult.NothingPaid _ -> throw RefundProblems.of(RefundRefusal.NOTHING_TO_REFUND);
+                    case ClaimResult.Forbidden(RefundRefusal refusal) -> throw RefundProblems.of(refusal);
                     case ClaimResult.AlreadyClaimed _ ->
                         throw new ProblemException(
                                 Problem.conflict("refund_claimed", "Another claim is awaiting a decision"));
@@ -189,7 +191,7 @@ class RefundController implements RefundsApi {
                 RefundClaimJson.class,
                 () -> switch (decision.get()) {
                     case DecisionResult.Decided(var claim) -> ResponseEntity.ok(claimView(claim));
-                    case DecisionResult.Forbidden(RefundRefusal refusal) -> throw problem(refusal);
+                    case DecisionResult.Forbidden(RefundRefusal refusal) -> throw RefundProblems.of(refusal);
                     case DecisionResult.AlreadyDecided _ ->
                         throw new ProblemException(Problem.conflict("claim_decided", "The claim was already decided"));
                 });
@@ -205,7 +207,7 @@ class RefundController implements RefundsApi {
                 }
                 yield () -> claimRefund.grant(
                         claimId,
-                        amount(request.getAmount()),
+                        RefundRequests.amount(request.getAmount()),
                         WireValues.constant(Fault.class, fault.getValue()),
                         operator);
             }
@@ -218,36 +220,8 @@ class RefundController implements RefundsApi {
         };
     }
 
-    private static @Nullable Money amount(@Nullable RefundAmountJson amount) {
-        return amount == null ? null : new Money(amount.getAmount(), amount.getCurrency());
-    }
-
-    private static boolean isPlatformOf(Order order, Caller caller) {
-        UUID platformId = order.buyer().platformId();
-        return platformId != null && caller.is(Role.PLATFORM, platformId);
-    }
-
     private Order findOwn(UUID orderId, Predicate<Order> isOwn) {
         return orders.find(orderId).filter(isOwn).orElseThrow(() -> new ProblemException(Problem.notFound()));
-    }
-
-    private static ProblemException problem(RefundRefusal refusal) {
-        String code = WireValues.wireValue(refusal);
-        return new ProblemException(
-                switch (refusal) {
-                    case NOTHING_TO_REFUND -> Problem.conflict(code, "There is nothing to refund");
-                    case REFUND_IN_PROGRESS -> Problem.conflict(code, "Another refund is still pending");
-                    case REFUND_TOO_LARGE ->
-                        Problem.unprocessable(
-                                code,
-                                "The amount exceeds the refundable amount",
-                                new FieldProblem("amount.amount", code, null));
-                    case CURRENCY_MISMATCH ->
-                        Problem.unprocessable(
-                                code,
-                                "The order was paid in another currency",
-                                new FieldProblem("amount.currency", code, null));
-                });
     }
 
     private RefundClaimJson claimView(RefundClaim claim) {

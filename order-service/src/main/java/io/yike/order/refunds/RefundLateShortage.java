@@ -20,6 +20,7 @@ import io.yike.payments.RefundRefusal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -104,7 +105,8 @@ class RefundLateShortage implements LateShortages, DeadlineHandler {
     ///
     /// @param amount null for all that is left
     private @Nullable RefundRefusal begin(UUID orderId, @Nullable Money amount) {
-        return switch (refundOrder.refund(orderId, amount, RefundReason.ITEM_MISSING, Fault.STORE, Actor.RULE)) {
+        return switch (refundOrder.refund(
+                orderId, new RefundRequest(amount, List.of(), RefundReason.ITEM_MISSING, Fault.STORE, Actor.RULE))) {
             case RefundOrder.RefundResult.Begun _ -> null;
             case RefundOrder.RefundResult.Forbidden(RefundRefusal refusal) -> refusal;
         };

@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Finds the order lines that refunds are for, as their claims and resales name them.
+/// Finds the order lines that refunds are for, as they or their resales name them. A refund of an earlier release
+/// has the lines of its claim.
 @Repository
 class RefundedLines {
 
@@ -23,8 +24,11 @@ class RefundedLines {
     Map<UUID, List<Integer>> ofOrders(Collection<UUID> orderIds) {
         return jdbc
                 .sql("""
-                select refund_id, unnest(lines) as line from refund_claim
+                select refund_id, unnest(lines) as line from refund_scope where order_id = any(:orders)
+                union
+                select refund_id, unnest(lines) from refund_claim claim
                 where order_id = any(:orders) and refund_id is not null
+                    and not exists (select from refund_scope where refund_id = claim.refund_id)
                 union
                 select refund_id, jsonb_array_elements_text(lines)::integer from resale
                 where order_id = any(:orders) and refund_id is not null

@@ -15,6 +15,7 @@ import io.yike.order.OrderSettings;
 import io.yike.payments.ledger.AccountLine;
 import io.yike.payments.ledger.AccountTotals;
 import io.yike.payments.ledger.Accounts;
+import io.yike.payments.ledger.Adjustments;
 import io.yike.payments.ledger.BankReferences;
 import io.yike.payments.ledger.DayRange;
 import io.yike.payments.ledger.OrderLabels;
@@ -44,9 +45,19 @@ class AccountViews {
     private final Accounts accounts;
     private final OrderLabels orderLabels;
     private final BankReferences bankReferences;
+    private final Adjustments adjustments;
+    private final Debts debts;
     private final OrderSettings settings;
 
-    AccountViews(Accounts accounts, OrderLabels orderLabels, BankReferences bankReferences, OrderSettings settings) {
+    AccountViews(
+            Accounts accounts,
+            OrderLabels orderLabels,
+            BankReferences bankReferences,
+            Adjustments adjustments,
+            Debts debts,
+            OrderSettings settings) {
+        this.adjustments = adjustments;
+        this.debts = debts;
         this.accounts = accounts;
         this.orderLabels = orderLabels;
         this.bankReferences = bankReferences;
@@ -54,7 +65,11 @@ class AccountViews {
     }
 
     PartyAccountJson account(String account) {
-        return view(account, Balance.of(account, accounts.balance(account)));
+        return view(account, balance(account));
+    }
+
+    Balance balance(String account) {
+        return Balance.of(account, accounts.balance(account), debts.awaitedBy(List.of(account)));
     }
 
     /// Lists the unsettled accounts whose names match one of these `LIKE` patterns.
@@ -78,8 +93,9 @@ class AccountViews {
         SortedMap<String, Balance> found = new TreeMap<>();
         List<String> names = accounts.parties(pattern, start, ACCOUNTS_AT_ONCE);
         while (!names.isEmpty()) {
+            Map<String, Long> awaited = debts.awaitedBy(names);
             accounts.balances(names).forEach((account, totals) -> {
-                Balance balance = Balance.of(account, totals);
+                Balance balance = Balance.of(account, totals, awaited);
                 if (!balance.isSettled()
                         && !account.startsWith(Parties.PAYROLL)
                         && (kind == null || Parties.owner(account).startsWith(kind + ":"))) {
@@ -119,6 +135,7 @@ class AccountViews {
         List<String> references = page.map(AccountLine::reference);
         Map<String, OrderLabels.Label> orders = orderLabels.of(references);
         Map<String, BankReferences.Details> banks = bankReferences.of(references);
+        Map<String, List<String>> reasons = adjustments.reasons(account, range, page.items());
         return new AccountStatementJson(
                         Parties.owner(account),
                         range.from(),
@@ -133,7 +150,8 @@ class AccountViews {
                                         day.getKey(), sums(account, day.getValue(), payrollDays.get(day.getKey()))))
                                 .toList(),
                         page.map(line -> labelled(
-                                line(account, line, payrollLines.get(line.reference())),
+                                line(account, line, payrollLines.get(line.reference()))
+                                        .adjustmentReasons(reasons.get(line.reference())),
                                 account,
                                 orders.get(line.reference()),
                                 banks.get(line.reference()))))
@@ -156,11 +174,12 @@ class AccountViews {
 
     private PartyAccountJson view(String account, Balance balance) {
         return new PartyAccountJson(
-                Parties.owner(account),
-                Objects.requireNonNullElse(Parties.fleetOf(account), Parties.CITY),
-                money(balance.net()),
-                money(balance.cashHeld()),
-                money(balance.payable()));
+                        Parties.owner(account),
+                        Objects.requireNonNullElse(Parties.fleetOf(account), Parties.CITY),
+                        money(balance.net()),
+                        money(balance.cashHeld()),
+                        money(balance.payable()))
+                .withheld(balance.withheld() == 0 ? null : money(balance.withheld()));
     }
 
     private AccountSumsJson sums(String account, AccountTotals totals, @Nullable AccountTotals payroll) {

@@ -161,7 +161,7 @@ class AccountsController implements AccountsApi {
         boolean inCash = keptPay != null || Boolean.TRUE.equals(request.getInCash());
         String fleet = Parties.fleetOf(account);
         String counterAccount = fleet == null ? Parties.TREASURY : Parties.payroll(fleet);
-        Balance balance = Balance.of(account, accounts.balance(account));
+        Balance balance = views.balance(account);
         var transfer = new Transfer(ids.next(), account, kind, amount, reference, inCash, caller.subject(), day, now);
         transfers.record(transfer, settings.currency(), balance.due(kind), counterAccount);
         if (keptPay != null) {

@@ -1,5 +1,6 @@
 package io.yike.order.settlement;
 
+import io.yike.payments.ledger.Adjustment;
 import io.yike.payments.paidfirst.CheckoutJournals;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ public final class Codes {
     public static final String COUPON = "coupon";
     public static final String COUPON_REFUND = "coupon_refund";
 
-    /// Paid to the store by the party that is at fault for a refund of goods.
+    /// Paid to the store by the party that bears a refund of goods, or that has ruined or lost them.
     public static final String COMPENSATION = "compensation";
 
     /// The carrier's pay.
@@ -70,8 +71,10 @@ public final class Codes {
             DELIVERY_REFUND,
             CheckoutJournals.PROVIDER_FEE);
 
-    /// The codes that add up to what a party has earned. The CSV's released columns have no chargebacks.
-    static final List<String> EARNED = Stream.concat(EARNINGS.stream(), Stream.of(CheckoutJournals.CHARGEBACK))
+    /// The codes that add up to what a party has earned. The CSV's released columns have no chargebacks and
+    /// adjustments.
+    static final List<String> EARNED = Stream.concat(
+                    EARNINGS.stream(), Stream.of(CheckoutJournals.CHARGEBACK, Adjustment.CODE))
             .toList();
 
     static final List<String> MOVEMENTS = List.of(

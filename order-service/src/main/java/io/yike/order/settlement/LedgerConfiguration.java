@@ -4,6 +4,7 @@ import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.deadline.Recurring;
 import io.yike.order.OrderSettings;
 import io.yike.payments.ledger.Accounts;
+import io.yike.payments.ledger.Adjustments;
 import io.yike.payments.ledger.BankReferences;
 import io.yike.payments.ledger.Ledger;
 import io.yike.payments.ledger.Transfers;
@@ -28,6 +29,11 @@ class LedgerConfiguration {
     @Bean
     BankReferences bankReferences(JdbcClient jdbc) {
         return new BankReferences(jdbc);
+    }
+
+    @Bean
+    Adjustments adjustments(JdbcClient jdbc) {
+        return new Adjustments(jdbc);
     }
 
     @Bean

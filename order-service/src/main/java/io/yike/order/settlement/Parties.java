@@ -22,6 +22,7 @@ public final class Parties {
     /// Money that the city has received or paid.
     public static final String TREASURY = "treasury";
 
+    static final String STORE = "store:";
     static final String FLEET = "fleet:";
     static final String COURIER = "courier:";
     static final String PAYROLL = "payroll:";
@@ -29,7 +30,12 @@ public final class Parties {
     private Parties() {}
 
     public static String store(UUID id) {
-        return "store:" + id;
+        return STORE + id;
+    }
+
+    /// The account that is paid for a courier's trip: that of the fleet, if there is one.
+    public static String carrier(UUID courierId, @Nullable UUID fleetId) {
+        return fleetId == null ? COURIER + courierId : FLEET + fleetId;
     }
 
     static String ofFleetCourier(String fleet, String courier) {

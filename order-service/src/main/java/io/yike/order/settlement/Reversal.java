@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param amount what the buyer gets back
 /// @param ofDelivery the refund is for the delivery, so it uses up the delivery fee before the goods
+/// @param fee the part that is for the delivery, in minor units; null to derive it from `ofDelivery`
 /// @param goodsPaid what the buyer was charged for goods, or as a cancellation fee
 /// @param feePaid what the buyer was charged for the delivery
 /// @param storePrice the store's price of exactly the refunded goods; null to reverse its share pro rata
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record Reversal(
         Money amount,
         boolean ofDelivery,
+        @Nullable Long fee,
         Money goodsPaid,
         Money feePaid,
         @Nullable Money storePrice,

@@ -25,6 +25,8 @@ public class SettleOrder {
 
     static final String TRIP = "trip";
     static final String PREPAYMENT = "prepayment";
+    static final String GOODS_LOST = "goods_lost";
+    static final String GOODS_CHECKED = "goods_checked";
     private static final String LATE_COLLECTION = "late_collection";
 
     private final Ledger ledger;
@@ -110,9 +112,29 @@ public class SettleOrder {
         post(refund.orderId(), kind("refund_paid", refund.id()), Shares.ofCashRefundPaid(refund.amount(), payer), at);
     }
 
+    /// Posts what a carrier at fault owes the store for a bag that came back, or the difference to what is posted.
+    ///
+    /// @param isChecked whether the store has checked the goods, so that `owed` is final
+    public void goodsLost(UUID orderId, Money owed, String carrier, String store, boolean isChecked, Instant at) {
+        Map<String, List<Entry>> journals = ledger.entries(orderId.toString());
+        String kind = isChecked ? GOODS_CHECKED : GOODS_LOST;
+        if (!journals.containsKey(kind)) {
+            Money difference = journals.getOrDefault(GOODS_LOST, List.of()).stream()
+                    .filter(entry -> entry.party().equals(store))
+                    .map(Entry::amount)
+                    .reduce(owed, Money::minus);
+            post(orderId, kind, Shares.ofCompensation(difference, carrier, store), at);
+        }
+    }
+
+    /// Returns all entries of an order.
+    public List<Entry> entries(UUID orderId) {
+        return all(ledger.entries(orderId.toString()));
+    }
+
     /// Returns the order's coupon or subsidy after refunds, in minor units.
     public long coupon(UUID orderId) {
-        return Shares.couponLeft(all(ledger.entries(orderId.toString())));
+        return Shares.couponLeft(entries(orderId));
     }
 
     /// Returns the journal kind for a refund. It includes the refund's id, because an order can have several

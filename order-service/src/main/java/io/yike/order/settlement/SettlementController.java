@@ -13,6 +13,7 @@ import io.yike.kit.security.Role;
 import io.yike.order.OrderSettings;
 import io.yike.order.wire.Wire;
 import io.yike.payments.Money;
+import io.yike.payments.ledger.Adjustment;
 import io.yike.payments.ledger.Ledger;
 import io.yike.payments.ledger.Statement.Line;
 import io.yike.payments.ledger.StatementPage;
@@ -95,9 +96,10 @@ class SettlementController implements SettlementsApi {
     }
 
     private static StatementEntryJson.KindEnum kind(String posted) {
-        // Report the journals of checkouts under older kinds, because released clients reject
-        // unknown ones. The entry's code identifies them.
+        // Report newer journals under older kinds, because released clients reject unknown ones.
+        // The entry's code identifies them.
         if (posted.equals(CheckoutJournals.REPAYMENT_BY_HAND)
+                || posted.startsWith(Adjustment.CODE)
                 || posted.startsWith(CheckoutJournals.DEDUCTION_RETURN)
                 || posted.startsWith(CheckoutJournals.CHARGEBACK)) {
             return StatementEntryJson.KindEnum.REFUND;
@@ -106,6 +108,9 @@ class SettlementController implements SettlementsApi {
             return StatementEntryJson.KindEnum.COMPLETION;
         }
         if (posted.equals(SettleOrder.TRIP)) {
+            return StatementEntryJson.KindEnum.RETURN;
+        }
+        if (posted.equals(SettleOrder.GOODS_LOST) || posted.equals(SettleOrder.GOODS_CHECKED)) {
             return StatementEntryJson.KindEnum.RETURN;
         }
         if (posted.equals(SettleOrder.PREPAYMENT)) {

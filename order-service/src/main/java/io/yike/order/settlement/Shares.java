@@ -102,10 +102,11 @@ public final class Shares {
         long goodsLeft =
                 Math.max(0, refund.goodsPaid().amount() + sum(posted, null, Codes.REFUND, Codes.COUPON_REFUND));
         long feeLeft = Math.max(0, refund.feePaid().amount() + sum(posted, null, Codes.DELIVERY_REFUND));
-        long fee = Reversal.feePart(amount, refund.ofDelivery(), goodsLeft, feeLeft);
+        long fee = Objects.requireNonNullElse(
+                refund.fee(), Reversal.feePart(amount, refund.ofDelivery(), goodsLeft, feeLeft));
         long goods = amount - fee;
 
-        long storeLeft = Math.max(0, sum(posted, store, Codes.GOODS, Codes.REFUND));
+        long storeLeft = storeLeft(posted, store);
         Money storePrice = refund.storePrice();
         long ofStore =
                 storePrice == null ? proRata(storeLeft, goods, goodsLeft) : Math.min(storePrice.amount(), storeLeft);
@@ -117,6 +118,10 @@ public final class Shares {
                 .orElse(seller);
         long couponLeft = couponLeft(posted);
         long coupon = goodsLeft == 0 ? proRata(couponLeft, ofStore, storeLeft) : proRata(couponLeft, goods, goodsLeft);
+        if (storePrice != null && !couponPayer.equals(seller)) {
+            // A subsidy covers only some goods. For these, it is what the store got beyond the member's money.
+            coupon = Math.clamp(ofStore - goods, 0, couponLeft);
+        }
         long feeOfSeller = Math.clamp(
                 sum(posted, seller, Codes.DELIVERY_CHARGE, Codes.DELIVERY_COST, Codes.DELIVERY_REFUND), 0, fee);
 
@@ -137,6 +142,18 @@ public final class Shares {
     /// The city's share of the store's price of some goods.
     public static long commission(long goods, int basisPoints) {
         return proRata(goods, basisPoints, BASIS_POINTS);
+    }
+
+    /// Returns the entries by which a carrier pays the store for goods. A negative amount gives some of it back.
+    public static List<Entry> ofCompensation(Money amount, String carrier, String store) {
+        Shares shares = new Shares(amount);
+        shares.move(carrier, store, Codes.COMPENSATION, amount.amount());
+        return shares.list();
+    }
+
+    /// The store's price of the goods that it has not given back.
+    public static long storeLeft(List<Entry> posted, String store) {
+        return Math.max(0, sum(posted, store, Codes.GOODS, Codes.REFUND));
     }
 
     /// What an order's coupon or subsidy costs its payer after refunds.

@@ -28,7 +28,7 @@ public record Trip(
         if (storeId != null) {
             return Parties.store(storeId);
         }
-        return fleetId == null ? courier() : Parties.FLEET + fleetId;
+        return Parties.carrier(courierId, fleetId);
     }
 
     String courier() {

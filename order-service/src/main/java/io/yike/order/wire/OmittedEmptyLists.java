@@ -6,6 +6,8 @@ import io.yike.contracts.order.model.OrderJson;
 import io.yike.contracts.order.model.OrderMoneyJson;
 import io.yike.contracts.order.model.QuoteJson;
 import io.yike.contracts.order.model.QuoteRequestJson;
+import io.yike.contracts.order.model.RefundJson;
+import io.yike.contracts.order.model.RefundRequestJson;
 import java.util.List;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.stereotype.Component;
@@ -26,12 +28,20 @@ class OmittedEmptyLists implements JsonMapperBuilderCustomizer {
         List<?> getLines();
     }
 
+    interface ItemsAndLines extends Lines {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<?> getItems();
+    }
+
     interface Alternatives {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<?> getNotCarried();
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<?> getLaterSlots();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<?> getDebts();
     }
 
     interface Taxes {
@@ -46,6 +56,8 @@ class OmittedEmptyLists implements JsonMapperBuilderCustomizer {
                 .addMixIn(QuoteRequestJson.class, ExceptStoreIds.class)
                 .addMixIn(QuoteJson.class, Alternatives.class)
                 .addMixIn(OrderMoneyJson.class, Taxes.class)
+                .addMixIn(RefundRequestJson.class, ItemsAndLines.class)
+                .addMixIn(RefundJson.class, Lines.class)
                 .addMixIn(NewRefundClaimJson.class, Lines.class);
     }
 }

@@ -145,7 +145,7 @@ class SharesTest {
 
     private static List<Entry> refund(
             List<Entry> posted, long amount, boolean ofDelivery, long goods, long fee, @Nullable String atFault) {
-        var reversal = new Reversal(cny(amount), ofDelivery, cny(goods), cny(fee), null, STORE, SELLER, atFault);
+        var reversal = new Reversal(cny(amount), ofDelivery, null, cny(goods), cny(fee), null, STORE, SELLER, atFault);
         return Shares.ofRefund(reversal, posted, "provider", Codes.PAYMENT_HELD);
     }
 

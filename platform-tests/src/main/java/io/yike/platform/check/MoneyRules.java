@@ -84,7 +84,8 @@ final class MoneyRules {
     }
 
     /// A party may lose money on an order only through its own fault or, for a platform, through its own prices,
-    /// coupon and free delivery. Orders of earlier releases, which have no settlement terms, had other rules.
+    /// coupon and free delivery. Adjustments and a carrier's debt for lost goods are left out.
+    /// Orders of earlier releases, which have no settlement terms, had other rules.
     private static Rule noPartyPaysForOthers() {
         return new Rule(
                 1,
@@ -100,7 +101,9 @@ final class MoneyRules {
                            least(0, sum(amount) filter (where code in ('margin', 'coupon'))) as own_loss
                       from ledger_entry join ledger_journal journal on journal.id = journal_id
                      where party ~ '^(store|fleet|courier|platform):'
-                       and code not in ('payment_held', 'payment_lost', 'refund_due', 'deduction', 'deduction_return')
+                       and code not in ('payment_held', 'payment_lost', 'refund_due', 'deduction', 'deduction_return',
+                                        'adjustment')
+                       and journal.kind not in ('goods_lost', 'goods_checked')
                      group by reference, party)
                 select party || ' ends order ' || orders.id || ' at ' || net
                   from share join orders on orders.id::text = share.reference

@@ -93,7 +93,7 @@ class StuckJourneyIT {
                 .click();
         var claim = city.getByRole(AriaRole.LISTITEM).filter(new Locator.FilterOptions().setHasText(note));
         press(claim, "Refund");
-        press(city.getByRole(AriaRole.DIALOG), "Refund");
+        press(city.getByRole(AriaRole.DIALOG), "Refund ¥5.00");
 
         assertThat(claim).isHidden();
         assertThat(Api.get(buyer, order + "/refunds").toString()).contains("\"amount\":500");

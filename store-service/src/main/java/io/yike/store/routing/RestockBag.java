@@ -1,11 +1,15 @@
 package io.yike.store.routing;
 
+import io.yike.contracts.event.SaleableLine;
+import io.yike.contracts.event.StoreBagRestocked;
 import io.yike.store.inventory.Items;
 import io.yike.store.inventory.SetItems;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.PackedLine;
+import io.yike.store.routing.domain.Routing;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +49,7 @@ public class RestockBag {
     @Transactional
     public Restocking restock(Offer offer, Collection<PackedLine> saleable) {
         // Lock the routing before the items, as a late pickup event does, to avoid a deadlock.
-        routings.lock(offer.orderId());
+        Routing routing = routings.lock(offer.orderId()).orElseThrow();
         SortedSet<String> names = saleable.stream()
                 .map(line -> line.line() + " " + line.sku())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -63,6 +67,12 @@ public class RestockBag {
                 setItems.adjust(offer.storeId(), line.sku(), line.stock(), "returned");
             }
         }
+        List<SaleableLine> lines = saleable.stream()
+                .map(line -> new SaleableLine(line.line(), line.sku()))
+                .toList();
+        Instant now = clock.instant();
+        var event = new StoreBagRestocked(offer.orderId(), offer.storeId(), lines, now);
+        routings.save(routing, List.of(), List.of(new RoutingEvents.PendingEvent(StoreBagRestocked.TYPE, event)), now);
         return Restocking.DONE;
     }
 }

@@ -85,7 +85,8 @@ public final class AccountEndpoints {
                         range,
                         zone,
                         period,
-                        books.bankReferences(period.lines().items())),
+                        books.bankReferences(period.lines().items()),
+                        books.adjustmentReasons(party, range, period.lines().items())),
                 type);
     }
 

@@ -3,6 +3,7 @@ package io.yike.payments.ledger;
 import io.yike.kit.page.Page;
 import io.yike.payments.Money;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,8 @@ final class AccountViews {
             DayRange range,
             ZoneId zone,
             PartyAccounts.StatementPeriod period,
-            Map<String, BankReferences.Details> bankReferences) {
+            Map<String, BankReferences.Details> bankReferences,
+            Map<String, List<String>> adjustmentReasons) {
         AccountTotals totals = period.totals();
         ObjectNode view = JSON.createObjectNode()
                 .put("party", party)
@@ -59,7 +61,10 @@ final class AccountViews {
         period.days()
                 .forEach((day, ofDay) ->
                         days.addObject().put("day", day.toString()).set("totals", sums(ofDay)));
-        view.putArray("lines").addAll(period.lines().map(line -> line(line, bankReferences.get(line.reference()))));
+        view.putArray("lines")
+                .addAll(period.lines()
+                        .map(line -> line(
+                                line, bankReferences.get(line.reference()), adjustmentReasons.get(line.reference()))));
         return view;
     }
 
@@ -84,12 +89,12 @@ final class AccountViews {
         ObjectNode view = JSON.createObjectNode()
                 .put("orders", totals.count(chart.sales()))
                 .put("refunds", totals.count(chart.refunds()));
-        view.set("earned", money(totals.amount(chart.earnings())));
+        view.set("earned", money(totals.amount(chart.earnings()) + totals.amount(List.of(Adjustment.CODE))));
         view.set("amounts", JSON.valueToTree(totals.amounts()));
         return view;
     }
 
-    private ObjectNode line(AccountLine line, BankReferences.@Nullable Details bank) {
+    private ObjectNode line(AccountLine line, BankReferences.@Nullable Details bank, @Nullable List<String> reasons) {
         ObjectNode view = JSON.createObjectNode()
                 .put(PartyAccounts.isTransfer(line) ? "transferId" : "reference", line.reference())
                 .put("day", line.day().toString())
@@ -97,6 +102,9 @@ final class AccountViews {
                 .put("kind", line.kind());
         view.set("amounts", JSON.valueToTree(line.totals().amounts()));
         view.set("net", money(line.totals().net()));
+        if (reasons != null) {
+            view.set("adjustmentReasons", JSON.valueToTree(reasons));
+        }
         if (bank != null) {
             String account = bank.account();
             view.put("transferParty", account == null ? null : PartyAccounts.party(account))

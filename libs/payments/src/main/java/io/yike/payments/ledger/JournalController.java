@@ -16,6 +16,8 @@ import io.yike.kit.wire.WireValues;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
@@ -31,6 +33,7 @@ public class JournalController implements JournalApi {
 
     private final Journals journals;
     private final BankReferences bankReferences;
+    private final Adjustments adjustments;
     private final OrderLabels orderLabels;
     private final SubjectLabels subjectLabels;
     private final CurrentCaller caller;
@@ -44,6 +47,7 @@ public class JournalController implements JournalApi {
             @Value("${spring.application.name}") String ownName) {
         this.journals = new Journals(jdbc);
         this.bankReferences = new BankReferences(jdbc);
+        this.adjustments = new Adjustments(jdbc);
         this.orderLabels = orderLabels.getIfAvailable(() -> _ -> Map.of());
         this.subjectLabels = subjectLabels.getIfAvailable(() -> _ -> Map.of());
         this.caller = caller;
@@ -60,11 +64,18 @@ public class JournalController implements JournalApi {
         Map<String, OrderLabels.Label> orders = orderLabels.of(references);
         Map<String, SubjectLabels.Label> subjects = subjectLabels.of(references);
         Map<String, BankReferences.Details> banks = bankReferences.of(references);
+        List<String> adjusted = page.items().stream()
+                .filter(journal -> journal.kind().equals(Adjustment.CODE))
+                .map(Journal::reference)
+                .toList();
+        Map<UUID, Adjustment> adjustmentsById =
+                adjustments.of(adjusted).stream().collect(Collectors.toMap(Adjustment::id, each -> each));
         return ResponseEntity.ok(new LedgerPostingPageJson(page.map(journal -> posting(
                         journal,
                         orders.get(journal.reference()),
                         subjects.get(journal.reference()),
-                        banks.get(journal.reference()))))
+                        banks.get(journal.reference()),
+                        adjustmentsById.get(journal.id()))))
                 .nextCursor(page.nextCursor()));
     }
 
@@ -97,7 +108,8 @@ public class JournalController implements JournalApi {
             Journal journal,
             OrderLabels.@Nullable Label order,
             SubjectLabels.@Nullable Label subject,
-            BankReferences.@Nullable Details bank) {
+            BankReferences.@Nullable Details bank,
+            @Nullable Adjustment adjustment) {
         var view = new LedgerPostingJson(
                 journal.id(),
                 journal.day(),
@@ -122,6 +134,9 @@ public class JournalController implements JournalApi {
             view.subjectName(subject.name())
                     .subjectSecondName(subject.secondName().equals(subject.name()) ? null : subject.secondName())
                     .subjectAt(WireValues.time(subject.at()));
+        }
+        if (adjustment != null) {
+            view.reason(adjustment.reason()).postedBy(adjustment.postedBy());
         }
         if (bank != null) {
             view.reference(bank.reference()).inCash(bank.inCash() ? Boolean.TRUE : null);

@@ -37,6 +37,7 @@ public final class PartyAccounts {
     private final Accounts accounts;
     private final Transfers transfers;
     private final BankReferences bankReferences;
+    private final Adjustments adjustments;
     private final TransactionTemplate snapshot;
     private final ChartOfAccounts chart;
     private final String currency;
@@ -46,6 +47,7 @@ public final class PartyAccounts {
         this.accounts = new Accounts(jdbc, currency);
         this.transfers = new Transfers(jdbc, new Ledger(jdbc));
         this.bankReferences = new BankReferences(jdbc);
+        this.adjustments = new Adjustments(jdbc);
         this.snapshot = new TransactionTemplate(transactions);
         this.snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
         this.snapshot.setReadOnly(true);
@@ -167,6 +169,11 @@ public final class PartyAccounts {
         return bankReferences.of(lines.stream().map(AccountLine::reference).toList());
     }
 
+    /// Returns the reasons for the adjustments among these lines, by reference.
+    Map<String, List<String>> adjustmentReasons(String party, DayRange range, List<AccountLine> lines) {
+        return adjustments.reasons(account(party), range, lines);
+    }
+
     /// Writes all lines of a statement as CSV.
     public void export(String party, DayRange range, ZoneId zone, Writer file) throws IOException {
         List<String> codes = Stream.of(
@@ -248,7 +255,8 @@ public final class PartyAccounts {
         };
     }
 
-    static String party(String account) {
+    /// Maps a ledger account to its name in the API.
+    public static String party(String account) {
         return switch (account) {
             case "yike" -> "city";
             case "payment-provider" -> "provider";

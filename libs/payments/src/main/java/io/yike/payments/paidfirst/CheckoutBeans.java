@@ -4,6 +4,7 @@ import io.yike.kit.id.Ids;
 import io.yike.kit.loop.Activity;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.payments.checkout.CheckoutProvider;
+import io.yike.payments.ledger.AdjustmentEndpoints;
 import io.yike.payments.ledger.JournalController;
 import io.yike.payments.ledger.Ledger;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
     CheckoutSteps.class,
     CheckoutMeters.class,
     JournalController.class,
+    AdjustmentEndpoints.class,
     PaidFirst.class,
     CheckoutEndpoints.class,
     PaymentNoticeController.class,

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A refund of captured money, granted by an operator, by the order's platform or automatically.
+/// A refund, granted by an operator, by the order's store or platform, or automatically.
 ///
 /// @param fault the party at fault, which bears the cost
-/// @param requestedBy the operator or platform that granted it
+/// @param requestedBy the operator, store or platform that granted it
 /// @param settledAt when it took effect or was refused; null until then
 public record Refund(
         UUID id,

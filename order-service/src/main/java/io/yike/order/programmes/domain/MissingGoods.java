@@ -35,7 +35,7 @@ public final class MissingGoods {
     /// A refund for missing goods.
     ///
     /// @param amount in minor units
-    /// @param lines the lines that its claim named; empty if there were none
+    /// @param lines the lines that it names; empty if there were none
     public record Refunded(long amount, List<Integer> lines) {}
 
     /// Returns the bag without the refunded pieces. If the amount can mean several items, the bag stays as it is.

@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.payments.refund;
+
+import org.jspecify.annotations.NullMarked;

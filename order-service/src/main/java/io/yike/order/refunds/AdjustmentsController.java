@@ -1,0 +1,91 @@
+package io.yike.order.refunds;
+
+import io.yike.contracts.order.api.AdjustmentsApi;
+import io.yike.contracts.order.model.AdjustOrder201ResponseJson;
+import io.yike.contracts.order.model.AdjustmentListJson;
+import io.yike.contracts.order.model.NewAdjustmentJson;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
+import io.yike.order.OrderSettings;
+import io.yike.order.ordering.OrderListeners;
+import io.yike.order.ordering.OrderParties;
+import io.yike.order.ordering.Orders;
+import io.yike.order.ordering.domain.Order;
+import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.settlement.SettleOrder;
+import io.yike.payments.ledger.AdjustmentEndpoints;
+import io.yike.payments.ledger.AdjustmentEndpoints.Subject;
+import io.yike.payments.ledger.Entry;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class AdjustmentsController implements AdjustmentsApi {
+
+    /// The accounts that settle with the city. A fleet's courier settles with the fleet.
+    private static final Pattern PARTY = Pattern.compile("(store|fleet|courier|platform|resident):[^/]+");
+
+    private final AdjustmentEndpoints endpoints;
+    private final Orders orders;
+    private final SettleOrder settleOrder;
+    private final OrderListeners listeners;
+    private final OrderSettings settings;
+
+    AdjustmentsController(
+            AdjustmentEndpoints endpoints,
+            Orders orders,
+            SettleOrder settleOrder,
+            OrderListeners listeners,
+            OrderSettings settings) {
+        this.endpoints = endpoints;
+        this.orders = orders;
+        this.settleOrder = settleOrder;
+        this.listeners = listeners;
+        this.settings = settings;
+    }
+
+    @Override
+    public ResponseEntity<AdjustOrder201ResponseJson> adjustOrder(
+            String idempotencyKey, UUID orderId, NewAdjustmentJson request) {
+        return endpoints.post(
+                "adjustOrder",
+                idempotencyKey,
+                orderId,
+                request,
+                () -> subject(orders.findLocked(orderId)),
+                AdjustOrder201ResponseJson.class);
+    }
+
+    @Override
+    public ResponseEntity<AdjustmentListJson> listOrderAdjustments(UUID orderId) {
+        return endpoints.list(orderId, () -> subject(orders.find(orderId)), AdjustmentListJson.class);
+    }
+
+    private Subject subject(Optional<Order> found) {
+        Order order = found.orElseThrow(() -> new ProblemException(Problem.notFound()));
+        return new Subject(
+                order.state() instanceof OrderState.Ended && !order.isTest() ? accounts(order) : List.of(),
+                order.total().currency(),
+                settings.zone(),
+                () -> listeners.afterPostings(order));
+    }
+
+    /// The order's parties, and any other that has entries for it, such as the carrier of an earlier trip.
+    private List<String> accounts(Order order) {
+        return Stream.of(
+                        Stream.of(Bearer.values()).flatMap(bearer -> bearer.findAccount(order).stream()),
+                        Stream.of(OrderParties.buyer(order)),
+                        Stream.ofNullable(order.platformId()).map(id -> "platform:" + id),
+                        settleOrder.entries(order.id()).stream()
+                                .map(Entry::party)
+                                .filter(PARTY.asMatchPredicate()))
+                .flatMap(accounts -> accounts)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,204 @@
+package io.yike.order.refunds;
+
+import io.yike.order.ordering.domain.Charge;
+import io.yike.order.ordering.domain.FilledLine;
+import io.yike.order.ordering.domain.Listings;
+import io.yike.order.ordering.domain.Order;
+import io.yike.order.ordering.domain.ProgrammeTerms;
+import io.yike.order.ordering.domain.RefundReason;
+import io.yike.order.quoting.domain.Listing;
+import io.yike.order.quoting.domain.PricedBy;
+import io.yike.order.settlement.Reversal;
+import io.yike.order.settlement.Shares;
+import io.yike.payments.Money;
+import io.yike.payments.refund.RefundChoice;
+import io.yike.payments.refund.RefundChoice.Ticked;
+import io.yike.payments.refund.RefundableItem;
+import io.yike.payments.refund.RefundedItem;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// What the buyer of an order is still charged for, by item, after the refunds that are deducted from it. Amounts are
+/// in minor units.
+final class RemainingCharges {
+
+    /// The id of the item that stands for the delivery.
+    static final String DELIVERY_FEE = "delivery_fee";
+
+    private final Order order;
+    private final List<FilledLine> bag;
+    /// The item of each line in the bag, at the same position.
+    private final List<RefundableItem> goodsItems = new ArrayList<>();
+
+    private final IncludedTaxes taxes;
+    private long goods;
+    private long fee;
+
+    /// Starts with the order's whole charge. A cancellation fee has no items.
+    RemainingCharges(Order order) {
+        Charge charge = Charge.of(order);
+        this.order = order;
+        this.bag = order.state().findAcceptance().filter(_ -> charge.inFull()).stream()
+                .flatMap(acceptance -> acceptance.lines().stream())
+                .filter(line -> line.quantity() > 0)
+                .toList();
+        this.taxes = new IncludedTaxes(bag);
+        this.goods = charge.goods().amount();
+        this.fee = charge.deliveryFee().amount();
+        Set<Integer> seen = new HashSet<>();
+        for (FilledLine line : bag) {
+            Listing listing = Listings.ofPacked(order, line);
+            goodsItems.add(new RefundableItem(
+                    line.line() + (seen.add(line.line()) ? "" : "-substitute"),
+                    Objects.requireNonNullElse(listing.name(), line.sku()),
+                    listing.secondName(),
+                    line.quantity(),
+                    line.total().amount()));
+        }
+    }
+
+    /// For the goods, or as a cancellation fee.
+    long goods() {
+        return goods;
+    }
+
+    long fee() {
+        return fee;
+    }
+
+    Money total() {
+        return money(goods + fee);
+    }
+
+    List<IncludedTaxes.Tax> taxes() {
+        return taxes.byRate();
+    }
+
+    /// Returns all items, with the delivery fee last.
+    ///
+    /// @param hasSubsidyLeft whether a subsidy can still be reversed; otherwise free goods are not left
+    List<RefundableItem> items(boolean hasSubsidyLeft) {
+        List<RefundableItem> items = new ArrayList<>();
+        for (RefundableItem item : goodsItems) {
+            boolean hasMoneyLeft = item.price() == 0 ? hasSubsidyLeft : goods > 0;
+            items.add(hasMoneyLeft ? item : item.after(List.of(new RefundedItem(item.id(), item.quantity(), 0))));
+        }
+        long feePaid = Charge.of(order).deliveryFee().amount();
+        if (feePaid > 0) {
+            items.add(new RefundableItem(DELIVERY_FEE, null, null, 1, feePaid, 1, fee));
+        }
+        return items;
+    }
+
+    /// Returns the items of these lines that can still be refunded.
+    List<Ticked> itemsOf(List<Integer> lines, boolean hasSubsidyLeft) {
+        List<RefundableItem> items = items(hasSubsidyLeft);
+        return IntStream.range(0, bag.size())
+                .filter(index -> lines.contains(bag.get(index).line())
+                        && items.get(index).isLeft())
+                .mapToObj(index -> new Ticked(items.get(index).id(), null))
+                .toList();
+    }
+
+    /// Returns the numbers of the lines that these items belong to.
+    List<Integer> linesOf(List<RefundedItem> items) {
+        return amountsByPosition(items).keySet().stream()
+                .map(index -> bag.get(index).line())
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the part of a refund that is for the delivery. An amount beyond the ticked items is for the goods
+    /// first, except that a refund for a delay without items uses up the fee first.
+    long feePart(long amount, List<RefundedItem> items, RefundReason reason) {
+        long ticked = items.stream()
+                .filter(item -> item.id().equals(DELIVERY_FEE))
+                .mapToLong(RefundedItem::amount)
+                .sum();
+        boolean ofDelivery = items.isEmpty() && reason == RefundReason.LATE;
+        return Math.max(ticked, Reversal.feePart(amount, ofDelivery, goods, fee));
+    }
+
+    /// Returns the store's price of the goods in a refund of ticked items. It includes their subsidy.
+    ///
+    /// @param refunded the part of the refund that is for goods
+    /// @param storeLeft the store's price of all goods that it has not given back
+    long storePrice(List<RefundedItem> items, long refunded, long storeLeft) {
+        long price = 0;
+        long storePrice = 0;
+        boolean leavesFreeGoods = false;
+        for (int index = 0; index < bag.size(); index++) {
+            RefundableItem before = goodsItems.get(index);
+            RefundableItem after = before.after(items);
+            long amount = before.priceLeft() - after.priceLeft();
+            long whole = storePriceOf(order, bag.get(index));
+            price += amount;
+            storePrice += before.price() == 0
+                    ? Shares.proRata(whole, before.quantityLeft() - after.quantityLeft(), before.quantity())
+                    : Shares.proRata(whole, amount, before.price());
+            leavesFreeGoods |=
+                    before.price() == 0 && after.isLeft() && order.agreement().programme() != null;
+        }
+        if (refunded == goods && !leavesFreeGoods && (refunded > 0 || storePrice > 0)) {
+            return storeLeft;
+        }
+        long withRest = refunded >= price
+                ? storePrice + Shares.proRata(Math.max(0, storeLeft - storePrice), refunded - price, goods - price)
+                : Shares.proRata(storePrice, refunded, price);
+        // At store prices, the store's share is the buyer's money plus the subsidy, so no difference falls to the city.
+        long most = order.buyer().pricedBy() == PricedBy.STORE ? storeLeft - goods + refunded : storeLeft;
+        return Math.clamp(most, 0, withRest);
+    }
+
+    /// What the store gets for a line of the bag if it is sold.
+    static long storePriceOf(Order order, FilledLine line) {
+        if (order.buyer().pricedBy() == PricedBy.PLATFORM) {
+            return line.storeTotal().amount();
+        }
+        ProgrammeTerms programme = order.agreement().programme();
+        long subsidy = programme != null && programme.covers(line.sku())
+                ? line.discount().amount()
+                : 0;
+        return line.total().amount() + Math.max(0, subsidy);
+    }
+
+    /// Deducts a refund.
+    ///
+    /// @param feePart the part of `amount` that is for the delivery
+    void deduct(long amount, long feePart, List<RefundedItem> items) {
+        taxes.refund(amount - feePart, amountsByPosition(items));
+        goodsItems.replaceAll(item -> item.after(items));
+        goods -= amount - feePart;
+        fee -= feePart;
+    }
+
+    /// Deducts a resale, or a refund of an earlier release, which name whole lines or none.
+    void deduct(long amount, RefundReason reason, List<Integer> lines) {
+        long feePart = feePart(amount, List.of(), reason);
+        Money forGoods = money(amount - feePart);
+        RefundChoice choice = RefundChoice.of(items(true), total().max(forGoods), itemsOf(lines, true), forGoods);
+        deduct(amount, feePart, choice instanceof RefundChoice.Chosen chosen ? chosen.items() : List.of());
+    }
+
+    private Map<Integer, Long> amountsByPosition(List<RefundedItem> items) {
+        Map<Integer, Long> amounts = new TreeMap<>();
+        for (int index = 0; index < bag.size(); index++) {
+            for (RefundedItem item : items) {
+                if (item.id().equals(goodsItems.get(index).id())) {
+                    amounts.put(index, item.amount());
+                }
+            }
+        }
+        return amounts;
+    }
+
+    private Money money(long amount) {
+        return new Money(amount, order.total().currency());
+    }
+}

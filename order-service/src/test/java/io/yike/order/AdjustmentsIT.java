@@ -1,0 +1,112 @@
+package io.yike.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.Tokens;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/// Tests an operator's adjustments between two parties of an order.
+class AdjustmentsIT extends MoneyJourney {
+
+    private static final String REASON = "The ice cream melted";
+
+    @Test
+    @Tag("short")
+    void postsOnceAndShowsInBothStatementsAndTheJournal() {
+        UUID orderId = handedOver(ready(delivery()), fleetId, 300, 0);
+        ApiClient operator =
+                asOperator().withHeader("Idempotency-Key", UUID.randomUUID().toString());
+
+        ApiResponse posted = operator.post(path(orderId), adjustment(fleetParty, SHOP, 350));
+        ApiResponse repeated = operator.post(path(orderId), adjustment(fleetParty, SHOP, 350));
+
+        assertThat(repeated.body()).isEqualTo(posted.body());
+        assertThat(shares(orderId)).containsEntry(SHOP, 2280L + 350).containsEntry(fleetParty, 50L);
+        assertThat(owed(fleetParty, orderId)).isEqualTo(50);
+        assertThat(fen(money(orderId), "kept")).isEqualTo(2900);
+        Map.of(SHOP, 350L, fleetParty, -350L).forEach((party, amount) -> {
+            JsonNode line = line(party, orderId);
+            assertThat(line.at("/amounts/adjustment").asLong()).isEqualTo(amount);
+            assertThat(fen(line, "earned")).isEqualTo(fen(line, "net"));
+            assertThat(line.at("/adjustmentReasons/0").asString()).isEqualTo(REASON);
+        });
+        assertThat(line(platformParty, orderId).has("adjustmentReasons")).isFalse();
+        JsonNode posting = posting(posted.text("/adjustmentId"));
+        assertThat(posting.path("kind").asString()).isEqualTo("adjustment");
+        assertThat(posting.path("reason").asString()).isEqualTo(REASON);
+        assertThat(posting.path("postedBy").asString())
+                .isEqualTo(Tokens.operator().subject());
+        JsonNode list = asOperator().get(path(orderId)).json();
+        assertThat(list.path("items")).containsExactly(posted.json());
+        assertThat(list.path("parties").valueStream().map(JsonNode::asString))
+                .containsExactlyInAnyOrder(SHOP, fleetParty, platformParty, "city");
+    }
+
+    @Test
+    void refusesOtherPartiesAndOrdersThatHaveNotEnded() {
+        UUID orderId = handedOver(ready(delivery()), fleetId, 300, 0);
+        String path = path(orderId);
+
+        assertThat(asOperator()
+                        .post(path, adjustment("city", "store:" + UUID.randomUUID(), 1))
+                        .code())
+                .isEqualTo("party_not_involved");
+        assertThat(asOperator().post(path, adjustment("provider", SHOP, 1)).code())
+                .isEqualTo("party_not_involved");
+        assertThat(asOperator().post(path, adjustment(SHOP, SHOP, 1)).code()).isEqualTo("parties_equal");
+        assertThat(asOperator()
+                        .post(path, with(adjustment("city", SHOP, 1), "amount", Map.of("amount", 1, "currency", "USD")))
+                        .code())
+                .isEqualTo("currency_mismatch");
+        assertThat(asOperator()
+                        .post(path, with(adjustment("city", SHOP, 1), "reason", " "))
+                        .status())
+                .isEqualTo(400);
+        assertThat(asOperator()
+                        .post(path(accepted(delivery())), adjustment("city", SHOP, 1))
+                        .code())
+                .isEqualTo("adjustment_not_possible");
+        assertThat(asOperator()
+                        .post(path(UUID.randomUUID()), adjustment("city", SHOP, 1))
+                        .status())
+                .isEqualTo(404);
+        assertThat(asOperator().get(path(UUID.randomUUID())).status()).isEqualTo(404);
+        assertThat(asOperator().get(path).json().path("items")).isEmpty();
+    }
+
+    private static String path(UUID orderId) {
+        return "/v1/orders/" + orderId + "/adjustments";
+    }
+
+    private static Map<String, Object> adjustment(String from, String to, long fen) {
+        return Map.of("from", from, "to", to, "amount", yuan(fen), "reason", REASON);
+    }
+
+    private JsonNode line(String party, UUID orderId) {
+        return asOperator()
+                .get("/v1/accounts/" + party + "/statement" + thisWeek() + "&orderId=" + orderId)
+                .json()
+                .at("/lines/0");
+    }
+
+    private JsonNode posting(String postingId) {
+        String path = "/v1/services/order-service/journal" + thisWeek() + "&limit=2000";
+        JsonNode page = asOperator().get(path).json();
+        while (!page.findValuesAsString("postingId").contains(postingId) && page.has("nextCursor")) {
+            page = asOperator()
+                    .get(path + "&cursor=" + page.path("nextCursor").asString())
+                    .json();
+        }
+        return page.path("items")
+                .valueStream()
+                .filter(posting -> posting.path("postingId").asString().equals(postingId))
+                .findFirst()
+                .orElseThrow();
+    }
+}
