@@ -3,7 +3,9 @@ package io.yike.platform.chaos;
 import io.yike.demo.DemoCity;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.SyntheticCity;
+import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
+import io.yike.demo.city.api.Connection;
 import io.yike.demo.stack.LocalStack;
 import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;
@@ -30,8 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -154,29 +158,41 @@ public final class ChaosRun {
         SustainableRate.warning(processors, options, plan.kills()).ifPresent(lines);
         double rate = SustainableRate.rate(processors, options, plan.kills());
         var injector = new FaultInjector(stack, links, recoveries, history, confirmations, clock, lines);
-        try (var duplicator = EventDuplicator.listen(stack.amqp(), history, options.seed(), clock)) {
+        try (var duplicator = EventDuplicator.listen(stack.amqp(), history, options.seed(), clock);
+                var connection = new Connection(addresses.gateways(), clock, recorder);
+                var refunding = Executors.newVirtualThreadPerTaskExecutor()) {
             var wallets = new SimulatorClient(addresses.paymentProvider(), providerKey());
             wallets.startFaults(options.seed());
             var deliveringStores = city.startDeliveringStores();
             var invariants = new ArrayList<Invariant>();
-            var rushed = rush(
-                    addresses,
-                    city,
-                    rate,
-                    () -> {
-                        if (options.isPaced()) {
-                            invariants.add(injectPaced(injector, plan, targets, rate));
-                        } else {
-                            injector.carryOut(plan);
-                        }
-                    },
-                    injector::stop);
-            duplicator.stopRepublishing();
-            links.clearFaults();
-            lines.accept("faults of the wallets: " + wallets.stopFaults());
-            lines.accept("load and fault injection have stopped");
-            lines.accept(
-                    check.drain(addresses, DRAINS_WITHIN, options.isPaced() ? LONGEST_DRAIN : DRAINS_WITHIN, waits));
+            var refunds = new RefundLoad(new ApiClient(connection, addresses.operator()), city.clientsByParty(), waits);
+            var isDrained = new AtomicBoolean();
+            var refunded = CompletableFuture.runAsync(() -> refunds.runWhile(() -> !isDrained.get()), refunding);
+            DemoCity.RushResult rushed;
+            try {
+                rushed = rush(
+                        addresses,
+                        city,
+                        rate,
+                        () -> {
+                            if (options.isPaced()) {
+                                invariants.add(injectPaced(injector, plan, targets, rate));
+                            } else {
+                                injector.carryOut(plan);
+                            }
+                        },
+                        injector::stop);
+                duplicator.stopRepublishing();
+                links.clearFaults();
+                lines.accept("faults of the wallets: " + wallets.stopFaults());
+                lines.accept("load and fault injection have stopped; " + refunds.summary());
+                lines.accept(check.drain(
+                        addresses, DRAINS_WITHIN, options.isPaced() ? LONGEST_DRAIN : DRAINS_WITHIN, waits));
+            } finally {
+                isDrained.set(true);
+            }
+            refunded.join();
+            invariants.addAll(refunds.check(addresses.database("order-service")));
             lines.accept(deliveringStores.summary());
             city.close();
             var result = check.finish(addresses, data.of("chaos").resolve("history.jsonl"));
