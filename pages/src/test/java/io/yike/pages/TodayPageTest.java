@@ -28,7 +28,8 @@ class TodayPageTest extends PageTest {
     void opensOnTheDaysFiguresAndSumsAreasIntoDistricts() {
         FakeLedger ledger = openCity();
         ledger.list("/v1/circles", List.of(circle("Ribeira", 41.140), circle("Bonfim", 41.150)));
-        ledger.order("order-000001", "Eggs", "Milk");
+        ledger.order("order-000001", "Milk", "Eggs");
+        new FakeRefunds(platform, "/v1/orders/order-000001", "EUR", "store", "city");
         ledger.list(
                 "/v1/refund-claims",
                 List.of(Map.of(
@@ -39,7 +40,7 @@ class TodayPageTest extends PageTest {
                         "reason",
                         "item_damaged",
                         "lines",
-                        List.of(2),
+                        List.of(1),
                         "amount",
                         ledger.money(1200),
                         "claimedAt",
@@ -81,6 +82,11 @@ class TodayPageTest extends PageTest {
         assertThat(Browsers.obstacles(page)).isEmpty();
 
         attention.locator("li").last().getByRole(AriaRole.BUTTON).first().click();
+        assertThat(page.getByRole(AriaRole.DIALOG).locator("li:has(:checked) b"))
+                .hasText("Milk");
+        assertThat(page.locator("dialog form button")).hasText("Refund €12.00");
+        page.keyboard().press("Escape");
+        attention.locator("li").last().getByRole(AriaRole.BUTTON).last().click();
         assertThat(page.getByRole(AriaRole.DIALOG).locator("dt")).hasText("Milk × 2");
     }
 

@@ -187,8 +187,8 @@ class ClaimRefund {
     /// Returns the party at fault if an order was late: the carrier if the bag was packed in time.
     static Fault lateParty(Order order) {
         return order.state() instanceof OrderState.Completed completed
-                        && completed.readyAt() instanceof Instant readyAt
-                        && !readyAt.isAfter(completed.acceptance().firstPromiseAt())
+                        && completed.readyAt() != null
+                        && !completed.readyAt().isAfter(completed.acceptance().firstPromiseAt())
                 ? Fault.CARRIER
                 : Fault.STORE;
     }

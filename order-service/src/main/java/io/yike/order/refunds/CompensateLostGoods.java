@@ -50,8 +50,11 @@ class CompensateLostGoods implements OrderListener {
                 && delivering.step().detail() instanceof Detail.Returned returned
                 && (returned.fault() == Fault.COURIER || returned.fault() == Fault.CARRIER)
                 && !delivering.step().byStore()
-                && isUnsold(order)
-                && carrier(order, returned) instanceof String carrier) {
+                && isUnsold(order)) {
+            String carrier = carrier(order, returned);
+            if (carrier == null) {
+                return;
+            }
             Optional<Long> writtenOff = jdbc.sql("""
                             insert into returned_bag (order_id, carrier) values (:orderId, :carrier)
                             on conflict (order_id) do update set carrier = excluded.carrier

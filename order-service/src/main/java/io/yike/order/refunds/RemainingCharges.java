@@ -136,12 +136,12 @@ final class RemainingCharges {
         for (int index = 0; index < bag.size(); index++) {
             RefundableItem before = goodsItems.get(index);
             RefundableItem after = before.after(items);
-            long amount = before.priceLeft() - after.priceLeft();
-            long whole = storePriceOf(order, bag.get(index));
-            price += amount;
+            long part = before.priceLeft() - after.priceLeft();
+            long lineStorePrice = storePriceOf(order, bag.get(index));
+            price += part;
             storePrice += before.price() == 0
-                    ? Shares.proRata(whole, before.quantityLeft() - after.quantityLeft(), before.quantity())
-                    : Shares.proRata(whole, amount, before.price());
+                    ? Shares.proRata(lineStorePrice, before.quantityLeft() - after.quantityLeft(), before.quantity())
+                    : Shares.proRata(lineStorePrice, part, before.price());
             leavesFreeGoods |=
                     before.price() == 0 && after.isLeft() && order.agreement().programme() != null;
         }
