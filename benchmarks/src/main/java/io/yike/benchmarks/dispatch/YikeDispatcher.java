@@ -115,7 +115,8 @@ final class YikeDispatcher implements Dispatcher {
                 List.of(),
                 Vehicle.ANY,
                 at(moment.instance().couriers().get(courier.index()).offAt()),
-                0);
+                0,
+                Duration.ofMinutes(Math.max(0, moment.minute() - courier.freeAt())));
     }
 
     private WaitingDelivery delivery(Moment moment, int index) {

@@ -1,5 +1,6 @@
 package io.yike.dispatch.assignment;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -60,6 +61,7 @@ public record AssignmentInput(
     /// @param vehicle their capacity and speed
     /// @param endsAt the end of the shift, after which they pick up nothing; null if not known
     /// @param busy the share of the shift in which they had work, from 0 to 1
+    /// @param idle how long they have had neither work nor an offer
     public record AvailableCourier(
             UUID id,
             int place,
@@ -69,14 +71,20 @@ public record AssignmentInput(
             List<Stop> trip,
             Vehicle vehicle,
             @Nullable Instant endsAt,
-            double busy) {
+            double busy,
+            Duration idle) {
 
         public AvailableCourier {
             trip = List.copyOf(trip);
         }
 
         public AvailableCourier(UUID id, int place, Instant freeAt, boolean offerable, int room, List<Stop> trip) {
-            this(id, place, freeAt, offerable, room, trip, Vehicle.ANY, null, 0);
+            this(id, place, freeAt, offerable, room, trip, Vehicle.ANY, null, 0, Duration.ZERO);
+        }
+
+        /// Whether the courier has no delivery, and can get an offer now.
+        boolean isFree() {
+            return offerable && room > 0 && trip.isEmpty();
         }
     }
 

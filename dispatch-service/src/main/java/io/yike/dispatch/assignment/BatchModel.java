@@ -26,6 +26,8 @@ final class BatchModel {
 
     static final long NEVER = Long.MAX_VALUE / 4;
 
+    static final int NO_COURIER = -1;
+
     /// The maximum number of recent orders whose stores are sampled to estimate [#remoteness]. A larger sample is
     /// no more accurate.
     private static final int STORE_SAMPLE_SIZE = 500;
@@ -65,6 +67,10 @@ final class BatchModel {
     /// By courier: the capacity that their committed deliveries leave free.
     final int[] freeMillilitres;
     final int[] freeGrams;
+    /// By courier: the cost of giving them no delivery.
+    final long[] costIfIdle;
+    /// By delivery: the only courier who may get it, or [#NO_COURIER].
+    final int[] reservedFor;
 
     private final Instant now;
     private final int[] stores;
@@ -107,6 +113,9 @@ final class BatchModel {
         this.timesOf = new TravelTimeMatrix[couriers.size()];
         this.freeMillilitres = new int[couriers.size()];
         this.freeGrams = new int[couriers.size()];
+        this.costIfIdle = new long[couriers.size()];
+        this.reservedFor = new int[deliveries.size()];
+        Arrays.fill(reservedFor, NO_COURIER);
         for (int courier = 0; courier < trips.length; courier++) {
             load(courier, couriers.get(courier));
         }
@@ -208,6 +217,9 @@ final class BatchModel {
 
     /// Whether the delivery may be offered to the courier, who must not have refused it recently.
     boolean mayOffer(int courier, int delivery) {
+        if (reservedFor[delivery] != NO_COURIER) {
+            return reservedFor[delivery] == courier;
+        }
         WaitingDelivery waitingDelivery = deliveries.get(delivery);
         return waitingDelivery.refusedBy().isEmpty()
                 || !waitingDelivery.refusedBy().contains(couriers.get(courier).id());

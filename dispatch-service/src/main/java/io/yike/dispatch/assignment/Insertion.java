@@ -8,7 +8,7 @@ package io.yike.dispatch.assignment;
 /// problem with time windows", Transportation Research B 20 (3), 1986).
 final class Insertion {
 
-    static final int NO_COURIER = -1;
+    static final int NO_COURIER = BatchModel.NO_COURIER;
 
     private final BatchModel model;
     private final RouteSimulation beforePickup;
@@ -64,7 +64,9 @@ final class Insertion {
         }
         int end = stops.length == 0 ? start : model.place[stops[stops.length - 1]];
         return model.leastCost(candidate, delivery, model.freeAt[candidate] + travelTime)
-                < addedCost + model.remoteness(end) / RouteSimulation.REMOTENESS_COST_DIVISOR;
+                < addedCost
+                        + model.remoteness(end) / RouteSimulation.REMOTENESS_COST_DIVISOR
+                        + model.costIfIdle[candidate];
     }
 
     private void tryPickupAt(int i, int candidate, int[] stops, long cost) {

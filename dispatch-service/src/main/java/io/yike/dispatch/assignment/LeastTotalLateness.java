@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 /// each batch may change it.
 ///
 /// Among couriers who would all be on time, the one farthest from the expected next orders is chosen,
-/// because that courier is the least useful at their current position. [WaitingPlaces] suggests where idle
-/// couriers should wait.
+/// because that courier is the least useful at their current position. [WaitingCouriers] has the exceptions, and
+/// [WaitingPlaces] suggests where idle couriers should wait.
 ///
 /// A courier receives one offer at a time. For a trip with several bags, the first is offered, and the next
 /// batch offers the second as an addition.
@@ -56,6 +56,9 @@ public record LeastTotalLateness(
             return Plan.NOTHING;
         }
         BatchModel model = new BatchModel(this, input);
+        WaitingCouriers waiting = new WaitingCouriers(model);
+        waiting.preferOverlooked();
+        waiting.reserveRefusedDeliveries();
         RouteOptimiser optimiser = new RouteOptimiser(model);
         optimiser.resume(input.earlier());
         optimiser.improve();

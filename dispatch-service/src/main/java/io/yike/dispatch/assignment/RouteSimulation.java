@@ -182,6 +182,8 @@ final class RouteSimulation {
 
     /// Returns the cost of the route if it ends here, including the remoteness of its last place.
     long totalCost() {
-        return cost + model.remoteness(place) / REMOTENESS_COST_DIVISOR;
+        return cost
+                + model.remoteness(place) / REMOTENESS_COST_DIVISOR
+                + (hasNewDelivery ? 0 : model.costIfIdle[courier]);
     }
 }

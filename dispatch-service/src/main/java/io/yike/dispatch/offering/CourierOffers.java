@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -196,6 +197,28 @@ public class CourierOffers {
         return jdbc.sql("SELECT * FROM whole_offer WHERE state = 'open' ORDER BY offer_id")
                 .query(Row.to(CourierOffers::offer))
                 .list();
+    }
+
+    /// Returns when each courier on shift began it, last had an offer or last earned something, whichever is latest.
+    /// Offers count, so that a courier who refuses them all does not seem overlooked.
+    ///
+    /// @param zone the time zone of the ledger's days
+    Map<UUID, Instant> lastActivityInShift(ZoneId zone) {
+        Map<UUID, Instant> times = new HashMap<>();
+        jdbc.sql("""
+                SELECT courier_id, greatest(
+                           shift_started_at,
+                           (SELECT max(offered_at) FROM courier_offer WHERE courier_id = courier.courier_id),
+                           (SELECT max(at) FROM earning
+                             WHERE courier_id = courier.courier_id
+                               AND day BETWEEN (shift_started_at AT TIME ZONE :zone)::date AND 'infinity')) AS at
+                  FROM courier WHERE shift_started_at IS NOT NULL
+                """)
+                .param("zone", zone.getId())
+                .query(Row.to(row -> Map.entry(row.uuid("courier_id"), row.instant("at"))))
+                .list()
+                .forEach(entry -> times.put(entry.getKey(), entry.getValue()));
+        return times;
     }
 
     /// Returns, by delivery, the couriers who declined it, let its offer expire or were unassigned after that time.

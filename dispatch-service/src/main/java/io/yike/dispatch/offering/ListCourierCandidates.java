@@ -73,6 +73,7 @@ class ListCourierCandidates {
         Map<UUID, List<Delivery>> deliveriesByCourier = deliveriesByCourier(open, now);
         Set<UUID> withOpenOffer = open.stream().map(CourierOffer::courierId).collect(Collectors.toSet());
         Map<UUID, Double> earned = busyShares(onShift, now);
+        Map<UUID, Instant> lastActive = offers.lastActivityInShift(settings.zone());
         List<CourierCandidate> candidates = new ArrayList<>();
         for (Courier courier : onShift) {
             Position position = freshPositions.get(courier.id());
@@ -87,8 +88,17 @@ class ListCourierCandidates {
             // arrival is then unpredictable, and no bag may wait for them.
             if (offerable || carried.stream().noneMatch(delivery -> isOverdue(delivery, now))) {
                 Trip trip = Trip.of(carried, now, settings.bundling().waitsForBag());
+                Duration idle = carried.isEmpty()
+                        ? Duration.between(lastActive.getOrDefault(courier.id(), now), now)
+                        : Duration.ZERO;
                 candidates.add(new CourierCandidate(
-                        courier, position.point(), offerable, room, trip, earned.getOrDefault(courier.id(), 0.0)));
+                        courier,
+                        position.point(),
+                        offerable,
+                        room,
+                        trip,
+                        earned.getOrDefault(courier.id(), 0.0),
+                        idle));
             }
         }
         return candidates;

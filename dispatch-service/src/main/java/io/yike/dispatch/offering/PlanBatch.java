@@ -285,7 +285,8 @@ public class PlanBatch {
                                 .toList(),
                         times.vehicle(candidate.courier()),
                         candidate.courier().shiftEndsAt(),
-                        candidate.busy()))
+                        candidate.busy(),
+                        candidate.idle()))
                 .toList();
         return new AssignmentInput(now, waitingDeliveries, available, times, stores, previousRoutes);
     }

@@ -53,7 +53,7 @@ class CourierScenariosTest {
         Goods heavy = new Goods(5_000, 18_000, false, 1);
         Vehicle box = new Vehicle(60_000, 20_000, true, null);
         AvailableCourier full = new AvailableCourier(
-                C1, 0, NOW, true, 2, List.of(new Stop.Dropoff(D1, 6, at(30), bulky)), box, null, 0);
+                C1, 0, NOW, true, 2, List.of(new Stop.Dropoff(D1, 6, at(30), bulky)), box, null, 0, minutes(0));
 
         assertThat(places(policy.plan(street(twoOf(bulky), List.of(on(box, C1, 0)))), C1))
                 .containsExactly(2, 8, 4, 9);
@@ -196,6 +196,57 @@ class CourierScenariosTest {
         assertThat(plan.routes()).extracting(Route::courierId).containsExactly(C2);
     }
 
+    /// As in scenario 11, c2 gets the first offers. After two other couriers have refused, the nearest one is asked.
+    @Test
+    void scenario12TheNearestFreeCourierIsAskedAfterTwoRefusals() {
+        List<AvailableCourier> couriers = List.of(idle(C1, 11, 3), idle(C2, 3, 3));
+
+        assertThat(planned(refused(bag(D1, 10, 14, 10, 40), 1), couriers)).containsExactly(C2);
+        assertThat(planned(refused(bag(D1, 10, 14, 10, 40), 2), couriers)).containsExactly(C1);
+    }
+
+    /// The only free courier is 15 minutes away and would be late. c1 hands over a bag next door in a minute.
+    @Test
+    void scenario13ARefusedDeliveryDoesNotWaitForADistantFreeCourier() {
+        AvailableCourier nextDoor = TestInputs.riding(C1, 8, 2, new Stop.Dropoff(D2, 9, at(5)));
+
+        assertThat(planned(refused(bag(D1, 10, 14, 0, 8), 2), List.of(nextDoor, idle(C2, 25, 3))))
+                .containsExactly(C1);
+    }
+
+    /// As in scenario 11, but c1 has waited much longer than c2. That does not count if the recipient would wait.
+    @Test
+    void scenario14ACourierWhoHasWaitedMuchLongerIsNotPassedOver() {
+        WaitingDelivery later = bag(D1, 10, 14, 10, 40);
+
+        assertThat(planned(later, List.of(waiting(C1, 11, 15), waiting(C2, 3, 5))))
+                .containsExactly(C2);
+        assertThat(planned(later, List.of(waiting(C1, 11, 25), waiting(C2, 3, 5))))
+                .containsExactly(C1);
+        assertThat(planned(bag(D1, 10, 14, 0, 40), List.of(waiting(C1, 20, 25), waiting(C2, 10, 5))))
+                .containsExactly(C2);
+    }
+
+    /// Plans one delivery while the next orders are expected at places 12 to 14.
+    private List<UUID> planned(WaitingDelivery bag, List<AvailableCourier> couriers) {
+        return policy
+                .plan(new AssignmentInput(
+                        NOW, List.of(bag), couriers, TestInputs::along, List.of(12, 13, 14), List.of()))
+                .routes()
+                .stream()
+                .map(Route::courierId)
+                .toList();
+    }
+
+    private static WaitingDelivery refused(WaitingDelivery bag, int times) {
+        Set<UUID> others = Set.copyOf(List.of(new UUID(3, 1), new UUID(3, 2)).subList(0, times));
+        return new WaitingDelivery(bag.id(), bag.pickup(), bag.dropoff(), bag.readyAt(), bag.promiseAt(), others);
+    }
+
+    private static AvailableCourier waiting(UUID id, int place, int idleMinutes) {
+        return new AvailableCourier(id, place, NOW, true, 3, List.of(), Vehicle.ANY, null, 0, minutes(idleMinutes));
+    }
+
     private static List<WaitingDelivery> twoOf(Goods goods) {
         return List.of(with(bag(D1, 2, 8, 0, 9), goods), with(bag(D2, 4, 9, 0, 10), goods));
     }
@@ -215,7 +266,7 @@ class CourierScenariosTest {
 
     private static AvailableCourier courier(
             UUID id, int place, Vehicle vehicle, @Nullable Instant endsAt, double busy) {
-        return new AvailableCourier(id, place, NOW, true, 3, List.of(), vehicle, endsAt, busy);
+        return new AvailableCourier(id, place, NOW, true, 3, List.of(), vehicle, endsAt, busy, minutes(0));
     }
 
     private static List<Integer> places(Plan plan, UUID courier) {

@@ -79,7 +79,8 @@ class PrefetchTravelTimesTest {
                         true,
                         3,
                         new Trip(List.of()),
-                        0))
+                        0,
+                        Duration.ZERO))
                 .toList();
     }
 
