@@ -3524,6 +3524,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 120, description: The name of the facility.}
         secondName: {type: string, maxLength: 120, pattern: '^[^\x00-\x1F]*$', description: 'The name in a second language. In an edit, omit it to keep the current value; send an empty string to remove it.'}
         address: {type: string, minLength: 1, maxLength: 300, description: The street address.}
+        secondAddress: {type: string, maxLength: 300, pattern: '^[^\x00-\x1F]*$', description: 'The address in a second language. Omit it to keep the current value, unless `address` changes; send an empty string to remove it.'}
         location: {$ref: '#/components/schemas/GeoPoint', description: The location of the facility.}
         zone: {type: string, minLength: 3, maxLength: 60, description: IANA time zone in which all rules apply., example: Asia/Shanghai}
         hours: {$ref: '#/components/schemas/Hours', description: The opening hours.}
@@ -3554,6 +3555,7 @@ components:
         name: {type: string, description: The name of the facility.}
         secondName: {type: string, description: The name in a second language.}
         address: {type: string, description: The street address.}
+        secondAddress: {type: string, description: The address in a second language.}
         location: {$ref: '#/components/schemas/GeoPoint', description: The location of the facility.}
         zone: {type: string, description: The facility's IANA time zone.}
         hours: {$ref: '#/components/schemas/Hours', description: The opening hours.}
@@ -3842,6 +3844,7 @@ components:
         name: {type: string, description: The name of the facility.}
         secondName: {type: string, description: The name in a second language.}
         address: {type: string, description: The street address.}
+        secondAddress: {type: string, description: The address in a second language.}
         location: {$ref: '#/components/schemas/GeoPoint', description: The location of the facility.}
         zone: {type: string, description: The facility's IANA time zone.}
         distanceMetres: {type: integer, format: int32, description: 'Straight-line distance in metres, if a location was given.'}

@@ -257,7 +257,7 @@ paths:
       operationId: importOutlets
       summary: Import a register of outlets
       description: |-
-        Accepts delimited text (such as CSV) or `.xlsx`. The header is the first line that names three known columns. The optional column `secondName` (or `name:en`, `英文名称`) has the name in a second language. A line that marks an outlet as permanently closed closes it. Importing the same file again changes nothing, but after a month it counts as a new sign of life for its outlets. A line whose coordinates were corrected moves its outlet; if that is uncertain, the line is marked for review (`maybe_moved`).
+        Accepts delimited text (such as CSV) or `.xlsx`. The header is the first line that names three known columns. The optional column `secondName` (or `name:en`, `英文名称`) has the name in a second language, and `secondAddress` (or `英文地址`) the address. A line that marks an outlet as permanently closed closes it. Importing the same file again changes nothing, but after a month it counts as a new sign of life for its outlets. A line whose coordinates were corrected moves its outlet; if that is uncertain, the line is marked for review (`maybe_moved`).
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {name: datum, in: query, description: 'Coordinate system of the file. Default: the one that the file names, otherwise `gcj02`. A value that contradicts the file is rejected (`datum_conflict`).', schema: {type: string, enum: [wgs84, gcj02, bd09], default: gcj02}}
@@ -1406,6 +1406,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$', description: The name of the outlet.}
         secondName: {type: string, maxLength: 120, description: 'The name in a second language. Search finds both names. Omit it to keep the current value; send an empty string to remove it.'}
         address: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$', description: The street address.}
+        secondAddress: {type: string, maxLength: 200, description: 'The address in a second language. Omit it to keep the current value, unless `address` changes; send an empty string to remove it.'}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the outlet.}
         categories: {type: array, minItems: 1, maxItems: 12, items: {$ref: '#/components/schemas/CategoryCode'}, description: The rulebook categories that the outlet belongs to.}
         skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: 'What the outlet repairs, lends or offers at its counter, and its amenities.'}
@@ -1430,6 +1431,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$', description: The name of the outlet.}
         secondName: {type: string, maxLength: 120, description: 'The name in a second language, if any.'}
         address: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$', description: The street address.}
+        secondAddress: {type: string, maxLength: 300, description: 'The address in a second language, if any.'}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the outlet.}
         categories: {type: array, minItems: 1, maxItems: 12, items: {$ref: '#/components/schemas/CategoryCode'}, description: The rulebook categories that the outlet belongs to.}
         skills: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Skill'}, description: 'What the outlet repairs, lends or offers at its counter, and its amenities.'}

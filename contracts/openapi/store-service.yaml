@@ -2136,6 +2136,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 100, description: The name of the store.}
         chainId: {type: string, format: uuid, description: 'The chain that owns the store. If an operator omits it, the store is independent. If a chain omits it, the store belongs to that chain.'}
         address: {type: string, minLength: 1, maxLength: 200, description: The street address of the store.}
+        secondAddress: {type: string, maxLength: 200, description: 'The address in a second language. Omit it to keep the current value, unless `address` changes; send an empty string to remove it. A change needs the same confirmation as one of `address`.'}
         phone: {type: string, maxLength: 16, pattern: '^(\+[1-9]\d{6,14})?$', description: 'The number that buyers and couriers call, in E.164 format. A new number that cannot exist is rejected. Omit it to keep the current value; send an empty string to remove it.'}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the store.}
         timeZone: {type: string, minLength: 1, maxLength: 64, description: IANA time zone name.}
@@ -2169,6 +2170,7 @@ components:
         name: {type: string, description: The name of the store.}
         chainId: {type: string, format: uuid, description: The chain that owns the store. Absent for an independent store.}
         address: {type: string, description: The street address of the store.}
+        secondAddress: {type: string, description: The address in a second language.}
         phone: {type: string, description: Phone number in E.164 format.}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the store.}
         timeZone: {type: string, description: IANA time zone name.}
@@ -2203,6 +2205,7 @@ components:
       required: [address, point, licences, state, proposedAt]
       properties:
         address: {type: string, description: The proposed street address.}
+        secondAddress: {type: string, description: The proposed address in a second language.}
         point: {$ref: '#/components/schemas/GeoPoint', description: The proposed location.}
         licences:
           type: array
@@ -2272,6 +2275,7 @@ components:
         secondName: {type: string, description: 'The name in a second language.'}
         chainId: {type: string, format: uuid, description: The chain that owns the store. Absent for an independent store.}
         address: {type: string, description: The street address of the store.}
+        secondAddress: {type: string, description: The address in a second language.}
         phone: {type: string, description: Phone number in E.164 format.}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the store.}
         distanceMetres: {type: integer, format: int32, description: 'Straight-line distance from the search point, in metres. Only in a search by point.'}
@@ -3053,6 +3057,7 @@ components:
         legalName: {type: string, description: 'The name of the company that sells.'}
         registrationNumber: {type: string, description: 'The number of the business licence or company registration.'}
         address: {type: string, description: The street address of the store.}
+        secondAddress: {type: string, description: The address in a second language.}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the store.}
         timeZone: {type: string, description: IANA time zone name.}
         hours: {$ref: '#/components/schemas/Hours', description: 'The opening hours, in the store''s time zone.'}

@@ -1,6 +1,6 @@
 /// The sections of a circle's page.
 import { viewLink } from '../shared/url-state.js';
-import { inLanguage, nameOf } from '../shared/names.js';
+import { addressOf, inLanguage, nameOf } from '../shared/names.js';
 import { categoryPicture } from '../shared/reach/pictures.js';
 import { isRunning } from '../shared/forms.js';
 import { html, icon, nothing, repeat } from '../shared/render.js';
@@ -101,7 +101,7 @@ export const presentPart = (circle, isPast) =>
 const outletRow = outlet =>
   html`<li>
     <div class="grow">
-      <b>${nameOf(outlet)}</b><small>${outlet.address ?? ''}</small
+      <b>${nameOf(outlet)}</b><small>${addressOf(outlet)}</small
       ><small
         >${texts.metres(outlet.distanceMetres ?? 0)}${
           outlet.isOpen === undefined ? '' : ` · ${outlet.isOpen ? texts.isOpen : texts.isClosed}`

@@ -1,6 +1,6 @@
 /// The search for outlets that repair or lend something, nearest first. If none is near, it offers a wish.
 import { requestJson } from '../shared/api.js';
-import { nameOf } from '../shared/names.js';
+import { addressOf, nameOf } from '../shared/names.js';
 import { navigate, viewLink, urlState } from '../shared/url-state.js';
 import { formValuesOf } from '../shared/forms.js';
 import { html, icon, nothing } from '../shared/render.js';
@@ -37,7 +37,7 @@ const mobileStopLine = stop =>
 const row = outlet =>
   html`<li>
     <div class="grow">
-      <b>${nameOf(outlet)}</b><small>${outlet.address ?? ''}</small
+      <b>${nameOf(outlet)}</b><small>${addressOf(outlet)}</small
       ><small
         >${texts.from(outlet.distanceMetres ?? 0)}${
           outlet.isOpen === undefined ? '' : ` · ${outlet.isOpen ? texts.open : texts.shut}`

@@ -5,7 +5,7 @@ import { html, nothing } from '../shared/render.js';
 import { cachedResource } from '../shared/polling.js';
 import { goodsList } from '../shared/statement/goods.js';
 import { formatMoney } from '../shared/i18n.js';
-import { nameOf } from '../shared/names.js';
+import { bothAddresses, nameOf } from '../shared/names.js';
 import { refundOrder } from '../shared/refund/order.js';
 import { partyName } from './accounts/party-names.js';
 import { storeNameOf } from './lists.js';
@@ -233,8 +233,8 @@ export async function reviewStore(storeId, reload) {
         <div>
           <dt>${texts.address}</dt>
           <dd>
-            ${store.confirmed && store.address !== proposed.address ? html`<s>${store.address}</s> ` : nothing}<b
-              >${proposed.address}</b
+            ${store.confirmed && bothAddresses(store) !== bothAddresses(proposed) ? html`<s>${bothAddresses(store)}</s> ` : nothing}<b
+              >${bothAddresses(proposed)}</b
             >
           </dd>
         </div>

@@ -3,6 +3,7 @@ import { requestWithRetry, sendRequest } from '../shared/api.js';
 import { urlState } from '../shared/url-state.js';
 import { city } from '../shared/city.js';
 import { nameOf } from '../shared/names.js';
+import { secondNameFields } from '../shared/second-name/field.js';
 import { cityZone } from '../shared/i18n.js';
 import {
   allCouriers,
@@ -118,6 +119,7 @@ const minutesOf = (/** @type {any} */ store) => Math.round((store?.preparationSe
 const storeFields = (answers, point, store) => ({
   ...pick(answers, ['name', 'address', 'phone', 'timeZone']),
   ...changedSecondName(answers, store),
+  secondAddress: answers.secondAddress || (store?.secondAddress ? '' : undefined),
   chainId: answers.chainId || undefined,
   loadCap: Number(answers.cap),
   ...(point && { point }),
@@ -170,6 +172,7 @@ export const KINDS = {
       { ...name(store), max: 100 },
       ...secondName(store),
       address(store),
+      ...secondNameFields('secondAddress', 200, store?.secondAddress),
       { name: 'phone', label: texts.phone, kind: 'tel', value: store?.phone, isOptional: true },
       {
         name: 'chainId',
@@ -297,6 +300,7 @@ export const KINDS = {
       name(facility),
       ...secondName(facility),
       { ...address(facility), isOptional: true },
+      ...secondNameFields('secondAddress', 300, facility?.secondAddress),
       zone('zone', facility?.zone),
     ],
     read: id => sendRequest('GET', `/v1/facilities/${id}`),
@@ -305,6 +309,7 @@ export const KINDS = {
         name: values.name,
         ...changedSecondName(values),
         address: values.address || undefined,
+        secondAddress: values.secondAddress,
         location,
         zone: values.zone,
         hours: { weekly: DAYS.map(day => ({ day, from: '08:00', to: '22:00' })), exceptions: [] },
@@ -318,6 +323,7 @@ export const KINDS = {
           name: values.name,
           ...changedSecondName(values, facility),
           address: values.address || undefined,
+          secondAddress: values.secondAddress,
           zone: values.zone,
           ...(location && { location }),
         },

@@ -1,7 +1,7 @@
 /// The layers of the operator's map: stores, couriers and recycling points, each polled separately.
 import { fetchAll } from '../shared/api.js';
 import { polled } from '../shared/polling.js';
-import { nameOf } from '../shared/names.js';
+import { addressOf, nameOf } from '../shared/names.js';
 import { texts } from './frame/texts.js';
 import { stores } from './lists.js';
 
@@ -49,7 +49,7 @@ const storePlace = store => ({
   layer: 'stores',
   id: store.id,
   name: nameOf(store),
-  address: store.address,
+  address: addressOf(store),
   at: store.point,
   what: store.capabilities,
   state:

@@ -1,4 +1,5 @@
 /// Names a map cell after the nearest street, or else the nearest store.
+import { addressOf } from '../shared/names.js';
 import { redraw } from '../shared/render.js';
 import { STREETS, streetsOf, tilesOf } from '../shared/streets.js';
 import { stores } from './lists.js';
@@ -103,7 +104,7 @@ function cornersAround(all, { lat, lng }) {
 export const nameByStore = memoized(
   (/** @type {import('../types.js').StoreSummary[] | null} */ all) => (/** @type {Point} */ point) => {
     const { best, km } = nearest(all ?? [], store => kilometres(store.point, point));
-    return !best ? '' : km > MAX_STORE_KM ? texts.away(best.address, Math.round(km)) : texts.around(best.address);
+    return !best ? '' : km > MAX_STORE_KM ? texts.away(addressOf(best), Math.round(km)) : texts.around(addressOf(best));
   },
 );
 

@@ -2,7 +2,7 @@
 import { requestJson, clearStoredTrips, sleep } from '../shared/api.js';
 import { redraw } from '../shared/render.js';
 import { longPoll } from '../shared/connection.js';
-import { nameOf } from '../shared/names.js';
+import { addressOf, nameOf } from '../shared/names.js';
 import { onSent } from '../shared/outbox.js';
 import { expectPay, followPay } from './pay.js';
 import { STATE_AFTER_ACTION, loadRecipient, stateOf, trip } from './trip-state.js';
@@ -142,7 +142,7 @@ export async function loadStore(id, point) {
   const { items } = await requestJson('GET', `/v1/stores?lat=${point.lat}&lng=${point.lng}&radiusMetres=100`);
   const store = items.find(each => each.id === id);
   loadedStores.add(id);
-  if (store) trip.stores[id] = { name: nameOf(store), address: store.address, phone: store.phone };
+  if (store) trip.stores[id] = { name: nameOf(store), address: addressOf(store), phone: store.phone };
 }
 
 /** @param {'start' | 'end'} action */

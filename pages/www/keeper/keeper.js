@@ -3,7 +3,7 @@ import { requestJson, logIn, logOut, loadSession } from '../shared/api.js';
 import { redraw, loadingPage, html, icon, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
 import { lazyView } from '../shared/lazy.js';
 import { connection, onConnectionChange, watchConnection } from '../shared/connection.js';
-import { nameOf } from '../shared/names.js';
+import { addressOf, nameOf } from '../shared/names.js';
 import { sign } from '../shared/signs.js';
 import { onWake } from '../shared/wake.js';
 import { formatDay, errorMessage, commonTexts } from '../shared/i18n.js';
@@ -177,7 +177,7 @@ const facilityPicker = facilities =>
           each =>
             html`<li>
               <a class="grow" href="?house=${each.facilityId}"
-                ><b>${nameOf(each)}</b><small class="line">${each.address}</small></a
+                ><b>${nameOf(each)}</b><small class="line">${addressOf(each)}</small></a
               >${icon('go')}
             </li>`,
         )}

@@ -35,6 +35,14 @@ export function inLanguage(first, second) {
 /** @param {{name: string, secondName?: string}} item */
 export const nameOf = ({ name, secondName }) => inLanguage(name, secondName && localizeSize(secondName));
 
+/** @param {{address?: string, secondAddress?: string} | null | undefined} place */
+export const addressOf = place => inLanguage(place?.address, place?.secondAddress);
+
+/** Both versions of an address, for a review.
+ * @param {{address: string, secondAddress?: string}} place */
+export const bothAddresses = ({ address, secondAddress }) =>
+  secondAddress ? `${address} / ${secondAddress}` : address;
+
 /**
  * The name of the item on a line of a quote, order, offer or bag.
  * @param {{sku: string, name?: string, secondName?: string}} line

@@ -1,6 +1,6 @@
 /// The store picker for a chain or an operator, who may have hundreds of stores.
 import { redraw, html, icon, live, nothing } from '../shared/render.js';
-import { nameOf } from '../shared/names.js';
+import { addressOf, nameOf } from '../shared/names.js';
 import { commonTexts } from '../shared/i18n.js';
 import { texts } from './texts.js';
 
@@ -41,7 +41,7 @@ export function storePicker(stores) {
           store =>
             html`<li>
               <a class="grow" href="?store=${store.id}"
-                ><b>${nameOf(store)}</b><small class="line">${store.address}</small></a
+                ><b>${nameOf(store)}</b><small class="line">${addressOf(store)}</small></a
               >${icon('go')}
             </li>`,
         )}

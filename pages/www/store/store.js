@@ -3,7 +3,7 @@ import { UnavailableError, fetchAll, logIn, logOut, loadSession } from '../share
 import { redraw, loadingPage, html, icon, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
 import { queueImport, lazyView } from '../shared/lazy.js';
 import { connection, onConnectionChange, watchConnection } from '../shared/connection.js';
-import { nameOf } from '../shared/names.js';
+import { addressOf, nameOf } from '../shared/names.js';
 import { onScan } from '../shared/scanner.js';
 import { keepDeviceReady } from '../shared/sound.js';
 import { errorMessage, commonTexts } from '../shared/i18n.js';
@@ -88,7 +88,7 @@ function bar(view, notes) {
   const current = tabOf(view);
   return html`<header class="bar">
       ${icon('mark', 'mark')}
-      <h1>${storeState.profile && nameOf(storeState.profile)}<small>${storeState.profile?.address}</small></h1>
+      <h1>${storeState.profile && nameOf(storeState.profile)}<small>${addressOf(storeState.profile)}</small></h1>
       <nav class="tabs" aria-label=${commonTexts.pages}>
         ${TABS.map(
           ([name, iconName, [first]]) =>

@@ -19,15 +19,17 @@ export function openAddDialog() {
       ...secondNameFields('secondName', 120),
       kindField(),
       { name: 'address', label: texts.address, isOptional: true, max: 200 },
+      ...secondNameFields('secondAddress', 200),
       { name: 'phone', label: texts.phone, kind: 'tel', isOptional: true, max: 40 },
       ...place.fields,
     ],
-    run: async ({ name, secondName, category, address, phone, ...at }) => {
+    run: async ({ name, secondName, category, address, secondAddress, phone, ...at }) => {
       const created = await requestWithRetry('POST', '/v1/outlets', {
         name,
         secondName: secondName || undefined,
         categories: [category],
         address: address || undefined,
+        secondAddress: secondAddress || undefined,
         phone: phone || undefined,
         point: placeOf(at),
       });

@@ -1,6 +1,6 @@
 /// One outlet: what each source says about it, and the operator's corrections.
 import { requestWithRetry, sendRequest } from '../../shared/api.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { secondNameFields } from '../../shared/second-name/field.js';
 import { navigate, viewLink } from '../../shared/url-state.js';
 import { AMENITIES, amenityChips, amenityFields } from '../../shared/amenities/amenities.js';
@@ -58,6 +58,7 @@ function editOutlet(outlet, tag) {
       ...secondNameFields('secondName', 120, outlet.secondName),
       kindField(categories[0]),
       { name: 'address', label: texts.address, value: outlet.address, isOptional: true, max: 200 },
+      ...secondNameFields('secondAddress', 200, outlet.secondAddress),
       { name: 'phone', label: texts.phone, kind: 'tel', value: outlet.phone, isOptional: true, max: 40 },
       {
         name: 'squareMetres',
@@ -70,12 +71,13 @@ function editOutlet(outlet, tag) {
       },
       ...place.fields,
     ],
-    run: ({ name, secondName, category = '', address, phone, squareMetres, ...at }) =>
+    run: ({ name, secondName, category = '', address, secondAddress, phone, squareMetres, ...at }) =>
       save(outlet, tag, {
         name,
         secondName,
         categories: [category, ...categories.slice(1).filter(each => each !== category)],
         address: address || undefined,
+        secondAddress,
         phone: phone || undefined,
         squareMetres: squareMetres ? Number(squareMetres) : undefined,
         point: at.lat ? placeOf(at) : point,
@@ -253,7 +255,7 @@ export function outletPage(id) {
   return html`<main class="narrow">
     <div class="row">
       ${back}
-      <h2 class="grow">${nameOf(outlet)}<small>${outlet.address ?? ''}</small></h2>
+      <h2 class="grow">${nameOf(outlet)}<small>${addressOf(outlet)}</small></h2>
       ${stateChip(outlet)}
     </div>
     <div class="card">

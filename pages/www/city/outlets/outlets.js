@@ -1,6 +1,6 @@
 /// All outlets of the city, on the platform or not: those to check today, and the register imports.
 import { fetchAll, requestJson, requestWithRetry } from '../../shared/api.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { navigate, viewLink, urlState } from '../../shared/url-state.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { lazyView, linePlaceholder, queueImport } from '../../shared/lazy.js';
@@ -104,7 +104,7 @@ const outletsTable = () =>
         name: 'name',
         label: texts.name,
         sortBy: nameOf,
-        cell: outlet => html`<span class="cut">${nameOf(outlet)}</span><small class="cut">${outlet.address}</small>`,
+        cell: outlet => html`<span class="cut">${nameOf(outlet)}</span><small class="cut">${addressOf(outlet)}</small>`,
       },
       { name: 'kind', label: texts.kind, sortBy: categoryOf, cell: categoryOf },
       { name: 'state', label: texts.state, sortBy: outlet => outlet.state, cell: stateChip },

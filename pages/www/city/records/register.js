@@ -1,6 +1,6 @@
 /// The lists of couriers, facilities, recycling points, chains, fleets and platforms.
 import { formatLongDay, localDate } from '../../shared/i18n.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { dataTable, formatCount, noValue } from '../../shared/table/table.js';
 import { FULL_PERCENT, meter, percent } from '../figures.js';
@@ -135,10 +135,13 @@ const facilitiesTable = () => ({
   rows: facilities().value,
   key: facility => facility.facilityId,
   views: [ALL, retiredView(facility => facility.retired)],
-  search: { label: texts.nameOrStreet, text: row => `${bothNames(row)} ${row.address ?? ''}` },
+  search: {
+    label: texts.nameOrStreet,
+    text: row => `${bothNames(row)} ${row.address ?? ''} ${row.secondAddress ?? ''}`,
+  },
   empty: { icon: 'home', text: texts.noneYet },
   columns: [
-    nameColumn(facility => facility.address),
+    nameColumn(addressOf),
     { label: texts.state, cell: row => activeChip(Boolean(row.retired)) },
     sinceColumn(facility => facility.createdAt),
   ],

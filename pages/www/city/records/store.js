@@ -3,7 +3,7 @@ import { requestWithRetry, now } from '../../shared/api.js';
 import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
 import { addDays, commonTexts, formatClock, formatLongDay, formatMoney, localDate } from '../../shared/i18n.js';
 import { lazyView, linePlaceholder } from '../../shared/lazy.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { formatPhone } from '../../shared/phone.js';
 import { cachedResource } from '../../shared/polling.js';
 import { html, nothing } from '../../shared/render.js';
@@ -169,7 +169,7 @@ export function storeOverview(opened) {
     }),
     subtitle: [
       store.unattended && texts.machine,
-      store.address,
+      addressOf(store),
       availability.until && texts.until(timeText(availability.until)),
       store.registeredAt && texts.since(formatLongDay(localDate(store.registeredAt))),
     ]

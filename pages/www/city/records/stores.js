@@ -2,7 +2,7 @@
 import { fetchAll } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { formatMoney, toMajor } from '../../shared/i18n.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { polled } from '../../shared/polling.js';
 import { html, icon } from '../../shared/render.js';
 import { sign } from '../../shared/signs.js';
@@ -101,7 +101,10 @@ function table() {
       { name: 'closed', label: texts.availability.closed, test: inState('closed', 'outside') },
       { name: 'review', label: texts.toReview, test: row => Boolean(row.waiting), isHot: true },
     ],
-    search: { label: texts.nameOrStreet, text: row => `${row.name} ${row.secondName ?? ''} ${row.address}` },
+    search: {
+      label: texts.nameOrStreet,
+      text: row => `${row.name} ${row.secondName ?? ''} ${row.address} ${row.secondAddress ?? ''}`,
+    },
     filters: [
       {
         name: 'chain',
@@ -125,7 +128,7 @@ function table() {
         name: 'name',
         label: texts.store,
         sortBy: nameOf,
-        cell: row => html`<span class="cut">${nameOf(row)}</span><small class="cut">${row.address}</small>`,
+        cell: row => html`<span class="cut">${nameOf(row)}</span><small class="cut">${addressOf(row)}</small>`,
         total: listed => texts.storeCount(listed.length),
       },
       { name: 'state', label: texts.state, sortBy: storeState, cell: storeChip },

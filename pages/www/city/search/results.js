@@ -1,7 +1,7 @@
 /// The results of the console's search: orders, people, and the records whose names match.
 import { requestJson } from '../../shared/api.js';
 import { commonTexts, errorMessage, formatMoney } from '../../shared/i18n.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { polledByKey } from '../../shared/polling.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
@@ -68,7 +68,7 @@ function recordGroup(text, title, source, describe) {
   return {
     title,
     source,
-    results: results.map(record => ({ title: nameOf(record), note: record.address, ...describe(record) })),
+    results: results.map(record => ({ title: nameOf(record), note: addressOf(record), ...describe(record) })),
   };
 }
 

@@ -1,4 +1,5 @@
 /// The operator's view of one store: the review of its proposal, and its licences, services and delivery area.
+import { bothAddresses } from '../../shared/names.js';
 import { requestJson } from '../../shared/api.js';
 import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
 import { html, nothing } from '../../shared/render.js';
@@ -18,7 +19,7 @@ import { texts } from './texts.js';
  * @param {Write} write
  */
 export function reviewCard(store, match, write) {
-  const { id, confirmed, address, point, proposed } = store;
+  const { id, confirmed, point, proposed } = store;
   if (!proposed) return nothing;
   const decide = (/** @type {object} */ body) =>
     write(() => requestJson('POST', `/v1/stores/${id}/review`, { body, match }));
@@ -34,13 +35,16 @@ export function reviewCard(store, match, write) {
   const changes = rowsOf(store).filter(({ state }) => state !== 'confirmed' && state !== 'expired');
   const isWaiting = proposed.state === 'waiting';
   const isMoved =
-    !confirmed || proposed.address !== address || proposed.point.lat !== point.lat || proposed.point.lng !== point.lng;
+    !confirmed ||
+    bothAddresses(proposed) !== bothAddresses(store) ||
+    proposed.point.lat !== point.lat ||
+    proposed.point.lng !== point.lng;
   return html`<section class="card now" aria-labelledby="review">
     <h3 id="review">${!isWaiting ? texts.wasRefused : confirmed ? texts.changedStore : texts.newStore}</h3>
     ${
       isMoved
         ? html`<p>
-            ${texts.proposedPlace(proposed.address, proposed.point.lat.toFixed(5), proposed.point.lng.toFixed(5))}
+            ${texts.proposedPlace(bothAddresses(proposed), proposed.point.lat.toFixed(5), proposed.point.lng.toFixed(5))}
           </p>`
         : nothing
     }

@@ -1,7 +1,7 @@
 /// Stuck deliveries: couriers' incidents, and orders without a courier.
 import { fetchAll, requestWithRetry, now } from '../../shared/api.js';
 import { formatTime } from '../../shared/i18n.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { polled, cachedResource } from '../../shared/polling.js';
 import { viewLink } from '../../shared/url-state.js';
 import { texts } from '../texts.js';
@@ -75,7 +75,7 @@ function deliveryItem(delivery) {
           ? texts.readySince(formatTime(delivery.readyAt))
           : texts.promisedFor(formatTime(delivery.promiseAt)),
         where: storeAndNumber({ storeName: nameIfLoaded(store), number: delivery.number }),
-        who: store?.address,
+        who: addressOf(store),
         actions: [
           {
             name: texts.couriersNearby,

@@ -1,6 +1,6 @@
 /// The nearest open courier stations, for a courier without a task, and reports about them.
 import { AMENITIES, amenityChips, amenityFields } from '../../shared/amenities/amenities.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { requestJson, requestWithRetry } from '../../shared/api.js';
 import { formValuesOf, formField } from '../../shared/forms.js';
 import { distance } from '../../shared/distance.js';
@@ -122,7 +122,7 @@ const card = (station, position) =>
     <div class="row">
       <h3 class="grow">
         ${nameOf(station)}<small class="line"
-          >${[station.address, station.isOpen ? '' : texts.hoursUnknown].filter(Boolean).join(' · ')}</small
+          >${[addressOf(station), station.isOpen ? '' : texts.hoursUnknown].filter(Boolean).join(' · ')}</small
         >
       </h3>
       <b>${courierTexts.distance(distance(position, station.point))}</b>

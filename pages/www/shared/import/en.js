@@ -45,6 +45,7 @@ export default {
     kind: 'Kind',
     kinds: 'Suitable for',
     address: 'Address',
+    secondAddress: 'Address in a second language',
     houseNumber: 'House number',
     district: 'District',
     latitude: 'Latitude',

@@ -25,6 +25,7 @@ const SHOWN_FIELDS = [
   'area',
   'floorArea',
   'address',
+  'secondAddress',
   'alias',
   'district',
   'latitude',

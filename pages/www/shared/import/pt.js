@@ -47,6 +47,7 @@ export default {
     kind: 'Tipo',
     kinds: 'Adequado para',
     address: 'Morada',
+    secondAddress: 'Morada noutra língua',
     houseNumber: 'Número de porta',
     district: 'Freguesia',
     latitude: 'Latitude',

@@ -42,6 +42,7 @@ export default {
     kind: '业态',
     kinds: '适合业态',
     address: '地址',
+    secondAddress: '第二语言地址',
     houseNumber: '门牌号',
     district: '街道',
     latitude: '纬度',

@@ -1,6 +1,6 @@
 /// A market in a list, and its dates as text.
 import { html, icon, nothing } from '../render.js';
-import { nameOf } from '../names.js';
+import { addressOf, nameOf } from '../names.js';
 import { illustration } from '../goods.js';
 import { commonTexts, formatClock, formatDay } from '../i18n.js';
 import { texts } from './texts.js';
@@ -44,7 +44,7 @@ export function marketCard(market) {
             others.length ? `${commonTexts.comma}${texts.moreDates(others.length)}` : ''
           }</small
         >
-        ${market.address ? html`<small>${market.address}</small>` : nothing}<small>${stallsText(next)}</small> ${
+        ${market.address ? html`<small>${addressOf(market)}</small>` : nothing}<small>${stallsText(next)}</small> ${
           signs.length ? html`<small>${signs.join(' · ')}</small>` : nothing
         }</span
       >${icon('go', 'faint')}</a

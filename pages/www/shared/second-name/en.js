@@ -4,4 +4,5 @@
 export default {
   name: 'In a second language (optional)',
   place: 'Place in a second language (optional)',
+  address: 'Address in a second language (optional)',
 };

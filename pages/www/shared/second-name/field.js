@@ -1,6 +1,9 @@
-/// The form field for a name in a second language.
+/// The form field for a name or address in a second language.
 import { city } from '../city.js';
 import { texts } from './texts.js';
+
+/** @type {Record<string, string>} */
+const LABELS = { secondPlace: texts.place, secondAddress: texts.address };
 
 /**
  * Returns the field as a list, which is empty in a city with one language.
@@ -10,6 +13,4 @@ import { texts } from './texts.js';
  * @returns {import('../forms.js').Field[]}
  */
 export const secondNameFields = (name, max, value) =>
-  city.languages.length > 1 || value
-    ? [{ name, label: name === 'secondPlace' ? texts.place : texts.name, value, max, isOptional: true }]
-    : [];
+  city.languages.length > 1 || value ? [{ name, label: LABELS[name] ?? texts.name, value, max, isOptional: true }] : [];

@@ -5,4 +5,5 @@ export const isComplete = true;
 export default {
   name: 'Noutra língua (opcional)',
   place: 'Local noutra língua (opcional)',
+  address: 'Morada noutra língua (opcional)',
 };

@@ -190,6 +190,26 @@ class SearchIT {
     }
 
     @Test
+    void keepsASecondAddressUntilTheAddressChanges() {
+        Map<String, Object> profile = TestFacility.profile();
+        profile.put("address", "晒书坊17号楼");
+        TestFacility facility = TestFacility.open(api, created -> {
+            created.putAll(profile);
+            created.put("secondAddress", "Building 17, Shaishu Yard");
+        });
+        String path = "/v1/facilities/" + facility.id;
+
+        ApiResponse kept =
+                api.as(facility.keeper).withHeader("If-Match", "\"1\"").put(path, profile);
+        profile.put("address", "云栖路2号");
+        ApiResponse moved =
+                api.as(facility.keeper).withHeader("If-Match", "\"2\"").put(path, profile);
+
+        assertThat(kept.text("/secondAddress")).isEqualTo("Building 17, Shaishu Yard");
+        assertThat(moved.body()).contains("云栖路2号").doesNotContain("secondAddress");
+    }
+
+    @Test
     void returnsPricesAndFindsByTheFacilitysSecondName() {
         Map<String, Object> profile = TestFacility.profile();
         profile.putAll(Map.of("name", "云栖邻里中心", "location", Map.of("lat", -52, "lng", 22)));

@@ -148,6 +148,8 @@ record CityFixture(ApiClient api, EventSender sender, MutableClock clock) {
                         "柳巷小店",
                         "address",
                         "Willow Lane 48",
+                        "secondAddress",
+                        "柳巷48号",
                         "point",
                         point(metresNorth),
                         "hours",

@@ -33,6 +33,7 @@ class OutletsIT extends CityTestBase {
 
         assertThat(own.text("/storeId")).isEqualTo(store.toString());
         assertThat(own.text("/secondName")).isEqualTo("柳巷小店");
+        assertThat(own.text("/secondAddress")).isEqualTo("柳巷48号");
         assertThat(own.json().path("hours").path("weekly")).hasSize(1);
         assertThat(again.code()).isEqualTo("source_unknown");
         assertThat(last.code()).isEqualTo("only_source");
@@ -82,6 +83,41 @@ class OutletsIT extends CityTestBase {
                 city.operator().withHeader("If-Match", kept.header("ETag")).put(path, edit);
         assertThat(removed.json().has("secondName")).isFalse();
         assertThat(removed.status()).isEqualTo(200);
+    }
+
+    @Test
+    void importsAndFindsASecondAddressAndDropsItAfterAMove() {
+        Map<String, Object> point = CityFixture.point(-43_000);
+        String file = "网点名称,地址,英文地址,业态,纬度,经度\n蓼花药房,蓼花路3号,3 Knotweed Road,药店,%s,%s\n"
+                .formatted(point.get("lat"), point.get("lng"));
+        city.operator().post("/v1/outlet-imports?datum=wgs84", file, "text/csv");
+
+        ApiResponse found = api.get("/v1/outlets?search=knotweed");
+        String path = "/v1/outlets/" + found.text("/items/0/outletId");
+        Map<String, Object> edit = CityFixture.newOutlet("pharmacy", -43_000);
+        edit.put("address", "蓼花路9号");
+        ApiResponse moved = city.operator()
+                .withHeader("If-Match", api.get(path).header("ETag"))
+                .put(path, edit);
+
+        assertThat(found.text("/items/0/address")).isEqualTo("蓼花路3号");
+        assertThat(found.text("/items/0/secondAddress")).isEqualTo("3 Knotweed Road");
+        assertThat(moved.body()).contains("蓼花路9号").doesNotContain("secondAddress");
+    }
+
+    @Test
+    void returnsWalksInTheOrderOfTheirDestinations() {
+        String from = "/v1/walks?lat=-40&lng=10&to=";
+
+        ApiResponse usual = api.get(from + "-40.009,10;-40,10");
+        ApiResponse slow = api.get(from + "-40.009,10&pace=elder");
+
+        assertThat(usual.json().findValuesAsString("metres")).containsExactly("1301", "0");
+        assertThat(usual.text("/items/0/minutes")).isEqualTo("19");
+        assertThat(slow.text("/items/0/minutes")).isEqualTo("28");
+        for (String malformed : List.of("31.2", "91,10", "1,2;", "1,2;".repeat(100) + "1,2")) {
+            assertThat(api.get(from + malformed).status()).as(malformed).isEqualTo(400);
+        }
     }
 
     private String register(UUID outlet) {

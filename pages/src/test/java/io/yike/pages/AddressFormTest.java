@@ -159,7 +159,8 @@ class AddressFormTest extends PageTest {
 
         page.locator(".suggestions button").first().click();
 
-        assertThat(page.getByLabel("Address")).hasValue("Rua das Flores 12");
+        assertThat(page.getByLabel("Address", new Page.GetByLabelOptions().setExact(true)))
+                .hasValue("Rua das Flores 12");
         assertThat(page.getByLabel("Latitude")).hasValue("41.144000");
     }
 }

@@ -47,7 +47,7 @@ class MachinePageTest extends PageTest {
 
         page.getByText("New vending machine").click();
         page.getByLabel("Name").fill("Lobby");
-        page.getByLabel("Address").fill("Rua Formosa 1");
+        page.getByLabel("Address", new Page.GetByLabelOptions().setExact(true)).fill("Rua Formosa 1");
         page.getByLabel("Latitude").fill("41.152");
         page.getByLabel("Longitude").fill("-8.612");
         press(page, "Add it");

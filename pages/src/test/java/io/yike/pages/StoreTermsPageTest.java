@@ -162,7 +162,7 @@ class StoreTermsPageTest extends PageTest {
 
         page.getByText("New store").click();
         page.getByLabel("Name").fill("Mercearia");
-        page.getByLabel("Address").fill("Rua Formosa 1");
+        page.getByLabel("Address", new Page.GetByLabelOptions().setExact(true)).fill("Rua Formosa 1");
         page.getByLabel("Latitude").fill("41.152");
         page.getByLabel("Longitude").click();
         page.getByLabel("Longitude").pressSequentially("-8.612");

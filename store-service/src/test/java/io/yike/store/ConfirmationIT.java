@@ -71,6 +71,24 @@ class ConfirmationIT {
     }
 
     @Test
+    void aSecondAddressIsConfirmedAndOutdatedWithTheFirst() {
+        UUID store = city.store("Store", 0, profile -> profile.put("chainId", chainId));
+
+        ApiResponse own = edit(city.pos(store), store, 1, "secondAddress", "柳巷48号");
+        ApiResponse proposed = edit(chain, store, 1, "secondAddress", "柳巷48号");
+        ApiResponse confirmed = review(store, 2, Map.of("decision", "confirm"));
+        ApiResponse renamed = edit(city.pos(store), store, 3, "name", "Renamed");
+        ApiResponse moved = edit(city.operator(), store, 4, "address", "Elsewhere 9");
+
+        assertThat(own.code()).isEqualTo("operator_required");
+        assertThat(proposed.json().has("secondAddress")).isFalse();
+        assertThat(proposed.text("/proposed/secondAddress")).isEqualTo("柳巷48号");
+        assertThat(confirmed.text("/secondAddress")).isEqualTo("柳巷48号");
+        assertThat(renamed.text("/secondAddress")).isEqualTo("柳巷48号");
+        assertThat(moved.body()).contains("Elsewhere 9").doesNotContain("secondAddress");
+    }
+
+    @Test
     void aChainProposesAndAnOperatorConfirms() {
         UUID store = city.store("Store", 0, profile -> profile.put("chainId", chainId));
         sellsAspirin(store);

@@ -182,6 +182,7 @@ public final class BookedFacility implements AutoCloseable {
                 "House",
                 null,
                 null,
+                null,
                 31.23,
                 121.47,
                 ZoneId.of("Asia/Shanghai"),

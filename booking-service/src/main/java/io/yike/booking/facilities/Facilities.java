@@ -69,9 +69,10 @@ public class Facilities {
     public void add(Facility facility) {
         jdbc.sql("""
                         insert into facility (id, name, address, lat, lng, zone, open_week, per_week, no_shows,
-                            no_shows_within_days, cool_down_days, retired, version, created_at, second_name)
+                            no_shows_within_days, cool_down_days, retired, version, created_at, second_name,
+                            second_address)
                         values (:id, :name, :address, :lat, :lng, :zone, :week::int4range[], :perWeek, :noShows,
-                            :withinDays, :coolDownDays, :retired, :version, :createdAt, :secondName)
+                            :withinDays, :coolDownDays, :retired, :version, :createdAt, :secondName, :secondAddress)
                         """)
                 .params(columns(facility))
                 .param("createdAt", Row.utc(facility.createdAt()))
@@ -85,7 +86,7 @@ public class Facilities {
     public boolean save(Facility edited) {
         int rows = jdbc.sql("""
                         update facility set name = :name, second_name = :secondName,
-                            address = :address, lat = :lat, lng = :lng, zone = :zone,
+                            address = :address, second_address = :secondAddress, lat = :lat, lng = :lng, zone = :zone,
                             open_week = :week::int4range[], per_week = :perWeek, no_shows = :noShows,
                             no_shows_within_days = :withinDays, cool_down_days = :coolDownDays, retired = :retired, version = :version
                         where id = :id and version = :version - 1
@@ -124,6 +125,7 @@ public class Facilities {
         columns.put("name", facility.name());
         columns.put("secondName", facility.secondName());
         columns.put("address", facility.address());
+        columns.put("secondAddress", facility.secondAddress());
         columns.put("lat", facility.lat());
         columns.put("lng", facility.lng());
         columns.put("zone", facility.zone().getId());
@@ -154,6 +156,7 @@ public class Facilities {
                 row.text("name"),
                 row.findText("second_name").orElse(null),
                 row.findText("address").orElse(null),
+                row.findText("second_address").orElse(null),
                 row.real("lat"),
                 row.real("lng"),
                 ZoneId.of(row.text("zone")),

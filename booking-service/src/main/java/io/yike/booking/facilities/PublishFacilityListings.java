@@ -90,6 +90,7 @@ class PublishFacilityListings {
                                 due.items(),
                                 facility.retired() ? FacilityListed.State.GONE : FacilityListed.State.THERE)
                         .secondName(facility.secondName())
-                        .address(facility.address())));
+                        .address(facility.address())
+                        .secondAddress(facility.secondAddress())));
     }
 }

@@ -97,7 +97,13 @@ public class ApplyListing {
             return false;
         }
         Entry entry = Entry.fromProfile(
-                listing.name(), listing.secondName(), categories, listing.address(), listing.point(), listing.chain());
+                listing.name(),
+                listing.secondName(),
+                categories,
+                listing.address(),
+                listing.secondAddress(),
+                listing.point(),
+                listing.chain());
         UUID outletId =
                 before == null ? findDuplicate.find(listing.point(), entry).orElse(null) : before.outletId();
         Outlet outlet = outletId == null ? null : outlets.lock(outletId).orElse(null);
@@ -121,6 +127,7 @@ public class ApplyListing {
                 listing.name(),
                 listing.secondName(),
                 listing.address(),
+                listing.secondAddress(),
                 listing.point(),
                 categories,
                 skills(listing, categories, rules),
@@ -175,6 +182,7 @@ public class ApplyListing {
                 listing.name(),
                 listing.secondName() == null ? others.secondName() : listing.secondName(),
                 listing.address() == null ? before.address() : listing.address(),
+                listing.address() == null ? before.secondAddress() : listing.secondAddress(),
                 listing.point(),
                 kinds,
                 Stream.concat(earlierSkills, skills(listing, kinds, rules).stream())

@@ -30,6 +30,7 @@ public final class EntryProfiles {
                 entry.name(),
                 entry.secondName(),
                 entry.address().isEmpty() ? null : entry.address(),
+                entry.secondAddress(),
                 place,
                 List.of(Objects.requireNonNull(entry.kind(), "an outlet must have a category")),
                 skills(entry, rules),
@@ -50,6 +51,7 @@ public final class EntryProfiles {
                 profile.name(),
                 profile.secondName() == null ? entry.secondName() : profile.secondName(),
                 profile.address() == null && !entry.address().isEmpty() ? entry.address() : profile.address(),
+                secondAddress(profile, entry),
                 profile.point(),
                 List.copyOf(categories),
                 Stream.concat(profile.skills().stream(), skills(entry, rules).stream())
@@ -61,6 +63,12 @@ public final class EntryProfiles {
                 profile.hours() == null ? hours(entry) : profile.hours(),
                 profile.stops(),
                 profile.closedUntil());
+    }
+
+    /// The entry's second address counts only if the outlet has the entry's address.
+    private static @Nullable String secondAddress(Profile profile, Entry entry) {
+        boolean isSameAddress = profile.address() == null || profile.address().equals(entry.address());
+        return profile.secondAddress() == null && isSameAddress ? entry.secondAddress() : profile.secondAddress();
     }
 
     private static List<String> skills(Entry entry, Rules rules) {

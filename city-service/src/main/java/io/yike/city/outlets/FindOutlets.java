@@ -123,7 +123,10 @@ class FindOutlets {
     }
 
     private void describe(Profile profile, Rules rules, SearchText.Builder text) {
-        text.name(profile.name()).name(profile.secondName()).context(profile.address());
+        text.name(profile.name())
+                .name(profile.secondName())
+                .context(profile.address())
+                .context(profile.secondAddress());
         profile.categories().stream()
                 .flatMap(code -> rules.find(code).stream())
                 .forEach(category -> text.keyword(category.name().zh())
@@ -179,7 +182,7 @@ class FindOutlets {
 
     private static boolean matchesSearch(Profile profile, @Nullable String search) {
         return search == null
-                || Stream.of(profile.name(), profile.secondName(), profile.address())
+                || Stream.of(profile.name(), profile.secondName(), profile.address(), profile.secondAddress())
                         .anyMatch(text -> text != null
                                 && text.toLowerCase(Locale.ROOT).contains(search.toLowerCase(Locale.ROOT)));
     }

@@ -18,6 +18,7 @@ public record Listing(
         String name,
         @Nullable String secondName,
         @Nullable String address,
+        @Nullable String secondAddress,
         Coordinate point,
         List<String> providers,
         OpeningHours hours,

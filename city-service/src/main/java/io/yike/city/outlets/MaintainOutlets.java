@@ -155,6 +155,7 @@ public class MaintainOutlets {
                 profile.secondName(),
                 profile.categories(),
                 profile.address(),
+                profile.secondAddress(),
                 profile.point(),
                 isChain);
     }

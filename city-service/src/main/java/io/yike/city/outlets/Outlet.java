@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +32,14 @@ public record Outlet(
     /// The description of an outlet.
     ///
     /// @param secondName the name in a second language; null for none
+    /// @param secondAddress the address in a second language; null for none
     /// @param hours null if unknown
     /// @param stops the stops of a mobile outlet; empty for a fixed one
     public record Profile(
             String name,
             @Nullable String secondName,
             @Nullable String address,
+            @Nullable String secondAddress,
             Coordinate point,
             List<String> categories,
             List<String> skills,
@@ -52,9 +55,25 @@ public record Outlet(
             stops = List.copyOf(stops);
         }
 
+        /// Returns the second address if it still applies to that address.
+        @Nullable String secondAddressFor(@Nullable String other) {
+            return Objects.equals(address, other) ? secondAddress : null;
+        }
+
         Profile withClosedUntil(@Nullable LocalDate day) {
             return new Profile(
-                    name, secondName, address, point, categories, skills, phone, squareMetres, hours, stops, day);
+                    name,
+                    secondName,
+                    address,
+                    secondAddress,
+                    point,
+                    categories,
+                    skills,
+                    phone,
+                    squareMetres,
+                    hours,
+                    stops,
+                    day);
         }
 
         public Profile at(Coordinate other) {
@@ -62,6 +81,7 @@ public record Outlet(
                     name,
                     secondName,
                     address,
+                    secondAddress,
                     other,
                     categories,
                     skills,
@@ -77,6 +97,7 @@ public record Outlet(
                     name,
                     secondName,
                     address,
+                    secondAddress,
                     point,
                     categories,
                     newSkills,

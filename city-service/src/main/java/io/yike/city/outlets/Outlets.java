@@ -78,10 +78,10 @@ public class Outlets {
                 """
                 INSERT INTO outlet (outlet_id, name, address, latitude, longitude, categories, skills, phone, square_metres, hours, stops,
                                     closed_until, chain, edited, sign, sign_strength, sign_at, doubted_at, closed_at,
-                                    closed_by_itself, version, added_at, second_name)
+                                    closed_by_itself, version, added_at, second_name, second_address)
                 VALUES (:id, :name, :address, :latitude, :longitude, CAST(:categories AS text[]), CAST(:skills AS text[]),
                         :phone, :squareMetres, CAST(:hours AS jsonb), CAST(:stops AS jsonb), :closedUntil, :chain, :edited, :sign,
-                        :strength, :signAt, :doubtedAt, :closedAt, :byItself, :version, :addedAt, :secondName)""",
+                        :strength, :signAt, :doubtedAt, :closedAt, :byItself, :version, :addedAt, :secondName, :secondAddress)""",
                 added.stream()
                         .map(outlet -> values(outlet).addValue("addedAt", Row.utc(outlet.addedAt())))
                         .toArray(MapSqlParameterSource[]::new));
@@ -96,7 +96,7 @@ public class Outlets {
                 UPDATE outlet
                    SET name = :name, address = :address, latitude = :latitude, longitude = :longitude,
                        categories = CAST(:categories AS text[]), skills = CAST(:skills AS text[]), phone = :phone,
-                       square_metres = :squareMetres, second_name = :secondName,
+                       square_metres = :squareMetres, second_name = :secondName, second_address = :secondAddress,
                        hours = CAST(:hours AS jsonb), stops = CAST(:stops AS jsonb), closed_until = :closedUntil,
                        chain = :chain, edited = :edited, sign = :sign, sign_strength = :strength, sign_at = :signAt,
                        doubted_at = :doubtedAt, told_doubt_at = CASE WHEN sign_at < :signAt THEN NULL ELSE told_doubt_at END,
@@ -120,6 +120,7 @@ public class Outlets {
                 .addValue("name", profile.name())
                 .addValue("secondName", profile.secondName())
                 .addValue("address", profile.address())
+                .addValue("secondAddress", profile.secondAddress())
                 .addValue("latitude", profile.point().latitude())
                 .addValue("longitude", profile.point().longitude())
                 .addValue("categories", profile.categories().toArray(String[]::new))
@@ -173,7 +174,7 @@ public class Outlets {
         return jdbc.sql(COLUMNS + """
                          WHERE (CAST(:category AS text) IS NULL OR :category = ANY (categories))
                            AND (CAST(:search AS text) IS NULL
-                                OR position(lower(:search) IN lower(concat_ws(E'\\n', name, second_name, address))) > 0)
+                                OR position(lower(:search) IN lower(concat_ws(E'\\n', name, second_name, address, second_address))) > 0)
                            AND (closed_at IS NOT NULL) = :isClosed
                            AND (:below > 1 OR :isToCheck AND doubted_at > sign_at OR""" + CONFIDENCE + """
                                  < :below)
@@ -294,6 +295,7 @@ public class Outlets {
                         row.text("name"),
                         row.findText("second_name").orElse(null),
                         row.findText("address").orElse(null),
+                        row.findText("second_address").orElse(null),
                         new Coordinate(row.real("latitude"), row.real("longitude")),
                         codes(row.text("category_list")),
                         codes(row.text("skill_list")),

@@ -181,10 +181,7 @@ class OutletsController implements OutletsApi {
         return respond(
                 ResponseEntity.ok(),
                 maintainOutlets
-                        .edit(
-                                outletId,
-                                outlet.version(),
-                                profile(edit, outlet.profile().secondName()))
+                        .edit(outletId, outlet.version(), profile(edit, outlet.profile()))
                         .orElseThrow(Refusals::stale));
     }
 
@@ -231,7 +228,7 @@ class OutletsController implements OutletsApi {
                 || (categories.contains(STATION) && (onlyConfirms || categories.size() == 1));
     }
 
-    private Profile profile(OutletEditJson edit, @Nullable String currentSecondName) {
+    private Profile profile(OutletEditJson edit, @Nullable Profile current) {
         List<String> categories = edit.getCategories();
         for (int i = 0; i < categories.size(); i++) {
             if (rulebooks.rules().find(categories.get(i)).isEmpty()) {
@@ -241,8 +238,10 @@ class OutletsController implements OutletsApi {
         List<OutletStopJson> stops = edit.getStops() == null ? List.of() : edit.getStops();
         return new Profile(
                 Stripped.text(edit.getName(), "name"),
-                Stripped.edited(edit.getSecondName(), currentSecondName),
+                Stripped.edited(edit.getSecondName(), current == null ? null : current.secondName()),
                 edit.getAddress(),
+                Stripped.edited(
+                        edit.getSecondAddress(), current == null ? null : current.secondAddressFor(edit.getAddress())),
                 Places.coordinate(edit.getPoint()),
                 categories.stream().distinct().toList(),
                 edit.getSkills() == null ? List.of() : edit.getSkills(),
@@ -295,6 +294,7 @@ class OutletsController implements OutletsApi {
                 .name(profile.name())
                 .secondName(profile.secondName())
                 .address(profile.address())
+                .secondAddress(profile.secondAddress())
                 .point(Places.point(profile.point()))
                 .categories(profile.categories())
                 .skills(profile.skills())

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isClosed true if the line reports a permanent closure, otherwise null
 /// @param weekly the parsed hours, if they differ by weekday or have a break
 /// @param secondName the name in a second language
+/// @param secondAddress the address in a second language
 public record Entry(
         String name,
         @Nullable String kind,
@@ -34,7 +35,8 @@ public record Entry(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String trade,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean isClosed,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WeeklyHours weekly,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String secondName) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String secondName,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String secondAddress) {
 
     /// Builds the entry for a source other than a register, such as a listing or an operator.
     public static Entry fromProfile(
@@ -42,6 +44,7 @@ public record Entry(
             @Nullable String secondName,
             List<String> kinds,
             @Nullable String address,
+            @Nullable String secondAddress,
             Coordinate place,
             boolean isChain) {
         return new Entry(
@@ -59,7 +62,8 @@ public record Entry(
                 null,
                 null,
                 null,
-                secondName);
+                secondName,
+                secondAddress);
     }
 
     /// Returns a copy with another location.
@@ -79,7 +83,8 @@ public record Entry(
                 trade,
                 isClosed,
                 weekly,
-                secondName);
+                secondName,
+                secondAddress);
     }
 
     /// Returns a copy with the given category.
@@ -99,6 +104,7 @@ public record Entry(
                 trade,
                 isClosed,
                 weekly,
-                secondName);
+                secondName,
+                secondAddress);
     }
 }

@@ -63,6 +63,9 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
                                             "nome em inglês",
                                             "segundo nome")),
                             Map.entry(
+                                    "secondAddress",
+                                    List.of("english address", "英文地址", "第二地址", "morada em inglês", "segunda morada")),
+                            Map.entry(
                                     "kind",
                                     List.of(
                                             "业态",
@@ -168,6 +171,7 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
 
     private static final int LONGEST_NAME = 200;
     private static final int LONGEST_SECOND_NAME = 120;
+    private static final int LONGEST_SECOND_ADDRESS = 200;
 
     /// Generic trade names, which identify no category. The outlet's name is used instead.
     private static final Pattern GENERIC_TRADE = Pattern.compile(
@@ -215,6 +219,8 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
                 entry.kind(),
                 "address",
                 entry.address(),
+                "secondAddress",
+                entry.secondAddress(),
                 "area",
                 entry.squareMetres());
     }
@@ -250,6 +256,7 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
         if (open.isEmpty() && weekly.isEmpty() && hours.length() > 1) {
             flaws.add(Flaw.HOURS_UNKNOWN);
         }
+        String secondAddress = fields.getOrDefault("secondAddress", "");
         String chain = fields.getOrDefault("chain", "");
         Entry entry = new Entry(
                 Cells.cut(name, LONGEST_NAME),
@@ -266,7 +273,8 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
                 trade(tradeText, name, kind.isPresent()),
                 CLOSED.matcher(fields.getOrDefault("status", "")).find() ? Boolean.TRUE : null,
                 weekly.orElse(null),
-                secondName.isEmpty() || secondName.equals(name) ? null : Cells.cut(secondName, LONGEST_SECOND_NAME));
+                secondName.isEmpty() || secondName.equals(name) ? null : Cells.cut(secondName, LONGEST_SECOND_NAME),
+                secondAddress.isEmpty() ? null : Cells.cut(secondAddress, LONGEST_SECOND_ADDRESS));
         return new Line(row.line(), List.copyOf(flaws), entry);
     }
 

@@ -125,6 +125,7 @@ class OutletTest {
                         "Cobbler",
                         null,
                         null,
+                        null,
                         PLACE,
                         List.of("repair"),
                         List.of(),

@@ -103,6 +103,7 @@ class OutletMatcherTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -116,6 +117,7 @@ class OutletMatcherTest {
                 entry.creditCode(),
                 "",
                 "",
+                null,
                 null,
                 null,
                 null,
@@ -201,6 +203,7 @@ class OutletMatcherTest {
                     null,
                     "",
                     "",
+                    null,
                     null,
                     null,
                     null,

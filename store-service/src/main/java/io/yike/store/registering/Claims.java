@@ -39,6 +39,7 @@ public class Claims {
                 .query(Row.to(row -> new Unconfirmed(
                         new Claim(
                                 row.text("address"),
+                                row.findText("second_address").orElse(null),
                                 new Coordinate(row.real("latitude"), row.real("longitude")),
                                 StoredJson.read(json, row.text("licences"), new TypeReference<>() {})),
                         row.instant("claimed_at"),
@@ -69,13 +70,15 @@ public class Claims {
 
     void put(UUID storeId, Claim claim, Instant now) {
         jdbc.sql("""
-                        INSERT INTO store_claim (store_id, address, latitude, longitude, licences, claimed_at)
-                        VALUES (:store, :address, :latitude, :longitude, CAST(:licences AS jsonb), :now)
+                        INSERT INTO store_claim (store_id, address, second_address, latitude, longitude, licences, claimed_at)
+                        VALUES (:store, :address, :secondAddress, :latitude, :longitude, CAST(:licences AS jsonb), :now)
                         ON CONFLICT (store_id) DO UPDATE
-                           SET address = excluded.address, latitude = excluded.latitude, longitude = excluded.longitude,
+                           SET address = excluded.address, second_address = excluded.second_address,
+                               latitude = excluded.latitude, longitude = excluded.longitude,
                                licences = excluded.licences, claimed_at = excluded.claimed_at, refused_because = NULL""")
                 .param("store", storeId)
                 .param("address", claim.address())
+                .param("secondAddress", claim.secondAddress())
                 .param("latitude", claim.point().latitude())
                 .param("longitude", claim.point().longitude())
                 .param("licences", json.writeValueAsString(claim.licences()))

@@ -114,7 +114,8 @@ class PublishStoreListings {
                 StoreListed.TYPE,
                 row.uuid("id").toString(),
                 row.number("listings"),
-                listed.secondName(row.findText("second_name").orElse(null))
+                listed.secondAddress(row.findText("second_address").orElse(null))
+                        .secondName(row.findText("second_name").orElse(null))
                         .awayUntil(isClosed ? row.findInstant("available_until").orElse(null) : null));
     }
 

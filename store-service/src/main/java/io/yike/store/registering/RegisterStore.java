@@ -9,6 +9,7 @@ import io.yike.store.registering.domain.Store;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -52,7 +53,7 @@ public class RegisterStore {
             return store;
         }
         Claim claim = Claim.of(profile);
-        Profile unlicensed = profile.with(new Claim(claim.address(), claim.point(), Map.of()));
+        Profile unlicensed = profile.with(claim.withLicences(Map.of()));
         Store store = new Store(ids.next(), unlicensed, open, 1, now);
         stores.add(store, null);
         claims.put(store.id(), claim, now);
@@ -99,14 +100,20 @@ public class RegisterStore {
             }
             case Editor.StoreItself _ -> {
                 if (!claim.isSamePlaceAs(confirmed)) {
-                    yield new StoreEdit.OperatorRequired(
-                            claim.address().equals(confirmed.address()) ? "point" : "address");
+                    yield new StoreEdit.OperatorRequired(changedField(claim, confirmed));
                 }
                 yield claim.isSameAs(confirmed)
                         ? new StoreEdit.Edited(save(store, profile.with(confirmed)))
                         : new StoreEdit.OperatorRequired("licences");
             }
         };
+    }
+
+    private static String changedField(Claim claim, Claim confirmed) {
+        if (!claim.address().equals(confirmed.address())) {
+            return "address";
+        }
+        return Objects.equals(claim.secondAddress(), confirmed.secondAddress()) ? "point" : "secondAddress";
     }
 
     /// Submits the store's licences for review. A proposed address and location that still await review stay in
@@ -122,7 +129,7 @@ public class RegisterStore {
                 .filter(unconfirmed -> unconfirmed.refusedBecause() == null || !isConfirmed)
                 .map(Claims.Unconfirmed::claim)
                 .orElse(current);
-        Claim claim = new Claim(place.address(), place.point(), licences);
+        Claim claim = place.withLicences(licences);
         if (isConfirmed && claim.isSameAs(current)) {
             claims.remove(storeId);
         } else {
@@ -153,7 +160,7 @@ public class RegisterStore {
         if (claim.licences().isEmpty()) {
             claims.remove(store.id());
         }
-        Store saved = save(store, store.profile().with(new Claim(claim.address(), claim.point(), Map.of())));
+        Store saved = save(store, store.profile().with(claim.withLicences(Map.of())));
         stores.confirm(saved, "trusted chain " + chainId);
         return saved;
     }

@@ -65,12 +65,12 @@ public class Stores {
                                    licences, preparation_seconds, load_cap, auto_accept, safety_stock, availability,
                                    available_until, available_since, version, registered_at, confirmed_by,
                                    confirmed_version, second_name, legal_name, registration_number, unattended,
-                                   own_delivery, slot_capacity)
+                                   own_delivery, slot_capacity, second_address)
                 VALUES (:id, :chain, :name, :address, :phone, :latitude, :longitude, :zone, CAST(:hours AS jsonb),
                         CAST(:capabilities AS jsonb), CAST(:reach AS jsonb), CAST(:licences AS jsonb), :preparation,
                         :loadCap, :autoAccept, :safetyStock, :availability, :until, :since, :version, :registeredAt,
                         :confirmedBy, :version, :secondName, :legalName, :registrationNumber, :unattended,
-                        :ownDelivery, :slotCapacity)"""), store)
+                        :ownDelivery, :slotCapacity, :secondAddress)"""), store)
                 .param("unattended", store.profile().unattended())
                 .param("registeredAt", Row.utc(store.registeredAt()))
                 .param("confirmedBy", confirmedBy)
@@ -95,7 +95,7 @@ public class Stores {
     public void confirm(Store store, String by) {
         bindPlaceAndLicences(jdbc.sql("""
                         UPDATE store
-                           SET address = :address, latitude = :latitude, longitude = :longitude,
+                           SET address = :address, second_address = :secondAddress, latitude = :latitude, longitude = :longitude,
                                licences = CAST(:licences AS jsonb), confirmed_by = :by, confirmed_version = :version
                          WHERE id = :id"""), store)
                 .param("id", store.id())
@@ -222,6 +222,7 @@ public class Stores {
         Profile profile = store.profile();
         return statement
                 .param("address", profile.address())
+                .param("secondAddress", profile.names().secondAddress())
                 .param("latitude", profile.point().latitude())
                 .param("longitude", profile.point().longitude())
                 .param(
@@ -256,6 +257,7 @@ public class Stores {
                 row.integer("safety_stock"),
                 new PublicNames(
                         row.findText("second_name").orElse(null),
+                        row.findText("second_address").orElse(null),
                         row.findText("legal_name").orElse(null),
                         row.findText("registration_number").orElse(null)),
                 row.flag("unattended"),

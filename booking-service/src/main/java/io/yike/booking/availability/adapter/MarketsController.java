@@ -59,6 +59,7 @@ class MarketsController implements MarketsApi {
                                 .toList())
                 .secondName(facility.secondName())
                 .address(facility.address())
+                .secondAddress(facility.secondAddress())
                 .distanceMetres(market.metres());
     }
 

@@ -122,7 +122,7 @@ class FacilitiesController implements FacilitiesApi {
     @Override
     public ResponseEntity<FacilityJson> editFacility(String ifMatch, UUID facilityId, NewFacilityJson edit) {
         var previous = managedFacility(facilityId);
-        ManageFacilities.Profile profile = FacilityWire.profile(edit, previous.secondName());
+        ManageFacilities.Profile profile = FacilityWire.profile(edit, previous);
         if (!EntityTag.matches(ifMatch, previous.version())) {
             throw Refusals.stale();
         }

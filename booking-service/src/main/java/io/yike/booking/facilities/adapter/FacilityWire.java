@@ -66,7 +66,7 @@ final class FacilityWire {
 
     private FacilityWire() {}
 
-    static ManageFacilities.Profile profile(NewFacilityJson wire, @Nullable String currentSecondName) {
+    static ManageFacilities.Profile profile(NewFacilityJson wire, @Nullable Facility current) {
         GeoPointJson location = wire.getLocation();
         Datum datum = location.getDatum() == null
                 ? Datum.WGS84
@@ -74,8 +74,13 @@ final class FacilityWire {
         Coordinate point = datum.toWgs84(location.getLat(), location.getLng());
         return new ManageFacilities.Profile(
                 wire.getName(),
-                Description.edited(currentSecondName, wire.getSecondName()),
+                Description.edited(current == null ? null : current.secondName(), wire.getSecondName()),
                 wire.getAddress(),
+                Description.edited(
+                        current != null && Objects.equals(current.address(), wire.getAddress())
+                                ? current.secondAddress()
+                                : null,
+                        wire.getSecondAddress()),
                 point.latitude(),
                 point.longitude(),
                 zone(wire.getZone()),
@@ -185,6 +190,7 @@ final class FacilityWire {
                         WireValues.time(facility.createdAt()))
                 .secondName(facility.secondName())
                 .address(facility.address())
+                .secondAddress(facility.secondAddress())
                 .fairUse(limits(facility.limits()))
                 .retired(facility.retired());
     }

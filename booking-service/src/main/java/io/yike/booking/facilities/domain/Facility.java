@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A place with shared rooms or items, and its opening hours.
 ///
 /// @param secondName the name in a second language
+/// @param secondAddress the address in a second language
 /// @param lat the latitude in WGS 84
 /// @param zone the time zone of all its hours and rules
 /// @param occasions the keeper's reason for a date's special hours, if any
@@ -21,6 +22,7 @@ public record Facility(
         String name,
         @Nullable String secondName,
         @Nullable String address,
+        @Nullable String secondAddress,
         double lat,
         double lng,
         ZoneId zone,

@@ -60,6 +60,7 @@ final class StoreWire {
     static Profile profile(StoreProfileJson wire, @Nullable UUID chainId, @Nullable Profile before) {
         String phone = before == null ? null : before.phone();
         PublicNames names = before == null ? PublicNames.NONE : before.names();
+        boolean keepsAddress = before != null && before.address().equals(wire.getAddress());
         Coordinate point = coordinate(wire.getPoint());
         boolean unattended = unattended(wire.getUnattended(), before);
         return new Profile(
@@ -79,6 +80,7 @@ final class StoreWire {
                 orElse(wire.getSafetyStock(), 0),
                 new PublicNames(
                         updatedText(wire.getSecondName(), names.secondName()),
+                        updatedText(wire.getSecondAddress(), keepsAddress ? names.secondAddress() : null),
                         updatedText(wire.getLegalName(), names.legalName()),
                         updatedText(wire.getRegistrationNumber(), names.registrationNumber())),
                 unattended,
@@ -145,6 +147,7 @@ final class StoreWire {
                 .registrationNumber(profile.names().registrationNumber())
                 .chainId(profile.chainId())
                 .address(profile.address())
+                .secondAddress(profile.names().secondAddress())
                 .phone(profile.phone())
                 .point(point(profile.point()))
                 .timeZone(profile.zone().getId())
@@ -174,6 +177,7 @@ final class StoreWire {
         Claim claim = unconfirmed.claim();
         return new StoreProposalJson()
                 .address(claim.address())
+                .secondAddress(claim.secondAddress())
                 .point(point(claim.point()))
                 .licences(ProfileWire.licences(claim.licences()))
                 .state(
@@ -206,6 +210,7 @@ final class StoreWire {
                 .secondName(profile.names().secondName())
                 .chainId(profile.chainId())
                 .address(profile.address())
+                .secondAddress(profile.names().secondAddress())
                 .phone(profile.phone())
                 .point(point(profile.point()))
                 .distanceMetres(metres == null ? null : (int) Math.round(metres))

@@ -122,9 +122,8 @@ class StoresController implements StoresApi {
         Editor editor = access.editor(before.profile().chainId());
         Profile profile = StoreWire.profile(storeProfile, chain.id(), before.profile());
         if (!(editor instanceof Editor.Operator) && profile.licences().isEmpty()) {
-            Claim stated = Claim.of(profile);
-            profile = profile.with(
-                    new Claim(stated.address(), stated.point(), before.profile().licences()));
+            profile =
+                    profile.with(Claim.of(profile).withLicences(before.profile().licences()));
         }
         if (!EntityTag.matches(ifMatch, before.version())) {
             throw stale();

@@ -106,7 +106,7 @@ public record Profile(
                 loadCap,
                 autoAccept,
                 safetyStock,
-                names,
+                names.withSecondAddress(claim.secondAddress()),
                 unattended,
                 ownDelivery,
                 slotCapacity);

@@ -43,6 +43,7 @@ public final class ProfileWire {
                 .legalName(profile.names().legalName())
                 .registrationNumber(profile.names().registrationNumber())
                 .address(profile.address())
+                .secondAddress(profile.names().secondAddress())
                 .point(Wire.point(profile.point()))
                 .timeZone(profile.zone().getId())
                 .hours(hours(profile.hours()))

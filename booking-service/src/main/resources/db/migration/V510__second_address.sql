@@ -1,0 +1,1 @@
+alter table facility add column second_address text;
