@@ -49,6 +49,8 @@ city-service:
     any: {operator: maintains the address list}
   getReach:
     public: reveals nothing about the caller
+  listWalks:
+    public: reveals nothing about the caller
   getCoverage:
     any: {operator: plans new outlets}
   getCoverageHistory:

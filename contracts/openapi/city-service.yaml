@@ -700,6 +700,28 @@ paths:
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/walks:
+    get:
+      tags: [Reach]
+      operationId: listWalks
+      summary: Get the walking times from a location to others
+      description: Uses the same streets and walking speeds as `GET /v1/reach`.
+      security: []
+      parameters:
+        - {$ref: '#/components/parameters/LatRequired'}
+        - {$ref: '#/components/parameters/LngRequired'}
+        - {name: to, in: query, required: true, description: 'Up to 100 destinations as `lat,lng` in WGS 84 degrees, separated by semicolons.', schema: {type: string, minLength: 3, maxLength: 5000, pattern: '^[0-9.,;-]+$'}, example: '31.2321,121.4781;31.2289,121.4712'}
+        - {$ref: '#/components/parameters/Pace'}
+      responses:
+        '200':
+          description: One walk for each destination, in the same order.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WalkList'}
+              example: {items: [{metres: 610, minutes: 9, isEstimated: false}, {metres: 380, minutes: 6, isEstimated: false}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/coverage:
     get:
       tags: [Reach]
@@ -1793,6 +1815,20 @@ components:
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$', description: The name of that outlet.}
         secondName: {type: string, maxLength: 120, description: 'The name of that outlet in a second language, if any.'}
         point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of that outlet, or the nearest stop of a mobile one.'}
+    WalkTime:
+      type: object
+      additionalProperties: false
+      required: [metres, minutes, isEstimated]
+      properties:
+        metres: {type: integer, format: int32, minimum: 0, maximum: 40000000, description: 'Length of the walk, in metres.'}
+        minutes: {type: integer, format: int32, minimum: 0, maximum: 40000000, description: 'Walking time, in minutes, rounded up.'}
+        isEstimated: {type: boolean, description: 'Whether the walk is estimated from the straight line, because the street data has no route of up to 10 km.'}
+    WalkList:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/WalkTime'}, description: The walks.}
     PlaceReach:
       type: object
       additionalProperties: false

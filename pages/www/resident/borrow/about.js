@@ -1,10 +1,9 @@
 /// What a resident reads before booking a room or tool: equipment, house rules, photos and the address.
 import { html, icon, nothing } from '../../shared/render.js';
 import { mapAppDialog, directionsButton } from '../../shared/directions.js';
-import { inLanguage, nameOf } from '../../shared/names.js';
+import { addressOf, inLanguage, nameOf } from '../../shared/names.js';
 import { sign } from '../../shared/signs.js';
-import { metresTo, userPlace, walkMinutes } from '../shared/place.js';
-import { texts as residentTexts } from '../shared/texts.js';
+import { walkText } from '../shared/walks.js';
 import { formatDuration } from '../shared/time-text.js';
 import { photoLink } from './listing/listing.js';
 import { texts } from './texts.js';
@@ -32,12 +31,11 @@ const FEATURE_ICONS = {
  * @param {string | undefined} text
  * @param {Facility} facility
  */
-export const withWalk = (text, facility) =>
-  [text, userPlace.point && residentTexts.walk(walkMinutes(metresTo(facility.location)))].filter(Boolean).join(' · ');
+export const withWalk = (text, facility) => [text, walkText(facility.location)].filter(Boolean).join(' · ');
 
 /** @param {Facility} facility */
 export const facilityLabel = facility =>
-  withWalk([nameOf(facility), facility.address].filter(Boolean).join(' · '), facility);
+  withWalk([nameOf(facility), addressOf(facility)].filter(Boolean).join(' · '), facility);
 
 /**
  * @param {string} title
@@ -122,7 +120,7 @@ export const placePart = facility =>
   html`${part(
     texts.where,
     html`<div class="row wrap">
-      <span class="grow">${facility.address ?? nameOf(facility)}</span>${directionsButton(
+      <span class="grow">${addressOf(facility) || nameOf(facility)}</span>${directionsButton(
         facility.location,
         nameOf(facility),
       )}

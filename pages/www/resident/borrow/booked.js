@@ -3,7 +3,7 @@ import { ApiError, requestWithRetry, now } from '../../shared/api.js';
 import { html, icon, nothing, showToast } from '../../shared/render.js';
 import { isCareSlot, isStall } from '../../shared/features.js';
 import { mapAppDialog, directionsButton } from '../../shared/directions.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { sign } from '../../shared/signs.js';
 import { formatCode, formatMoney, commonTexts } from '../../shared/i18n.js';
 import { tryAction, actionState } from '../shared/action.js';
@@ -165,7 +165,7 @@ function steps(booking, facility) {
   const isAttended = resources.some(resource => isStall(resource) || isCareSlot(resource));
   /** @type {[string, string][]} */
   const all = [
-    [texts.goTo(nameOf(facility)), withWalk(facility.address, facility)],
+    [texts.goTo(nameOf(facility)), withWalk(addressOf(facility), facility)],
     access && opensLock(resources, access)
       ? [texts.enterCode, access.locks?.length ? texts.orUnlock(dayAndTime(access.validFrom)) : texts.orAskKeeper]
       : [texts.showCode, isLoan(booking) ? texts.keeperHandsOut : ''],
@@ -189,7 +189,7 @@ export const nextSteps = booking =>
               saveCalendarFile(
                 booking,
                 bookingSummary(booking),
-                [nameOf(facility), facility.address].filter(Boolean).join(', '),
+                [nameOf(facility), addressOf(facility)].filter(Boolean).join(', '),
               )}
           >
             ${sign('calendar')}${texts.addToCalendar}</button

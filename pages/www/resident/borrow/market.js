@@ -4,7 +4,7 @@ import { redraw, html, icon, nothing } from '../../shared/render.js';
 import { mapAppDialog, directionsButton } from '../../shared/directions.js';
 import { dateText, marketCard, stallsText } from '../../shared/markets/markets.js';
 import { texts as marketsTexts } from '../../shared/markets/texts.js';
-import { inLanguage, nameOf } from '../../shared/names.js';
+import { addressOf, inLanguage, nameOf } from '../../shared/names.js';
 import { setTimeZone } from '../../shared/i18n.js';
 import { actionError } from '../shared/action.js';
 import { radioGroup, textField } from '../shared/form.js';
@@ -152,7 +152,7 @@ function bookPart(date) {
 const aboutPart = (market, date) =>
   html` <section class="card">
       <div class="row wrap">
-        ${icon('pin')}<span class="grow">${market.address ?? nameOf(market)}</span>${directionsButton(
+        ${icon('pin')}<span class="grow">${addressOf(market) || nameOf(market)}</span>${directionsButton(
           market.location,
           nameOf(market),
         )}

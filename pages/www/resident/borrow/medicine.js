@@ -8,7 +8,7 @@ import { tryAction, actionState, actionError } from '../shared/action.js';
 import { agentScript, me } from '../shared/frame.js';
 import { cachedGet, withData, withFullList } from '../shared/cache.js';
 import { withPagedList } from '../shared/paged-list.js';
-import { metresTo } from '../shared/place.js';
+import { byWalk } from '../shared/walks.js';
 import { minutesTo, dayAndTime } from '../shared/time-text.js';
 import { myBookingsLink, placeNote } from './find.js';
 import { useFacilityClock } from './time-picker.js';
@@ -114,13 +114,10 @@ export const medicineView = () => ({
   side: myBookingsLink(),
   content: html`${placeNote()}
   ${withFullList('/v1/facilities', items => {
-    const near = items
-      .filter((/** @type {Facility} */ each) => !each.retired)
-      .sort(
-        (/** @type {Facility} */ one, /** @type {Facility} */ other) =>
-          metresTo(one.location) - metresTo(other.location),
-      )
-      .slice(0, MAX_FACILITIES);
+    /** @type {Facility[]} */
+    const open = items.filter(each => !each.retired);
+    const near = byWalk(open, each => each.location)?.slice(0, MAX_FACILITIES);
+    if (!near) return html`<p class="ghost"></p>`;
     const boxes = near.map((/** @type {Facility} */ each) => ({
       facility: each,
       medicines: cachedGet(`/v1/facilities/${each.facilityId}/medicines`)?.items,

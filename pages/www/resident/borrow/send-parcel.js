@@ -7,7 +7,7 @@ import { radioGroup, textField } from '../shared/form.js';
 import { goTo } from '../shared/frame.js';
 import { cachedGet, refresh, withFullList } from '../shared/cache.js';
 import { withPagedList } from '../shared/paged-list.js';
-import { metresTo } from '../shared/place.js';
+import { byWalk } from '../shared/walks.js';
 import { facilityLabel } from './about.js';
 import { texts } from './texts.js';
 
@@ -51,13 +51,10 @@ export const sendView = (carrierId = '', carrierName = '') => ({
         <p class="soft">${texts.noCarrierWhy}</p>
       </div>`;
     return withFullList('/v1/facilities', items => {
-      const near = items
-        .filter((/** @type {Facility} */ each) => !each.retired)
-        .sort(
-          (/** @type {Facility} */ one, /** @type {Facility} */ other) =>
-            metresTo(one.location) - metresTo(other.location),
-        )
-        .slice(0, MAX_FACILITIES);
+      /** @type {Facility[]} */
+      const open = items.filter(each => !each.retired);
+      const near = byWalk(open, each => each.location)?.slice(0, MAX_FACILITIES);
+      if (!near) return html`<p class="ghost"></p>`;
       const free = (/** @type {Facility} */ each) =>
         (cachedGet(`/v1/facilities/${each.facilityId}/cells`)?.items ?? []).filter(
           (/** @type {{free: boolean, retired: boolean}} */ cell) => cell.free && !cell.retired,

@@ -1,29 +1,28 @@
 /// The home page's "nearby" section: this week's rounds and markets, and the nearest outlets.
 import { html, icon, nothing } from '../../shared/render.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { categoryPicture } from '../../shared/reach/pictures.js';
 import { thisWeek } from '../../shared/week.js';
 import { cachedGet } from '../shared/cache.js';
-import { walkMinutes } from '../shared/place.js';
-import { texts as residentTexts } from '../shared/texts.js';
+import { outletsByWalk, siteOf, walkText } from '../shared/walks.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Outlet} Outlet */
 
 const MAX_SHOWN = 3;
 
-/** @param {Outlet} outlet */
-function row(outlet) {
-  const { address, categories, distanceMetres } = outlet;
+/**
+ * @param {Outlet} outlet
+ * @param {{lat: number, lng: number}} from
+ */
+function row(outlet, from) {
   const name = nameOf(outlet);
   return html`<li>
     <a class="grow row quiet" href="/resident/nearby/?q=${encodeURIComponent(name)}"
-      >${categoryPicture(categories[0])}<span class="grow"
+      >${categoryPicture(outlet.categories[0])}<span class="grow"
         ><b>${name}</b>
         <small
-          >${[distanceMetres !== undefined && residentTexts.walk(walkMinutes(distanceMetres)), address]
-            .filter(Boolean)
-            .join(' · ')}</small
+          >${[walkText(siteOf(outlet, from).point, from), addressOf(outlet)].filter(Boolean).join(' · ')}</small
         ></span
       >${icon('go', 'faint')}</a
     >
@@ -32,8 +31,8 @@ function row(outlet) {
 
 /** @param {{lat: number, lng: number} | undefined} point */
 export function nearbyCard(point) {
-  /** @type {Outlet[]} */
-  const outlets = (point && cachedGet(`/v1/outlets?lat=${point.lat}&lng=${point.lng}&limit=20`)?.items) ?? [];
+  const outlets =
+    (point && outletsByWalk(cachedGet(`/v1/outlets?lat=${point.lat}&lng=${point.lng}&limit=30`)?.items, point)) ?? [];
   // Shows only one outlet of each category, for variety.
   const varied = outlets
     .filter((outlet, at) => outlets.findIndex(other => other.categories[0] === outlet.categories[0]) === at)
@@ -45,9 +44,9 @@ export function nearbyCard(point) {
         <a href="/resident/nearby/">${texts.seeAll}<span class="sr"> ${texts.nearby}</span></a>
       </div>
       ${
-        varied.length
+        point && varied.length
           ? html`<ul class="list outlets">
-              ${varied.map(row)}
+              ${varied.map(outlet => row(outlet, point))}
             </ul>`
           : html`<p class="soft">${texts.nearbyWhy}</p>`
       }

@@ -3,12 +3,12 @@ import { mapAppDialog, directionsButton } from '../../shared/directions.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { lazyView } from '../../shared/lazy.js';
 import { nameOf } from '../../shared/names.js';
-import { walksAround } from '../../shared/reach/map.js';
 import { html, icon, nothing } from '../../shared/render.js';
-import { userPlace, walkMinutes } from '../shared/place.js';
+import { userPlace } from '../shared/place.js';
 import { texts as residentTexts } from '../shared/texts.js';
+import { siteOf, walkText } from '../shared/walks.js';
 import { openingStatus } from './opening.js';
-import { categoryName, rules, siteOf } from './parts.js';
+import { categoryName } from './parts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Outlet} Outlet */
@@ -31,17 +31,6 @@ const outletSheet = lazyView(
 );
 
 /**
- * The walk along the streets where they are known, and else an estimate.
- * @param {Outlet} outlet
- * @param {Point} from
- */
-function walkText(outlet, from) {
-  const byStreet = walksAround(from)?.metresTo(siteOf(outlet, from).point) ?? Infinity;
-  const minutes = Math.ceil(byStreet / 60 / (rules()?.walking?.metresPerSecond ?? 0));
-  return residentTexts.walk(Number.isFinite(minutes) ? Math.max(1, minutes) : walkMinutes(outlet.distanceMetres ?? 0));
-}
-
-/**
  * @param {Outlet} outlet
  * @param {number} at
  * @param {ListState} state
@@ -49,7 +38,7 @@ function walkText(outlet, from) {
 function row(outlet, at, { from, category, update }) {
   const { point, hours } = siteOf(outlet, from);
   const kinds = category ? [category] : outlet.categories.slice(0, 2);
-  const facts = [userPlace.point && walkText(outlet, from), kinds.map(categoryName).join(commonTexts.comma)];
+  const facts = [userPlace.point && walkText(point), kinds.map(categoryName).join(commonTexts.comma)];
   return html`<li class="outlet">
     <span class="number first">${at + 1}</span>
     <button class="grow" aria-haspopup="dialog" @click=${() => update({ opened: outlet })}>

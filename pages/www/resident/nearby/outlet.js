@@ -4,7 +4,7 @@ import { now } from '../../shared/api.js';
 import { html, icon, modal, nothing } from '../../shared/render.js';
 import { directionsButton } from '../../shared/directions.js';
 import { localDate, commonTexts, formatClock } from '../../shared/i18n.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { categoryPicture } from '../../shared/reach/pictures.js';
 import { DAYS, openingsOn, openingStatus } from './opening.js';
 import { texts } from './texts.js';
@@ -40,7 +40,7 @@ export const outletSheet = (outlet, { point, hours, place = '' }, close) =>
     nameOf(outlet),
     html`<p class="row">
         ${categoryPicture(outlet.categories[0])}<span class="grow"
-          >${openingStatus(outlet, hours)}${outlet.stops.length ? texts.stopsAt(place) : outlet.address}</span
+          >${openingStatus(outlet, hours)}${outlet.stops.length ? texts.stopsAt(place) : addressOf(outlet)}</span
         >
       </p>
       ${amenityChips(outlet.skills)}${hours ? weekPart(hours) : html`<p class="soft">${texts.hoursUnknown}</p>`}

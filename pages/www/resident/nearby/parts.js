@@ -1,6 +1,5 @@
 /// What the two views of Nearby share: the tabs between them, and the place that they start from.
 import { city } from '../../shared/city.js';
-import { distance } from '../../shared/distance.js';
 import { isChinese } from '../../shared/i18n.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { cachedGet } from '../shared/cache.js';
@@ -24,14 +23,6 @@ export function categoryName(code) {
 
 /** The resident's place, or else the city's centre. */
 export const origin = () => userPlace.point ?? city.centre;
-
-/**
- * Returns where and when an outlet serves: for a mobile one, its nearest stop.
- * @param {import('../../types.js').Outlet} outlet
- * @param {import('../../shared/map.js').Point} from
- */
-export const siteOf = (outlet, from) =>
-  [...outlet.stops].sort((one, other) => distance(from, one.point) - distance(from, other.point))[0] ?? outlet;
 
 /** @param {boolean} isCircle */
 export const viewTabs = isCircle =>

@@ -13,7 +13,8 @@ import { tabs } from '../shared/frame.js';
 import { cachedGet, withData } from '../shared/cache.js';
 import { userPlace } from '../shared/place.js';
 import { typedSearch } from '../shared/search.js';
-import { categoryName, locationNote, mapAndList, origin, rules, siteOf, viewTabs } from './parts.js';
+import { outletsByWalk, siteOf } from '../shared/walks.js';
+import { categoryName, locationNote, mapAndList, origin, rules, viewTabs } from './parts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Outlet} Outlet */
@@ -96,8 +97,12 @@ const outletsPath = ({ lat, lng }) =>
   }`;
 
 /** @param {Point} from */
+const outlets = from => outletsByWalk(cachedGet(outletsPath(from))?.items, from);
+
+/** @param {Point} from */
 function results(from) {
-  const count = cachedGet(outletsPath(from))?.items.length;
+  const sorted = outlets(from);
+  const count = sorted?.length;
   return html`<div class="row wrap">
       <h2 class="grow" aria-live="polite">
         ${count === undefined || count === LIMIT ? texts.nearest : texts.found(count)}
@@ -110,13 +115,12 @@ function results(from) {
           @change=${() => filter({ openAt: state.openAt ? '' : new Date(now()).toISOString() })}
       /></label>
     </div>
-    ${listParts(({ outletList }) => withData(outletsPath(from), ({ items }) => outletList(items, { ...state, from, query: search.query, update, step: PAGE })))}`;
+    ${listParts(({ outletList }) => withData(outletsPath(from), () => (sorted ? outletList(sorted, { ...state, from, query: search.query, update, step: PAGE }) : html`<p class="ghost"></p>`)))}`;
 }
 
 /** @param {Point} from */
 function placesMap(from) {
-  /** @type {Outlet[]} */
-  const shown = cachedGet(outletsPath(from))?.items.slice(0, state.shown) ?? [];
+  const shown = outlets(from)?.slice(0, state.shown) ?? [];
   const radius = Math.max(MIN_RADIUS, ...shown.map(outlet => distance(from, siteOf(outlet, from).point)));
   return reachMap(texts.mapOfPlaces, {
     from,

@@ -1,7 +1,7 @@
 /// The receipt of a booking: its fee, and what became of its deposit.
 import { city } from '../../shared/city.js';
 import { commonTexts, formatMoney } from '../../shared/i18n.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { checkoutRows, fullTime, sum } from './parts.js';
 import { texts } from './texts.js';
 
@@ -58,7 +58,7 @@ export function bookingReceipt(
   const wasRefused = payments.some(({ state }) => state === 'capture_refused');
   return {
     currency,
-    seller: { name: nameOf(facility), details: [facility.address] },
+    seller: { name: nameOf(facility), details: [addressOf(facility)] },
     facts: [
       [texts.from, fullTime(start)],
       [texts.until, fullTime(end)],

@@ -1,6 +1,6 @@
 /// The receipt of an order. Payments, refunds and tax come from the order's money, which follows the ledger.
 import { formatMoney } from '../../shared/i18n.js';
-import { lineNameOf, storeNameIn } from '../../shared/names.js';
+import { addressOf, lineNameOf, storeNameIn } from '../../shared/names.js';
 import { priceOfWeight, pricePerWeight, weight } from '../../shared/weights.js';
 import { fullTime, joined, sum } from './parts.js';
 import { texts } from './texts.js';
@@ -79,7 +79,7 @@ export function orderReceipt(order, money, store) {
       name: storeNameIn(order) || storeNameIn({ storeName: store?.name, storeSecondName: store?.secondName }),
       details: [
         store?.legalName,
-        store?.address,
+        addressOf(store),
         store?.registrationNumber && texts.registration(store.registrationNumber),
       ],
     },

@@ -3,7 +3,7 @@ import { city } from '../../shared/city.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { isCareSlot, isStall } from '../../shared/features.js';
 import { illustration, itemPicture } from '../../shared/goods.js';
-import { nameOf } from '../../shared/names.js';
+import { addressOf, nameOf } from '../../shared/names.js';
 import { formatMoney } from '../../shared/i18n.js';
 import {
   availabilityLine,
@@ -17,6 +17,7 @@ import {
 import { cachedGet, loadErrorOf } from '../shared/cache.js';
 import { canRecycle } from '../shared/offered.js';
 import { userPlace } from '../shared/place.js';
+import { outletsByWalk, siteOf, walkText } from '../shared/walks.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../shared/render.js').Template} Template */
@@ -32,6 +33,8 @@ import { texts } from './texts.js';
  */
 
 export const MAX_ROWS = 20;
+/** The nearest outlets by straight line, of which those with the shortest walks are shown. */
+const OUTLETS_COMPARED = 30;
 
 /** @param {string} text */
 const folded = text => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
@@ -93,32 +96,33 @@ export function borrowGroup(query) {
 export function servicesGroup(query) {
   const point = userPlace.point ?? city.centre;
   if (!point) return { rows: [] };
-  const path = `/v1/outlets?lat=${point.lat}&lng=${point.lng}&limit=${MAX_ROWS}&q=${encodeURIComponent(query)}`;
-  /** @type {import('../../types.js').Outlet[] | undefined} */
-  const outlets = cachedGet(path)?.items;
-  const rows = outlets?.map(outlet =>
-    row(
-      `/resident/nearby/?q=${encodeURIComponent(nameOf(outlet))}`,
-      outlet.categories.includes('repair')
-        ? illustration('toolbox', 'red', 'medium')
-        : illustration('shopfront', 'pine', 'medium'),
-      marked(nameOf(outlet), query),
-      html`${
-          outlet.isOpen === undefined
-            ? nothing
-            : html`<span class="avail ${outlet.isOpen ? 'yes' : ''}"
-                >${outlet.isOpen ? texts.open : texts.closed}</span
-              >`
-        }<small>${(userPlace.point && walkTo(outlet)) || outlet.address}</small>`,
-      outlet.phone
-        ? html`<a class="button" href="tel:${outlet.phone.replace(/[^\d+]/g, '')}"
-            >${icon('call')}${texts.call}<span class="sr"> ${nameOf(outlet)}</span></a
-          >`
-        : undefined,
-    ),
-  );
+  const path = `/v1/outlets?lat=${point.lat}&lng=${point.lng}&limit=${OUTLETS_COMPARED}&q=${encodeURIComponent(query)}`;
+  const outlets = outletsByWalk(cachedGet(path)?.items, point);
+  const rows = outlets
+    ?.slice(0, MAX_ROWS)
+    .map(outlet =>
+      row(
+        `/resident/nearby/?q=${encodeURIComponent(nameOf(outlet))}`,
+        outlet.categories.includes('repair')
+          ? illustration('toolbox', 'red', 'medium')
+          : illustration('shopfront', 'pine', 'medium'),
+        marked(nameOf(outlet), query),
+        html`${
+            outlet.isOpen === undefined
+              ? nothing
+              : html`<span class="avail ${outlet.isOpen ? 'yes' : ''}"
+                  >${outlet.isOpen ? texts.open : texts.closed}</span
+                >`
+          }<small>${walkText(siteOf(outlet, point).point) || addressOf(outlet)}</small>`,
+        outlet.phone
+          ? html`<a class="button" href="tel:${outlet.phone.replace(/[^\d+]/g, '')}"
+              >${icon('call')}${texts.call}<span class="sr"> ${nameOf(outlet)}</span></a
+            >`
+          : undefined,
+      ),
+    );
   const morePath = `/resident/nearby/?q=${encodeURIComponent(query)}`;
-  return { rows, failure: loadErrorOf(path), hasMore: rows?.length === MAX_ROWS, morePath };
+  return { rows, failure: loadErrorOf(path), hasMore: (outlets?.length ?? 0) > MAX_ROWS, morePath };
 }
 
 /**

@@ -46,20 +46,3 @@ export const locate = () =>
         { maximumAge: 60_000, timeout: 8000 },
       );
   });
-
-/**
- * @param {Point} at
- * @returns {number} metres in a straight line; 0 if the resident's position is unknown
- */
-export function metresTo(at) {
-  if (!userPlace.point) return 0;
-  const north = (at.lat - userPlace.point.lat) * 111_195;
-  const east = (at.lng - userPlace.point.lng) * 111_195 * Math.cos((at.lat * Math.PI) / 180);
-  return Math.hypot(north, east);
-}
-
-/**
- * Estimates the walking time. Streets are about a third longer than the straight line, and people walk 75 m a minute.
- * @param {number} metres
- */
-export const walkMinutes = metres => Math.max(1, Math.round((metres * 1.3) / 75));

@@ -24,7 +24,7 @@ let last = { key: '' };
  * Returns the walks from a place; undefined while they load, and null without street data.
  * @param {Point} from
  */
-export function walksAround(from) {
+function walksAround(from) {
   const key = `${from.lat} ${from.lng}`;
   if (last.key !== key) {
     const current = (last = /** @type {typeof last} */ ({ key }));

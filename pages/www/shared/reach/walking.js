@@ -1,12 +1,9 @@
-/// Walking distances from one place along the city's streets, computed on the device.
+/// The areas within a walk from one place along the city's streets, computed on the device.
 import { metres, networkAround, snapToStreet } from '../street-route.js';
 
 /** @typedef {import('../map.js').Point} Point */
 /** @typedef {import('../street-route.js').Node} Node */
-/**
- * @typedef {{metresTo: (place: Point) => number, outline: (limit: number) => Point[]}} Walks `metresTo` is infinite
- *   beyond the searched distance. `outline` surrounds the streets within `limit` metres
- */
+/** @typedef {{outline: (limit: number) => Point[]}} Walks `outline` surrounds the streets within `limit` metres */
 
 /** An outline has one corner for each of this many directions: the farthest point that is reached. */
 const DIRECTIONS = 20;
@@ -41,11 +38,6 @@ export async function walksFrom(from, farthest) {
       ? start.distance + metres(start.at, at)
       : Math.min(...piece.map(node => distanceOf(node) + metres(node.at, at)));
   return {
-    metresTo(place) {
-      const end = snapToStreet(place, segments);
-      const walk = end.piece ? along(end.piece, end.at) + end.distance : Infinity;
-      return walk > farthest ? Infinity : walk;
-    },
     outline(limit) {
       /** @type {Point[]} by direction */
       const corners = [];

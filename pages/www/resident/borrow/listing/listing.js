@@ -6,9 +6,9 @@ import { resourceIllustration } from '../../../shared/resource-picture.js';
 import { formatMoney, localDate } from '../../../shared/i18n.js';
 import { cachedGet, loadErrorOf } from '../../shared/cache.js';
 import { me } from '../../shared/frame.js';
-import { userPlace, walkMinutes } from '../../shared/place.js';
-import { texts as residentTexts } from '../../shared/texts.js';
+import { userPlace } from '../../shared/place.js';
 import { dayLabel, shortTime } from '../../shared/time-text.js';
+import { byWalk, walkText } from '../../shared/walks.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').FoundResource} Found */
@@ -42,7 +42,9 @@ export function findResources(query, range) {
   /** @type {Found[] | undefined} */
   const all = range ? free : cachedGet(searchPath(query))?.items;
   if (!free || !all) return { failure: loadErrorOf(freePath) ?? (range ? undefined : loadErrorOf(searchPath(query))) };
-  return { items: all.map(each => free.find(other => other.resourceId === each.resourceId) ?? each) };
+  const items = all.map(each => free.find(other => other.resourceId === each.resourceId) ?? each);
+  // The results of a text search come best match first.
+  return { items: query ? items : byWalk(items, found => found.location) };
 }
 
 /** @param {Found} found */
@@ -72,9 +74,8 @@ export const priceText = ({ pricing }) =>
 /** @param {Pick<Found, 'facilityName' | 'facilitySecondName'>} found */
 export const facilityNameOf = found => inLanguage(found.facilityName, found.facilitySecondName);
 
-/** @param {{distanceMetres?: number}} found */
-export const walkTo = ({ distanceMetres }) =>
-  distanceMetres === undefined ? '' : residentTexts.walk(walkMinutes(distanceMetres));
+/** @param {Found} found */
+export const walkTo = found => walkText(found.location);
 
 /**
  * @param {string} id

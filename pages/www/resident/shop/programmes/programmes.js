@@ -9,8 +9,7 @@ import { topDown } from '../../../shared/top-down.js';
 import { inFours } from '../../../shared/subsidy.js';
 import { saveStored, loadStored } from '../../offline.js';
 import { cachedGet, withData } from '../../shared/cache.js';
-import { walkMinutes } from '../../shared/place.js';
-import { texts as residentTexts } from '../../shared/texts.js';
+import { walkText } from '../../shared/walks.js';
 import { basket, chooseFulfilment, costOf, pieceCount } from '../basket.js';
 import { allowancesPath, itemOf, point, sellers } from '../catalogue.js';
 import { priceTag, stepper } from '../controls.js';
@@ -208,7 +207,7 @@ function fulfilmentChoice(allowance) {
       seller?.promiseSeconds && shopTexts.arrivesIn(Math.ceil(seller.promiseSeconds / 60)),
       fee && (fee.amount ? formatMoney(fee) : texts.noFee),
     ],
-    pickup: [seller?.distanceMetres && residentTexts.walk(walkMinutes(seller.distanceMetres)), texts.noFee],
+    pickup: [seller && walkText(seller.point), texts.noFee],
   };
   return html`<fieldset class="choices">
     <legend class="sr">${shopTexts.fulfilment}</legend>

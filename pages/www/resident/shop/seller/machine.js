@@ -1,7 +1,7 @@
 /// A vending machine's page. It has a cart of its own, which is always paid in advance and collected.
 import { html, icon, nothing } from '../../../shared/render.js';
 import { illustration } from '../../../shared/goods.js';
-import { nameOf } from '../../../shared/names.js';
+import { addressOf, nameOf } from '../../../shared/names.js';
 import { loadStyles } from '../../../shared/styles.js';
 import { withData } from '../../shared/cache.js';
 import { cartBar } from '../cart-bar.js';
@@ -38,7 +38,7 @@ export const machineView = machine => ({
   footer: cartBar(),
   content: html`<section class="card">
       <p class="row">
-        ${illustration('locker', 'sky')}${machine.address ? html`<b class="grow">${machine.address}</b>` : nothing}
+        ${illustration('locker', 'sky')}${machine.address ? html`<b class="grow">${addressOf(machine)}</b>` : nothing}
       </p>
       <ol class="howto">
         ${texts.machineSteps.map((step, at) => html`<li><b aria-hidden="true">${at + 1}</b>${step}</li>`)}

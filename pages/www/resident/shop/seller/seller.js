@@ -1,7 +1,7 @@
 // The seller's details: the store, its licences and its ratings.
 import { now } from '../../../shared/api.js';
 import { html, icon, nothing } from '../../../shared/render.js';
-import { nameOf } from '../../../shared/names.js';
+import { addressOf, nameOf } from '../../../shared/names.js';
 import { formatLongDay, commonTexts, formatClock } from '../../../shared/i18n.js';
 import { cachedGet, withData } from '../../shared/cache.js';
 import { withPagedList } from '../../shared/paged-list.js';
@@ -91,7 +91,7 @@ export const sellerCard = storeId =>
       html`<section class="card snug seller" aria-label=${texts.seller}>
         <div class="row">
           <span class="badge">${icon('shop')}</span
-          ><span class="grow"><b>${nameOf(seller)}</b><small>${seller.address} · ${hoursToday(seller)}</small></span>
+          ><span class="grow"><b>${nameOf(seller)}</b><small>${addressOf(seller)} · ${hoursToday(seller)}</small></span>
         </div>
         ${seller.unattended ? html`<p class="note">${texts.machine}</p>` : nothing}
         <dl class="particulars">

@@ -23,6 +23,7 @@ class PublicAccess {
         "/v1/outlets/{outletId}",
         "/v1/rulebook",
         "/v1/reach",
+        "/v1/walks",
         "/v1/projects",
         "/v1/projects/{projectId}",
         "/v1/wishes",

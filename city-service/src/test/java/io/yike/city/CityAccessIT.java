@@ -161,6 +161,8 @@ class CityAccessIT extends CityTestBase {
                 .as(Role.OPERATOR, () -> by(OPERATOR).delete("/v1/spaces/" + city.space(100)))
                 .on("getReach")
                 .asThePublic(() -> by(OPERATOR).get("/v1/reach?lat=31.23&lng=121.47"))
+                .on("listWalks")
+                .asThePublic(() -> by(OPERATOR).get("/v1/walks?lat=31.23&lng=121.47&to=31.231,121.471"))
                 .on("getCoverage")
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/coverage"))
                 .on("getCoverageHistory")

@@ -207,6 +207,7 @@ class GatewayTest {
         "/v1/programmes/1/members, order-service",
         "/v1/allowances, order-service",
         "/v1/reach?lat=1&lng=2, city-service",
+        "/v1/walks?lat=1&lng=2, city-service",
         "/v1/place-searches, city-service",
         "/v1/address-list, city-service",
         "/v1/coverage, city-service",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +53,29 @@ class NearbyPageTest extends PageTest {
         assertThat(phone.getByText("+351 220 000 001")).hasAttribute("href", "tel:+351220000001");
         phone.getByRole(AriaRole.DIALOG).getByText("Navigate").click();
         assertThat(phone.getByRole(AriaRole.DIALOG)).containsText("Google Maps");
+    }
+
+    /// The cobbler is nearer by straight line, but behind a wall.
+    @Test
+    void givesAPlaceOneWalkingTimeOnEveryPageAndSortsByIt() {
+        api.stub("GET /v1/rulebook", "{'rules': {'categories': [{'code': 'repair', 'name': {'en': 'Repairs'}}]}}");
+        api.lists("/v1/outlets", """
+                {'outletId': 'o1', 'name': 'Cobbler', 'point': {'lat': 41.1512, 'lng': -8.602}, 'categories': ['repair'],
+                 'stops': [], 'address': '竹喧路86号', 'secondAddress': '86 Zhuxuan Road'},
+                {'outletId': 'o2', 'name': 'Bakery', 'point': {'lat': 41.1525, 'lng': -8.602}, 'categories': ['bakery'],
+                 'stops': []}""");
+        api.lists("/v1/walks", "{'metres': 480, 'minutes': 7}, {'metres': 190, 'minutes': 3}");
+        Page phone = browsers.open("about:blank", 390, "en-GB");
+
+        for (String page : List.of("nearby/?", "search/?q=shop&", "?")) {
+            phone.navigate(platform.uri() + "/resident/" + page + "lat=41.151&lng=-8.602");
+
+            assertThat(phone.locator("li", new Page.LocatorOptions().setHasText("min walk")))
+                    .hasText(new Pattern[] {
+                        Pattern.compile("Bakery[\\s\\S]*3 min walk"), Pattern.compile("Cobbler[\\s\\S]*7 min walk")
+                    });
+        }
+        assertThat(phone.locator(".outlets")).containsText("7 min walk · 86 Zhuxuan Road");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.yike.city.walking;
 import static io.yike.kit.wire.WireValues.constant;
 import static io.yike.kit.wire.WireValues.timeOrNull;
 import static io.yike.kit.wire.WireValues.wireValue;
+import static java.util.Objects.requireNonNull;
 
 import io.yike.city.CitySettings;
 import io.yike.city.demand.AnonymisedDemand;
@@ -11,6 +12,7 @@ import io.yike.city.demand.Demands;
 import io.yike.city.demand.Remedy;
 import io.yike.city.reach.Walk;
 import io.yike.city.reach.Walk.Verdict;
+import io.yike.city.reach.WalkLength;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.rules.Rules;
 import io.yike.city.rules.Rules.Category;
@@ -38,6 +40,8 @@ import io.yike.contracts.city.model.PlaceReachJson;
 import io.yike.contracts.city.model.ReachStateJson;
 import io.yike.contracts.city.model.RemedyJson;
 import io.yike.contracts.city.model.UnmetJson;
+import io.yike.contracts.city.model.WalkListJson;
+import io.yike.contracts.city.model.WalkTimeJson;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.travel.Coordinate;
@@ -53,6 +57,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -63,9 +69,13 @@ class ReachController implements ReachApi {
 
     private static final Set<Integer> PERIODS = Set.of(7, 30, 90, 365);
 
+    private static final int MAX_DESTINATIONS = 100;
+    private static final Pattern POINT = Pattern.compile("(-?\\d{1,2}(?:\\.\\d+)?),(-?\\d{1,3}(?:\\.\\d+)?)");
+
     private static final AnonymisedDemand NONE = AnonymisedDemand.of(List.of());
 
     private final CityMap cityMap;
+    private final CityStreets streets;
     private final Demands demands;
     private final Population population;
     private final CoverageDays coverageDays;
@@ -76,6 +86,7 @@ class ReachController implements ReachApi {
 
     ReachController(
             CityMap cityMap,
+            CityStreets streets,
             Demands demands,
             Population population,
             CoverageDays coverageDays,
@@ -84,6 +95,7 @@ class ReachController implements ReachApi {
             CitySettings settings,
             Clock clock) {
         this.cityMap = cityMap;
+        this.streets = streets;
         this.demands = demands;
         this.population = population;
         this.coverageDays = coverageDays;
@@ -104,6 +116,34 @@ class ReachController implements ReachApi {
                 .categories(cityMap.reachFrom(place, layers).stream()
                         .map(reached -> reach(reached, layers))
                         .toList()));
+    }
+
+    @Override
+    public ResponseEntity<WalkListJson> listWalks(Double lat, Double lng, String to, @Nullable PaceJson pace) {
+        List<Coordinate> destinations = Arrays.stream(to.split(";", -1))
+                .map(ReachController::destination)
+                .toList();
+        if (destinations.size() > MAX_DESTINATIONS) {
+            throw Refusals.malformed("to", "malformed", "must have at most " + MAX_DESTINATIONS + " destinations");
+        }
+        Rules rules = rulebooks.rules();
+        return ResponseEntity.ok(new WalkListJson(
+                WalkLength.of(streets.get().walkModel(), new Coordinate(lat, lng), destinations).stream()
+                        .map(walk -> new WalkTimeJson(
+                                walk.metres(), pace(pace).minutesFor(walk.metres(), rules), walk.isEstimated()))
+                        .toList()));
+    }
+
+    private static Coordinate destination(String text) {
+        Matcher point = POINT.matcher(text);
+        if (point.matches()) {
+            double lat = Double.parseDouble(requireNonNull(point.group(1)));
+            double lng = Double.parseDouble(requireNonNull(point.group(2)));
+            if (Math.abs(lat) <= 90 && Math.abs(lng) <= 180) {
+                return new Coordinate(lat, lng);
+            }
+        }
+        throw Refusals.malformed("to", "malformed", "must be points as lat,lng, separated by semicolons");
     }
 
     private static CategoryReachJson reach(CategoryReach reached, Layers layers) {

@@ -47,6 +47,14 @@ class GapMapTest {
     }
 
     @Test
+    void measuresWalksAlongStreetsAndEstimatesThoseWithoutARoute() {
+        Streets streets = streets(List.of(List.of(at(0, 0), at(300, 0)), List.of(at(300, 0), at(300, 200))));
+
+        assertThat(WalkLength.of(streets, at(0, 0), List.of(at(0, 1_000), at(300, 200))))
+                .containsExactly(new WalkLength(1_300, true), new WalkLength(500, false));
+    }
+
+    @Test
     void walksAlongOneStreetDirectly() {
         Streets streets = streets(List.of(List.of(at(0, 0), at(2_000, 0))));
 

@@ -374,6 +374,7 @@ class PlatformRoutes {
                                         "/v1/outlets/**",
                                         "/v1/rulebook",
                                         "/v1/reach",
+                                        "/v1/walks",
                                         "/v1/projects/**",
                                         "/v1/wishes",
                                         "/v1/circles/**")
