@@ -42,6 +42,8 @@ recycling-service:
     any: {operator: responds to alarms}
   openDropOff:
     own: {resident: makes the drop-off}
+  listDropOffsInProgress:
+    own: {resident: makes the drop-off}
   getDropOff:
     own: {resident: makes the drop-off}
     any: {operator: 'helps at the bin; never sees the code'}

@@ -587,6 +587,23 @@ paths:
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/drop-offs:
+    get:
+      tags: [DropOffs]
+      operationId: listDropOffsInProgress
+      summary: List the caller's drop-offs in progress
+      description: Role `resident`. Returns the drop-off that is `awaiting` or `opened`, if there is one.
+      responses:
+        '200':
+          description: The drop-offs in progress.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DropOffList'}
+              example: {items: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
     post:
       tags: [DropOffs]
       operationId: openDropOff
@@ -3311,6 +3328,11 @@ components:
       required: [code]
       properties:
         code: {type: string, pattern: '^[0-9]{6}$', description: The code that the resident entered at the bin.}
+    DropOffList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/DropOff'}, description: The drop-offs.}
     BinOpening:
       type: object
       required: [dropOffId, material, openUntil]

@@ -2,7 +2,7 @@
 import { redraw } from '../../shared/render.js';
 import { routeParts, lazyPage, me, openPage } from '../shared/frame.js';
 import { refreshOnEvents, cachedGet, refreshEvery, refresh } from '../shared/cache.js';
-import { dropOffAt, pointsView } from './bins.js';
+import { pointsView } from './bins.js';
 import { overview } from './overview.js';
 import { loginView } from './parts.js';
 
@@ -14,18 +14,16 @@ const pickup = lazyPage(() => import('./pickup/page.js'));
 
 const POLL_MS = 3000;
 
-/** The drop-off that the resident is making at the displayed point. */
-const shownDropOff = () => (routeParts()[0] === 'point' ? dropOffAt(routeParts()[1] ?? '') : null);
+const showsDropOff = () => routeParts()[0] === 'drop-off';
 
 function view() {
   const [name = '', id = '', more = ''] = routeParts();
-  const drop = shownDropOff();
-  if (drop) return dropOff(module => module.dropOffView(drop));
   if (name === 'points') return pointsView();
   if (name === 'point') return pointsView(id);
   if (name === 'fetch') return pickupForm(module => module.pickupFormView(id));
-  if (!me.id && ['credit', 'history', 'pickup'].includes(name)) return loginView();
+  if (!me.id && ['credit', 'history', 'pickup', 'drop-off'].includes(name)) return loginView();
   if (name === 'credit' && !me.isAgent) return credit(module => module.creditView());
+  if (name === 'drop-off') return dropOff(module => module.dropOffView(id));
   if (name === 'history') return history(module => module.historyView());
   if (name === 'pickup') return pickup(module => module.pickupView(id, more));
   return overview();
@@ -47,13 +45,13 @@ function followChanges() {
   setInterval(() => {
     if (document.hidden) return;
     // No event reports that a bin was opened, so poll.
-    if (shownDropOff()) {
+    if (showsDropOff()) {
       refresh('/v1/drop-offs/');
       refresh('/v1/weigh-ins');
     }
     // No event reports a declined payment, so poll.
     if (heldPickup()?.paymentState === 'pending') refresh(`/v1/pickups/${routeParts()[1]}`);
-    if (shownDropOff() || heldPickup()) redraw();
+    if (showsDropOff() || heldPickup()) redraw();
   }, POLL_MS);
 }
 

@@ -4,16 +4,16 @@ import { redraw, html, icon, nothing } from '../../shared/render.js';
 import { lazyView, queueImport } from '../../shared/lazy.js';
 import { mapAppDialog, directionsButton } from '../../shared/directions.js';
 import { nameOf } from '../../shared/names.js';
-import { pricePerWeight, usesPounds } from '../../shared/weights.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { loadStored } from '../offline.js';
 import { tryAction, actionState, actionError } from '../shared/action.js';
 import { routeParts, me } from '../shared/frame.js';
-import { cachedFullList, cachedGet, withFullList } from '../shared/cache.js';
-import { locate, metresTo, userPlace, walkMinutes } from '../shared/place.js';
+import { cachedFullList, withFullList } from '../shared/cache.js';
+import { locate, userPlace } from '../shared/place.js';
 import { texts as residentTexts } from '../shared/texts.js';
+import { byWalk, walkText } from '../shared/walks.js';
 import { isOpen } from './hours.js';
-import { MATERIALS, emptyCard, gauge, haveSettled, materialPicture, placeholder } from './parts.js';
+import { MATERIALS, emptyCard, gauge, haveSettled, materialPicture, placeholder, priceOf, priceText } from './parts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').RecyclingPoint} Point */
@@ -34,8 +34,6 @@ import { texts } from './texts.js';
 const POINTS = '/v1/recycling-points';
 const PAGE_SIZE = 12;
 const FULL_PERCENT = 95;
-/** Weigh-ins arrive at most this long after the bin's code has expired. */
-const WEIGH_IN_WINDOW_MS = 10 * 60_000;
 
 const binsMap = lazyView(
   () => import('./bins-map.js'),
@@ -54,15 +52,6 @@ function choose(next) {
   Object.assign(choice, next);
   actionState.error = null;
   redraw();
-}
-
-/**
- * @param {string} pointId
- * @returns {StoredDropOff | null} the drop-off in progress at this point
- */
-export function dropOffAt(pointId) {
-  const last = loadStored('drop');
-  return last?.pointId === pointId && Date.parse(last.validUntil) + WEIGH_IN_WINDOW_MS > now() ? last : null;
 }
 
 /** The paths that `binsPart` reads. */
@@ -86,22 +75,6 @@ function levelText(bin) {
   if (bin.fillPercent === undefined) return texts.levelUnknown;
   return isFull(bin) ? texts.full : texts.percentFull(Math.round(bin.fillPercent));
 }
-
-/**
- * @param {Material} material
- * @returns {import('../../types.js').MaterialPrice | undefined}
- */
-const priceOf = material =>
-  cachedGet('/v1/material-prices')?.items.find(
-    (/** @type {import('../../types.js').MaterialPrice} */ price) =>
-      price.material === material && Date.parse(price.validFrom) <= now(),
-  );
-
-/** @param {import('../../types.js').Money} perKilogram */
-const priceText = perKilogram => (usesPounds() ? pricePerWeight(perKilogram) : `${formatMoney(perKilogram)}/kg`);
-
-/** @param {Point} point */
-const walkText = point => (userPlace.point ? residentTexts.walk(walkMinutes(metresTo(point.place))) : '');
 
 /** @param {Point} point */
 const hoursText = ({ hours }) =>
@@ -181,7 +154,7 @@ function codeNote() {
   return last && Date.parse(last.validUntil) > now()
     ? html`<p class="note">
         ${icon('key')}<span>${texts.codeElsewhere(nameOf(last))}</span
-        ><a class="button" href="#/point/${last.pointId}">${texts.seeCode}</a>
+        ><a class="button" href="#/drop-off/${last.dropOffId}">${texts.seeCode}</a>
       </p>`
     : nothing;
 }
@@ -197,7 +170,8 @@ function pointRow(point, material) {
   return html`<li>
     <a class="row" href="#/point/${point.pointId}/${material}"
       ><span class="grow"
-        ><b>${nameOf(point)}</b><small>${[walkText(point), closed, materials].filter(Boolean).join(' · ')}</small></span
+        ><b>${nameOf(point)}</b
+        ><small>${[walkText(point.place), closed, materials].filter(Boolean).join(' · ')}</small></span
       ><span class="chip ${isFull(bin) || bin?.fillPercent === undefined ? 'off' : ''}">${levelText(bin)}</span
       >${icon('go')}</a
     >
@@ -242,9 +216,9 @@ function othersCard(others, material, limit) {
  */
 export const binsPart = (pointId, limit) =>
   withFullList(POINTS, (/** @type {Point[]} */ points) => {
-    const nearestFirst = [...points].sort((one, other) =>
-      userPlace.point ? metresTo(one.place) - metresTo(other.place) : nameOf(one).localeCompare(nameOf(other)),
-    );
+    const byName = [...points].sort((one, other) => nameOf(one).localeCompare(nameOf(other)));
+    const nearestFirst = byWalk(byName, each => each.place);
+    if (!nearestFirst) return placeholder();
     const materials = MATERIALS.filter(each => points.some(point => binOf(point, each)));
     const wanted = materials.find(each => each === (choice.material || routeParts().pop()));
     const candidates = nearestFirst.filter(each => !wanted || binOf(each, wanted));
@@ -269,7 +243,7 @@ export const binsPart = (pointId, limit) =>
         <div class="stack">
           <div class="title">
             <h2>${nameOf(point)}</h2>
-            <small>${[walkText(point), hoursText(point)].filter(Boolean).join(' · ')}</small>
+            <small>${[walkText(point.place), hoursText(point)].filter(Boolean).join(' · ')}</small>
           </div>
           <ul class="bins" aria-label=${texts.whatTo}>
             ${materials.map(each => tile(point, each, each === material))}

@@ -1,8 +1,9 @@
 /// Building blocks of the recycling page.
-import { logIn } from '../../shared/api.js';
+import { logIn, now } from '../../shared/api.js';
 import { html, icon } from '../../shared/render.js';
 import { illustration } from '../../shared/goods.js';
 import { formatMoney, commonTexts } from '../../shared/i18n.js';
+import { pricePerWeight, usesPounds } from '../../shared/weights.js';
 import { cachedGet, loadErrorOf } from '../shared/cache.js';
 import { me } from '../shared/frame.js';
 import { texts } from './texts.js';
@@ -26,6 +27,19 @@ export const creditPath = () => Boolean(me.id) && !me.isAgent && `/v1/residents/
 
 /** @param {Material} material */
 export const materialPicture = material => illustration(...MATERIAL_PICTURES[material]);
+
+/**
+ * @param {Material} material
+ * @returns {import('../../types.js').MaterialPrice | undefined}
+ */
+export const priceOf = material =>
+  cachedGet('/v1/material-prices')?.items.find(
+    (/** @type {import('../../types.js').MaterialPrice} */ price) =>
+      price.material === material && Date.parse(price.validFrom) <= now(),
+  );
+
+/** @param {import('../../types.js').Money} perKilogram */
+export const priceText = perKilogram => (usesPounds() ? pricePerWeight(perKilogram) : `${formatMoney(perKilogram)}/kg`);
 
 /**
  * An amount in large type, with a leading currency sign in smaller type.

@@ -153,7 +153,7 @@ function codesWithFallback(name, items, codeOf) {
 const recentCodes = () =>
   [
     [loadStored('medicine'), texts.medicine, '/resident/borrow/#/medicine/', 'facilityId'],
-    [me.isAgent ? null : loadStored('drop'), '', '/resident/away/#/point/', 'pointId'],
+    [me.isAgent ? null : loadStored('drop'), '', '/resident/away/#/drop-off/', 'dropOffId'],
   ]
     .filter(([code]) => code?.code)
     .map(([code, title, path, id]) => ({

@@ -1,44 +1,56 @@
 /// A drop-off, from the code that opens the bin to the credit.
-import { requestWithRetry } from '../../../shared/api.js';
-import { countdownDial, redraw, html, icon } from '../../../shared/render.js';
+import { ApiError, requestJson, requestWithRetry } from '../../../shared/api.js';
+import { city } from '../../../shared/city.js';
+import { countdownDial, html, icon, nothing } from '../../../shared/render.js';
 import { nameOf } from '../../../shared/names.js';
 import { weight } from '../../../shared/weights.js';
-import { formatCode, formatMoney, commonTexts } from '../../../shared/i18n.js';
-import { saveStored } from '../../offline.js';
+import { formatCode, formatMoney, commonTexts, language } from '../../../shared/i18n.js';
+import { loadStored, saveStored } from '../../offline.js';
 import { goTo } from '../../shared/frame.js';
-import { cachedGet, setCached, refresh, withData } from '../../shared/cache.js';
+import { cachedGet, setCached, withData } from '../../shared/cache.js';
 import { minutesTo } from '../../shared/time-text.js';
-import { materialPicture } from '../parts.js';
+import { materialPicture, priceOf, priceText } from '../parts.js';
 import { texts as awayTexts } from '../texts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').DropOff} DropOff */
 /** @typedef {import('../../../types.js').WeighIn} WeighIn */
-/** @typedef {import('../bins.js').StoredDropOff} StoredDropOff */
+/** @typedef {import('../../../types.js').RecyclingPoint} Point */
 
 /**
- * Requests a bin code, and shows it.
- * @param {import('../../../types.js').RecyclingPoint} point
- * @param {StoredDropOff['material']} material
+ * Requests a bin code, and shows it. A resident who already has one, perhaps from another device, sees that.
+ * @param {Point} point
+ * @param {DropOff['material']} material
  * @param {number} pieces 0 if they were not counted
  */
 export async function openBin({ pointId, name, secondName }, material, pieces) {
   /** @type {DropOff} */
-  const drop = await requestWithRetry('POST', '/v1/drop-offs', { pointId, material, pieces: pieces || undefined });
-  const { dropOffId, code, expiresAt } = drop;
-  saveStored('drop', { dropOffId, pointId, material, code, validUntil: expiresAt, name, secondName });
+  const drop = await requestWithRetry('POST', '/v1/drop-offs', {
+    pointId,
+    material,
+    pieces: pieces || undefined,
+  }).catch(async failure => {
+    const isUnderWay = failure instanceof ApiError && failure.code === 'drop_off_under_way';
+    const earlier = isUnderWay && (await requestJson('GET', '/v1/drop-offs')).items[0];
+    if (!earlier) throw failure;
+    return earlier;
+  });
+  const { dropOffId, code, expiresAt: validUntil } = drop;
+  if (drop.pointId === pointId)
+    saveStored('drop', { dropOffId, pointId, material: drop.material, code, validUntil, name, secondName });
   setCached(`/v1/drop-offs/${dropOffId}`, drop);
-  goTo(`point/${pointId}/${material}`);
+  goTo(`drop-off/${dropOffId}`);
 }
 
-function startOver() {
-  saveStored('drop', null);
-  refresh();
-  redraw();
-}
+/** @param {DropOff} drop */
+const anotherLink = ({ pointId, material }) =>
+  html`<a class="button" href="#/point/${pointId}/${material}">${texts.another}</a>`;
 
-/** @param {WeighIn} weighIn */
-const weighInCard = ({ material, weightGrams, credited, state }) =>
+/**
+ * @param {WeighIn} weighIn
+ * @param {DropOff} drop
+ */
+const weighInCard = ({ material, weightGrams, credited, state }, drop) =>
   html`<section class="card" role="status">
     <div class="row">
       ${materialPicture(material)}
@@ -48,46 +60,80 @@ const weighInCard = ({ material, weightGrams, credited, state }) =>
         >
       </h2>
     </div>
-    <div class="pair">
-      <button @click=${startOver}>${texts.another}</button><a class="button" href="#/credit">${texts.credit}</a>
-    </div>
+    <div class="pair">${anotherLink(drop)}<a class="button" href="#/credit">${texts.credit}</a></div>
   </section>`;
 
 /**
+ * What happens at the bin, and what it pays.
  * @param {DropOff} drop
- * @param {string} storedCode
+ * @param {number} current the index of the step that is due
  */
-function progress(drop, storedCode) {
-  const left = minutesTo(drop.expiresAt);
-  if (drop.state === 'awaiting' && left) {
-    return html`<section class="card now" aria-labelledby="code">
-      <header class="head">
-        <h2 id="code">${texts.enterAtBin(awayTexts.materials[drop.material])}</h2>
-        ${countdownDial(left / 15, left, commonTexts.minutes)}
-      </header>
-      <p class="digits">${formatCode(drop.code ?? storedCode)}</p>
-    </section>`;
-  }
-  if (drop.state === 'opened')
-    return html`<p class="note" role="status">${icon('check')}<span>${texts.binOpen}</span></p>`;
-  if (drop.state === 'awaiting' || drop.state === 'expired')
-    return html`<p class="note" role="status">
-      ${icon('clock')}<span>${texts.codeOver}</span><button @click=${startOver}>${texts.another}</button>
-    </p>`;
-  const weighIn = cachedGet('/v1/weigh-ins?limit=5')?.items.find(
-    (/** @type {WeighIn} */ each) => each.dropOffId === drop.dropOffId,
-  );
-  return weighIn
-    ? weighInCard(weighIn)
-    : html`<p class="note" role="status">${icon('clock')}<span>${texts.binClosed}</span></p>`;
+function stepsCard({ material }, current) {
+  const price = priceOf(material);
+  return html`<section class="card">
+    <div class="row">
+      ${materialPicture(material)}
+      <h2 class="grow">${awayTexts.materials[material]}</h2>
+      ${price ? html`<b>${priceText(price.perKilogram)}</b>` : nothing}
+    </div>
+    <ol class="steps">
+      ${texts.steps.map(
+        (/** @type {string} */ step, /** @type {number} */ at) =>
+          html`<li class=${at > current ? 'next' : ''} aria-current=${at === current ? 'step' : nothing}>${step}</li>`,
+      )}
+    </ol>
+  </section>`;
 }
 
 /**
- * @param {StoredDropOff} stored
+ * The demo's tour has a bin of its own beside this page.
+ * @param {DropOff} drop
+ */
+const simulatedBinLink = ({ pointId, material }) =>
+  city.demoUrl && globalThis.parent === globalThis.self
+    ? html`<a
+        class="button go big"
+        target="_blank"
+        rel="noopener"
+        href="${city.demoUrl}bin?${new URLSearchParams({ point: pointId, material, lang: language })}"
+        >${texts.simulatedBin}</a
+      >`
+    : nothing;
+
+/** @param {DropOff} drop */
+function progress(drop) {
+  const left = minutesTo(drop.expiresAt);
+  if (drop.state === 'awaiting' && left)
+    return html`<section class="card now" aria-labelledby="code">
+        <header class="head">
+          <h2 id="code">${texts.enterAtBin(awayTexts.materials[drop.material])}</h2>
+          ${countdownDial(left / 15, left, commonTexts.minutes)}
+        </header>
+        <p class="digits">${formatCode(drop.code ?? '')}</p>
+      </section>
+      ${stepsCard(drop, 0)}${simulatedBinLink(drop)}`;
+  if (loadStored('drop')?.dropOffId === drop.dropOffId) saveStored('drop', null);
+  if (drop.state === 'opened')
+    return html`<p class="note" role="status">${icon('check')}<span>${texts.binOpen}</span></p>
+      ${stepsCard(drop, 1)}`;
+  if (drop.state === 'awaiting' || drop.state === 'expired')
+    return html`<p class="note" role="status">${icon('clock')}<span>${texts.codeOver}</span>${anotherLink(drop)}</p>`;
+  const weighIn = cachedGet('/v1/weigh-ins?limit=5')?.items.find(
+    (/** @type {WeighIn} */ each) => each.dropOffId === drop.dropOffId,
+  );
+  if (weighIn) return weighInCard(weighIn, drop);
+  return html`<p class="note" role="status">${icon('clock')}<span>${texts.binClosed}</span></p>
+    ${stepsCard(drop, 2)}`;
+}
+
+/**
+ * @param {string} id
  * @returns {import('../../shared/frame.js').View}
  */
-export const dropOffView = stored => ({
-  title: nameOf(stored),
-  back: '#/',
-  content: withData(`/v1/drop-offs/${stored.dropOffId}`, drop => progress(drop, stored.code)),
-});
+export function dropOffView(id) {
+  const path = `/v1/drop-offs/${encodeURIComponent(id)}`;
+  const pointId = cachedGet(path)?.pointId;
+  /** @type {Point | undefined} */
+  const point = pointId && cachedGet(`/v1/recycling-points/${pointId}`);
+  return { title: point ? nameOf(point) : texts.dropOff, back: '#/', content: withData(path, progress) };
+}

@@ -41,4 +41,11 @@ export default {
   history: 'What you recycled',
   seeAll: 'See all',
   dropOffs: 'Drop-offs',
+  dropOff: 'Drop-off',
+  steps: [
+    'Enter the code on the bin’s keypad',
+    'Put your items in and close the door',
+    'The bin weighs them, and you get credit',
+  ],
+  simulatedBin: 'Open the demo’s simulated bin',
 };

@@ -44,4 +44,7 @@ export default {
   history: 'O que reciclou',
   seeAll: 'Ver tudo',
   dropOffs: 'Depósitos',
+  dropOff: 'Depósito',
+  steps: ['Marque o código no teclado do contentor', 'Deposite e feche a porta', 'O contentor pesa, e recebe saldo'],
+  simulatedBin: 'Abrir o contentor simulado',
 };

@@ -40,4 +40,7 @@ export default {
   history: '回收记录',
   seeAll: '查看全部',
   dropOffs: '回收点投放',
+  dropOff: '投放',
+  steps: ['在回收箱的键盘上输入投放码', '放入物品，关上箱门', '回收箱自动称重，计入余额'],
+  simulatedBin: '打开演示用的模拟回收箱',
 };

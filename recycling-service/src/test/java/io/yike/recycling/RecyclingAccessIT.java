@@ -243,6 +243,14 @@ class RecyclingAccessIT {
                                 .forThemselves())
                 .free("pointId", "a point is open to every resident");
         ofResident(walk, city, "getDropOff", (call, one) -> call.get("/v1/drop-offs/" + one.dropOffId()));
+        walk.on("listDropOffsInProgress").as(Role.RESIDENT, () -> {
+            UUID residentId = UUID.randomUUID();
+            UUID dropOffId =
+                    RecyclingFixture.id(city.open(residentId, city.bin().pointId()), "/dropOffId");
+            return by(Tokens.caller(Role.RESIDENT, "resident:" + residentId))
+                    .get("/v1/drop-offs")
+                    .shows(dropOffId);
+        });
         ofResident(walk, city, "getWeighIn", (call, one) -> call.get("/v1/weigh-ins/" + one.weighInId()));
         ofResident(
                 walk,

@@ -277,6 +277,8 @@ class RecyclingJourneyIT extends RecyclingTestBase {
         String code = dropOff.text("/code");
 
         assertThat(city.open(resident, other.pointId()).code()).isEqualTo("drop_off_under_way");
+        assertThat(city.resident(resident).get("/v1/drop-offs").text("/items/0/code"))
+                .isEqualTo(code);
         assertThat(city.operator()
                         .get("/v1/drop-offs/" + dropOff.text("/dropOffId"))
                         .text("/code"))

@@ -46,10 +46,11 @@ public class DropOffs implements OpenDoors {
                 == 1;
     }
 
-    public boolean hasActive(UUID residentId) {
-        return jdbc.sql("""
-                SELECT EXISTS (SELECT FROM drop_off WHERE resident_id = :id AND state IN ('awaiting', 'opened'))
-                """).param("id", residentId).query(Boolean.class).single();
+    public Optional<DropOff> findActive(UUID residentId) {
+        return jdbc.sql("SELECT * FROM drop_off WHERE resident_id = :id AND state IN ('awaiting', 'opened')")
+                .param("id", residentId)
+                .query(Row.to(DropOffs::dropOff))
+                .optional();
     }
 
     public Optional<DropOff> find(UUID dropOffId) {

@@ -81,7 +81,7 @@ public class OpenDropOff {
         if (credits.isClosed(residentId)) {
             return new DropOffAnswer.Denied(DropOffRefusal.RESIDENT_FORGOTTEN);
         }
-        if (dropOffs.hasActive(residentId)) {
+        if (dropOffs.findActive(residentId).isPresent()) {
             return new DropOffAnswer.Denied(DropOffRefusal.DROP_OFF_UNDER_WAY);
         }
         DropOff dropOff = add(residentId, bin.get().id(), pieces, now);

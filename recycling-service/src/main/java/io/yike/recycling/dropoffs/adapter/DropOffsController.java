@@ -3,6 +3,7 @@ package io.yike.recycling.dropoffs.adapter;
 import io.yike.contracts.recycling.api.DropOffsApi;
 import io.yike.contracts.recycling.model.BinOpeningJson;
 import io.yike.contracts.recycling.model.DropOffJson;
+import io.yike.contracts.recycling.model.DropOffListJson;
 import io.yike.contracts.recycling.model.EnteredCodeJson;
 import io.yike.contracts.recycling.model.HoldReasonJson;
 import io.yike.contracts.recycling.model.NewDropOffJson;
@@ -151,6 +152,16 @@ class DropOffsController implements DropOffsApi {
             case WEIGH_IN_NOT_HELD -> Wire.conflict(code, "The weigh-in was never held");
             case WEIGH_IN_REVIEWED -> Wire.conflict(code, "The weigh-in was already reviewed");
         };
+    }
+
+    @Override
+    public ResponseEntity<DropOffListJson> listDropOffsInProgress() {
+        Caller caller = currentCaller.get();
+        caller.require(Role.RESIDENT);
+        return ResponseEntity.ok(new DropOffListJson(Access.ids(caller, Role.RESIDENT).stream()
+                .flatMap(residentId -> dropOffs.findActive(residentId).stream())
+                .map(dropOff -> json(dropOff, caller))
+                .toList()));
     }
 
     @Override
