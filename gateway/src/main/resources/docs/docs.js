@@ -59,7 +59,7 @@ async function localise(city) {
     while (texts.nextNode()) {
       texts.currentNode.data = texts.currentNode.data.replaceAll('"CNY"', `"${city.currency}"`)
         .replace(/\+86\d{11}/g, number => phone ?? number)
-        .replace(/"lat":31\.\d+,"lng":121\.\d+/g, point => (city.centre ? `"lat":${city.centre.lat.toFixed(4)},"lng":${city.centre.lng.toFixed(4)}` : point));
+        .replace(/"lat": 31\.\d+, "lng": 121\.\d+/g, point => (city.centre ? `"lat": ${city.centre.lat.toFixed(4)}, "lng": ${city.centre.lng.toFixed(4)}` : point));
     }
   }
 }
