@@ -29,7 +29,6 @@ import { texts as courierTexts } from './texts.js';
 
 /** @typedef {import('./trip-state.js').Step} Step */
 
-const OFFER_SECONDS = 20;
 const DECLINE_REASONS = /** @type {const} */ ([
   'too_far',
   'too_heavy',
@@ -58,6 +57,8 @@ const mutedNote = () =>
 /** @param {NonNullable<typeof trip.offer>} offer */
 export function offerPage(offer) {
   const store = storeOf(offer.storeId);
+  const totalSeconds = (Date.parse(offer.expiresAt) - Date.parse(offer.offeredAt)) / 1000;
+  const isLong = offerSecondsLeft() >= 100;
   const here = ownPoint();
   const distanceToStore = here ? courierTexts.distance(distance(here, offer.pickup)) : '';
   return html`<main>
@@ -71,9 +72,10 @@ export function offerPage(offer) {
                   <use href="${ICONS}#arc"></use>
                   <use
                     href="${ICONS}#arc"
-                    stroke-dasharray="${(offerSecondsLeft() / OFFER_SECONDS) * 100} 200"
+                    stroke-dasharray="${(offerSecondsLeft() / totalSeconds) * 100} 200"
                   ></use></svg
-                ><b class="mid">${offerSecondsLeft()}</b> ${commonTexts.seconds}
+                ><b class="mid">${isLong ? Math.round(offerSecondsLeft() / 60) : offerSecondsLeft()}</b>
+                ${isLong ? commonTexts.minutes : commonTexts.seconds}
               </p>`
         }
         <h1 id="pay" class="digits">${offer.pay ? formatMoney(offer.pay) : courierTexts.newTask}</h1>

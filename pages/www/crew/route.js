@@ -151,7 +151,7 @@ export async function refreshRoute() {
   }
   /** @type {CrewRoute} */
   const response = await requestJson('GET', `/v1/crews/${route.id}/route`);
-  noteChanges(response.stops);
+  noteChanges(response.stops, (response.finishedStops ?? 0) > route.finishedStops);
   route.load = response.load;
   route.stops = response.stops;
   route.origin = response.origin;
@@ -180,8 +180,9 @@ const descriptionKey = stop =>
 /**
  * Records new and changed stops, and whether the current one was removed.
  * @param {Stop[]} next
+ * @param {boolean} hasFinishedOne whether the crew has finished a stop since, perhaps on another phone
  */
-function noteChanges(next) {
+function noteChanges(next, hasFinishedOne) {
   const previousIds = new Set(route.stops.map(stop => stop.jobId));
   const addedIds = next.filter(stop => !previousIds.has(stop.jobId)).map(stop => stop.jobId);
   const changedIds = next
@@ -195,7 +196,12 @@ function noteChanges(next) {
   if (previousIds.size && addedIds.length) route.fresh = [...route.fresh, ...addedIds];
   if (previousIds.size && addedIds.length + changedIds.length) navigator.vibrate?.(200);
   const before = route.stops.find(stop => stop.jobId === route.inHand);
-  if (before && ['planned', 'arrived'].includes(stateOf(before)) && !next.some(stop => stop.jobId === route.inHand))
+  if (
+    before &&
+    !hasFinishedOne &&
+    ['planned', 'arrived'].includes(stateOf(before)) &&
+    !next.some(stop => stop.jobId === route.inHand)
+  )
     route.gone = before;
   if (!next.some(stop => stop.jobId === route.inHand)) route.inHand = next[0]?.jobId ?? '';
 }

@@ -30,7 +30,7 @@ export async function refreshCity() {
   if (!response.ok && response.status !== 404) return;
   const facts = response.ok ? await response.json() : {};
   const before = snapshot();
-  Object.assign(city, { helpPhone: undefined }, facts);
+  Object.assign(city, { helpPhone: undefined, demoUrl: undefined }, facts);
   localStorage.setItem('city', JSON.stringify(facts));
   if (isInUse && snapshot() !== before) location.reload();
 }

@@ -1,6 +1,6 @@
 /// A map's spots: pins as elements, and dots on the canvas. Names are inserted as text, because users write them.
 import { render } from '../lib/lit/lit-html.js';
-import { icon } from './render.js';
+import { html, icon, nothing } from './render.js';
 import { coloursOf, pin, PINS } from './map-pins.js';
 
 /** @typedef {import('./map.js').Spot} Spot */
@@ -53,11 +53,12 @@ export function asButton(element, onPress) {
 
 /** @param {Spot} spot */
 function markerOf(spot) {
-  const { icon: iconName, text, caption, name, onTap } = spot;
+  const { icon: iconName, text, caption, label, name, onTap } = spot;
   const kind = pinOf(spot);
   const element = document.createElement('span');
   element.className = kind ? `pin-${kind}` : caption ? 'caption' : `pinned pinned-${spot.colour ?? 'go'}`;
-  render(kind ? pin(kind, spot.pin && spot.colour) : iconName ? icon(iconName) : (caption ?? text), element);
+  const content = kind ? pin(kind, spot.pin && spot.colour) : iconName ? icon(iconName) : (caption ?? text);
+  render(html`${content}${label ? html`<span class="pin-label">${label}</span>` : nothing}`, element);
   if (kind) element.style.margin = `${-PINS[kind].tip}px -20px`;
   if (name) element.setAttribute('aria-label', name);
   else element.setAttribute('aria-hidden', 'true');

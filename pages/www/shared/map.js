@@ -27,11 +27,13 @@ import { commonTexts } from './i18n.js';
  *   icon?: string,
  *   text?: import('./render.js').Template,
  *   caption?: string,
+ *   label?: string,
  *   name?: string,
  *   radius?: number,
  *   onTap?: () => void,
  * }} Spot a pin, an icon or a text as short as one marks what matters. Dots, and pins with a `radius`, are small:
- *   there may be thousands. A `caption` is a few words that lie below the other spots
+ *   there may be thousands. A `caption` is a few words that lie below the other spots, and a `label` is a
+ *   few words under a pin
  * @typedef {{
  *   points: Point[],
  *   strokes?: Point[][],

@@ -61,6 +61,7 @@ export function setTitle(text) {
 export function showPage(next) {
   for (const notice of document.body.querySelectorAll('noscript')) notice.remove();
   view = next;
+  if (globalThis.parent !== globalThis.self) import('./tour-frame.js').catch(() => {});
   redraw();
 }
 

@@ -47,6 +47,7 @@ export default {
   states: {
     paying: 'Waiting for payment',
     routing: 'Finding a store',
+    inRound: 'Group buy, still open',
     scheduled: 'Scheduled',
     offered: 'Waiting for the store',
     accepted: 'Packing',

@@ -49,6 +49,7 @@ export default {
   states: {
     paying: 'Aguarda pagamento',
     routing: 'A procurar loja',
+    inRound: 'Compra conjunta aberta',
     scheduled: 'Agendada',
     offered: 'Aguarda a loja',
     accepted: 'Em preparação',

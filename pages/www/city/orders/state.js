@@ -30,9 +30,10 @@ export const minutesTaken = ({ placedAt, endedAt = placedAt }) =>
  * @param {Order} order
  * @returns {keyof typeof texts.states}
  */
-export function stateOf({ state, fulfilment, delivery, payment, window }) {
+export function stateOf({ state, fulfilment, delivery, payment, window, roundId }) {
   if (state === 'completed') return fulfilment === 'pickup' ? 'collected' : 'delivered';
-  if (state === 'placed') return payment?.status === 'pending' ? 'paying' : window ? 'scheduled' : 'routing';
+  if (state === 'placed')
+    return payment?.status === 'pending' ? 'paying' : roundId ? 'inRound' : window ? 'scheduled' : 'routing';
   if (state !== 'accepted' && state !== 'ready') return state;
   if (delivery?.state === 'picked_up' || delivery?.state === 'at_dropoff' || delivery?.state === 'returning')
     return delivery.state;

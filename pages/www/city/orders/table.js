@@ -42,7 +42,8 @@ export const COLUMNS = [
   { label: texts.order, cell: numberOf },
   {
     label: texts.store,
-    cell: order => (order.storeId ? html`<span class="cut">${storeNameOf(order)}</span>` : noValue),
+    cell: ({ onlyStoreId, storeId = onlyStoreId, storeName }) =>
+      storeId ? html`<span class="cut">${storeNameOf({ storeId, storeName })}</span>` : noValue,
   },
   { label: texts.status, cell: orderChip },
   {

@@ -45,6 +45,7 @@ export default {
   states: {
     paying: '待支付',
     routing: '正在找店',
+    inRound: '团购中',
     scheduled: '已预约',
     offered: '待店铺接单',
     accepted: '备货中',

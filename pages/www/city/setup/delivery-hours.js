@@ -1,5 +1,6 @@
 /// The hours in which the city's couriers deliver: the card, and the editor.
 import { ApiError, now, requestWithRetry, sendRequest } from '../../shared/api.js';
+import { city } from '../../shared/city.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { hoursCards } from '../../shared/hours.js';
 import { redraw, html, nothing, showToast } from '../../shared/render.js';
@@ -15,6 +16,15 @@ import { texts } from './texts.js';
 const DAYS = /** @type {const} */ (['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday']);
 /** @type {Hours} */
 const SUGGESTED = { weekly: DAYS.map(day => ({ day, opens: '09:00', closes: '20:00' })) };
+
+/**
+ * The demo does without this note: its couriers are always on shift, and it has no yike.yaml.
+ * @param {boolean} needsCourier
+ */
+const courierNote = needsCourier =>
+  html`<p class="note ${needsCourier ? '' : 'hot'}">
+    <span>${needsCourier ? texts.needsCourier : texts.assumesCourier}</span>
+  </p>`;
 
 /** @type {() => import('../../shared/polling.js').Polled<{hours?: Hours, needsCourier: boolean, tag: string}>} */
 const saved = polled(async () => {
@@ -57,9 +67,7 @@ export function deliveryHoursCard() {
     <h3 id="delivery-hours">${texts.deliveryHours}</h3>
     <p class="soft">${texts.deliveryHoursMean}</p>
     ${value.hours ? week(value.hours) : html`<p>${texts.anyTime}</p>`}
-    <p class="note ${value.needsCourier ? '' : 'hot'}">
-      <span>${value.needsCourier ? texts.needsCourier : texts.assumesCourier}</span>
-    </p>
+    ${city.demoUrl ? nothing : courierNote(value.needsCourier)}
     <div class="row">
       <a class="button" aria-label=${texts.editOf(texts.deliveryHours)} href=${viewLink({ edit: 'hours' })}
         >${texts.edit}</a

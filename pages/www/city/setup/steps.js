@@ -4,8 +4,9 @@ import { viewLink } from '../../shared/url-state.js';
 import { city } from '../../shared/city.js';
 import { copyableText } from '../../shared/copy.js';
 import { openFormDialog } from '../../shared/forms.js';
+import { nameOf } from '../../shared/names.js';
 import { html, nothing } from '../../shared/render.js';
-import { commonTexts, localDate, formatLongDay, errorMessage, UserError } from '../../shared/i18n.js';
+import { cityName, commonTexts, localDate, formatLongDay, errorMessage, UserError } from '../../shared/i18n.js';
 import { inviteByLink } from '../invitations/invitations.js';
 import { helpStep } from './help.js';
 import {
@@ -105,8 +106,8 @@ function waysToJoin(kind, next) {
 /** @param {import('./state.js').Store} [store] */
 function storeSummary(store) {
   if (!store) return texts.noStore;
-  if (store.hasItemsOnSale) return texts.storeSells(store.name);
-  return store.confirmed ? texts.storeHasNoItems(store.name) : texts.storeUnconfirmed(store.name);
+  if (store.hasItemsOnSale) return texts.storeSells(nameOf(store));
+  return store.confirmed ? texts.storeHasNoItems(nameOf(store)) : texts.storeUnconfirmed(nameOf(store));
 }
 
 /** @param {import('./state.js').Store} [store] */
@@ -198,7 +199,7 @@ export const steps = () => [
   {
     name: 'city',
     isDone: Boolean(city.name),
-    summary: [city.name || texts.noName, city.currency, city.timeZone].join(' · '),
+    summary: [cityName || texts.noName, city.currency, city.timeZone].join(' · '),
     details: () =>
       html`<p>${texts.cityMeans}</p>
         ${inSettings('city.name', 'city.country', 'city.zone', 'city.languages')}`,
@@ -253,7 +254,7 @@ export const steps = () => [
       courier
         ? texts.courierRegistered(courier.name)
         : deliveringStore
-          ? texts.storeDelivers(deliveringStore.name)
+          ? texts.storeDelivers(nameOf(deliveringStore))
           : texts.noCourier,
     state =>
       waysToJoin(

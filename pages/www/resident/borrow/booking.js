@@ -115,6 +115,19 @@ function heldCard(booking) {
 }
 
 /**
+ * Says that a deposit which was held on a card is free again. One that was paid at a checkout is shown as a refund.
+ * @param {Booking} booking
+ */
+function depositNote({ payments }) {
+  const deposit = payments?.find(
+    each => each.purpose === 'deposit' && each.method === 'provider' && !each.checkout && each.state === 'released',
+  );
+  return deposit
+    ? html`<p class="note">${icon('check')}<span>${texts.depositReleased(formatMoney(deposit.amount))}</span></p>`
+    : nothing;
+}
+
+/**
  * The card of an ended booking, with a link to book again.
  * @param {Booking} booking
  * @param {string} title
@@ -124,7 +137,7 @@ const endedCard = (booking, title) =>
     <h2>${title}<small>${dayAndSpan(booking.start, booking.end)}</small></h2>
     ${booking.refused?.note ? html`<p>${booking.refused.note}</p>` : nothing}
     ${booking.kept?.amount ? html`<p class="soft">${texts.kept(formatMoney(booking.kept))}</p>` : nothing}
-    ${booking.state === 'completed' ? receiptLink('booking', booking.bookingId) : nothing}
+    ${depositNote(booking)}${booking.state === 'completed' ? receiptLink('booking', booking.bookingId) : nothing}
     <a
       class="button"
       href="#/thing/${resourceIdOf(booking)}/${

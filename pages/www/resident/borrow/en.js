@@ -72,6 +72,7 @@ export default {
   inclDeposit: sum => `incl. ${sum} deposit`,
   ahead: time => `${time} before the start`,
   noRefund: 'If you cancel, the fee is kept.',
+  depositReleased: sum => `Your deposit of ${sum} is back.`,
   depositSafe: 'The deposit is still refunded.',
   payAndBook: 'Pay and book',
   logInToBook: 'Log in to book',

@@ -81,6 +81,7 @@ export default {
   inclDeposit: sum => `inclui ${sum} de caução`,
   ahead: time => `${time} antes do início`,
   noRefund: 'Se cancelar, o preço não é devolvido.',
+  depositReleased: sum => `A caução de ${sum} foi devolvida.`,
   depositSafe: 'A caução é sempre devolvida.',
   payAndBook: 'Pagar e reservar',
   logInToBook: 'Entrar para reservar',

@@ -69,6 +69,7 @@ export default {
   inclDeposit: (/** @type {string} */ sum) => `含押金 ${sum}`,
   ahead: (/** @type {string} */ time) => `开始前 ${time}`,
   noRefund: '取消不退费用。',
+  depositReleased: (/** @type {string} */ sum) => `押金 ${sum} 已退还。`,
   depositSafe: '押金照常退还。',
   payAndBook: '支付并预约',
   logInToBook: '登录并预约',

@@ -58,4 +58,5 @@ export default {
   current: 'Current',
   removed: 'Address removed',
   remove: address => `Remove ${address}`,
+  sample: 'Use a sample address',
 };

@@ -53,4 +53,5 @@ export default {
   current: 'Atual',
   removed: 'Morada removida',
   remove: address => `Remover ${address}`,
+  sample: 'Usar uma morada de exemplo',
 };

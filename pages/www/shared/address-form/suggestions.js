@@ -2,6 +2,7 @@
 import { requestJson, UnavailableError, sleep } from '../api.js';
 import { redraw, html, icon, live, nothing } from '../render.js';
 import { language, commonTexts } from '../i18n.js';
+import { city } from '../city.js';
 import { sellersAt } from './coverage.js';
 import { texts } from './texts.js';
 
@@ -141,6 +142,15 @@ export class Suggestions {
     button.closest('[role=search]')?.querySelector('input')?.focus();
   }
 
+  /** A visitor of the demo knows no street of its invented city, and gets the address at its centre. */
+  async #chooseSample() {
+    const body = { point: city.centre, language };
+    const found = await requestJson('POST', '/v1/place-lookups', { body }).catch(() => undefined);
+    this.#hasFailed = !found?.items.length;
+    if (!this.#hasFailed) this.#options.choose(found.items[0]);
+    redraw();
+  }
+
   /** @param {Place} place */
   #needsNumber = place => place.kind === 'street' && !/\d/.test(this.text) && this.text !== `${place.name} `;
 
@@ -195,6 +205,7 @@ export class Suggestions {
           @input=${(/** @type {Event & {target: HTMLInputElement}} */ event) => this.type(event.target.value)}
       /></label>
       <p class=${problem ? 'soft' : 'sr'} role="status">${problem || (places ? texts.found(places.length) : '')}</p>
+      ${city.demoUrl && city.centre && !this.text ? html`<button type="button" @click=${() => this.#chooseSample()}>${icon('home')}${texts.sample}</button>` : nothing}
       ${
         places?.length
           ? html`<ul class="card list suggestions">

@@ -50,4 +50,5 @@ export default {
   current: '当前',
   removed: '地址已删除',
   remove: (/** @type {string} */ address) => `删除地址：${address}`,
+  sample: '使用演示地址',
 };

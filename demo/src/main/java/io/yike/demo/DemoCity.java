@@ -2,6 +2,7 @@ package io.yike.demo;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -39,8 +40,19 @@ public interface DemoCity extends AutoCloseable {
     /// The people whose role a visitor of the demo can take.
     List<Player> players();
 
-    /// The city's tour. Call [#players()] first.
-    Tour tour();
+    /// The city's tours by name: `order`, `borrow` and `recycle`. Call [#players()] first.
+    Map<String, Tour> tours();
+
+    Tour.Scene scene();
+
+    /// The recycling bins that a visitor can operate. Call [#players()] first.
+    Bins bins();
+
+    /// The pickup code and the delivery code of the visitor's courier; empty while she has no delivery.
+    List<String> courierCodes();
+
+    /// Returns the path on which the player's web app opens. The resident gets her address in the visitor's language.
+    String enter(Player player, String language);
 
     /// Stops simulating this player, because a visitor has taken the role.
     void handOverTo(Player player);
@@ -51,7 +63,7 @@ public interface DemoCity extends AutoCloseable {
 
     /// Gives the player something to do: for the clerk, a nearby resident places an order. With sample data, the
     /// courier, keeper and crew get new work too.
-    void prepareWorkFor(Player player);
+    void prepareWorkFor(Player player, String language);
 
     /// Gives every role something to do or see, including a week of past orders. It returns at once and works in
     /// the background. Call [#players()] first.
@@ -63,10 +75,10 @@ public interface DemoCity extends AutoCloseable {
     /// Adds the vending machine and connects its maker's simulated cloud. Does nothing if it is already connected.
     void connectVendingMachine();
 
-    /// Enters a pickup code at the vending machine, and returns the text for its display.
+    /// Enters a pickup code at the vending machine.
     ///
     /// @param jams whether one piece stays in the machine
-    String enterAtVendingMachine(String code, boolean jams);
+    Dispensed enterAtVendingMachine(String code, boolean jams);
 
     /// Places one order as the demo platform and prints each entry of its timeline as it happens.
     ///
@@ -96,6 +108,18 @@ public interface DemoCity extends AutoCloseable {
     /// @param quote for `POST /v1/quotes`
     /// @param order for `POST /v1/orders`
     record SampleRequests(String quote, String order) {}
+
+    /// What the vending machine did with a code.
+    record Dispensed(Outcome outcome, int pieces, int ordered) {
+
+        public enum Outcome {
+            DISPENSED,
+            ALREADY_DISPENSED,
+            WRONG_CODE,
+            /// The only piece jammed.
+            CANCELLED
+        }
+    }
 
     /// The result of a simulated day of orders.
     ///

@@ -2,33 +2,39 @@ package io.yike.demo;
 
 import io.yike.travel.Coordinate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// One order that a visitor takes through the resident's, the store's and the courier's web apps. A city has one tour
-/// at a time, which all its pages show.
+/// An order, a loan or a drop-off that a visitor takes through the web apps of its people. A city has one run of each
+/// tour at a time, which all its pages show.
 public interface Tour {
 
-    /// Continues the order in progress, or prepares a new run if there is none.
-    void open();
+    /// Continues the run in progress, or prepares a new one if there is none.
+    ///
+    /// @param language the visitor's, such as `en`
+    void open(String language);
 
-    /// Ends the order in progress, and prepares a new run.
-    void restart();
+    /// Ends the run in progress, and prepares a new one.
+    void restart(String language);
 
     /// Returns the state, and records that a page shows the tour.
     State watch();
 
-    /// Records that no page shows the tour. The resident's next order is then left to the simulated people.
+    /// Records that no page shows the tour. What the resident starts next is then left to the simulated people.
     void leave();
 
     /// Does the step as its person would. Does nothing if the tour is at another step.
     void perform(Step step);
 
-    Scene scene();
-
     /// What the visitor does next, or waits for.
     enum Step {
         PREPARING,
+        /// The visitor has started something that the tour cannot follow, such as a scheduled order.
+        OTHER_KIND,
+        /// The order or loan has ended without its outcome.
+        CANCELLED,
+
         ORDER,
         ROUTING,
         ACCEPT_ORDER,
@@ -43,56 +49,65 @@ public interface Tour {
         RIDING,
         HAND_OVER,
         DELIVERED,
-        /// The order is a pickup, or is scheduled, or goes to a locker.
-        OTHER_KIND,
-        NOT_DELIVERED
+
+        BOOK,
+        HOLDING_DEPOSIT,
+        CHECK_OUT,
+        CHECK_IN,
+        RELEASING_DEPOSIT,
+        RETURNED,
+
+        GET_CODE,
+        ENTER_CODE,
+        PUT_IN,
+        PLANNING_ROUTE,
+        /// The crew has other stops before the bin.
+        EARLIER_STOPS,
+        ARRIVE,
+        EMPTY_BIN,
+        EMPTIED
     }
 
     /// What the tour's page shows.
     ///
     /// @param run counts the runs, so that a page notices a restart
-    /// @param residentPage the path that the resident's app opens on; null while preparing
-    /// @param isPlacedByTour whether the tour placed the order, so that the resident's app still shows the checkout
     /// @param code the code to type at this step
-    /// @param collects whether the courier collects the payment at the door
     /// @param rescued the step that the tour did itself just before, because its offer was about to expire
     /// @param failure why the last API call failed; null after one that succeeded
     record State(
             int run,
             Step step,
-            @Nullable String residentPage,
-            @Nullable UUID orderId,
-            boolean isPlacedByTour,
             @Nullable String code,
-            boolean collects,
             @Nullable Step rescued,
-            Coordinate courier,
-            List<Candidate> candidates,
+            View view,
             @Nullable String failure) {}
 
-    /// A store that was compared for the order. Before the order, it has no verdict.
+    /// The part of the state that differs between tours.
     ///
-    /// @param verdict as in the order's routing: `offered`, `eligible` or `passed_over`
-    /// @param reason why the store was skipped
-    record Candidate(
-            String name,
-            String secondName,
-            Coordinate point,
-            int metres,
-            @Nullable String verdict,
-            @Nullable String reason,
-            int promiseSeconds,
-            boolean lacksItems) {}
+    /// @param subjectId the order, booking or drop-off; null until it exists
+    /// @param isStartedByTour whether the tour created it, so that the resident's app has not gone to it by itself
+    /// @param pages by person, the path that their app shows; empty while preparing
+    /// @param eventKeys the ids whose events belong to the run
+    /// @param facts a record with what this tour explains
+    record View(
+            @Nullable UUID subjectId,
+            boolean isStartedByTour,
+            Map<String, String> pages,
+            List<String> eventKeys,
+            Object facts) {}
 
-    /// The people and places of the tour.
-    ///
-    /// @param route from the store to the resident's home, along the streets
+    /// The people and places of the tours. Each name is in Chinese and in English.
     record Scene(
-            String resident,
-            String courier,
-            String store,
-            String storeSecondName,
-            List<Coordinate> route,
+            Named resident,
+            Named courier,
+            Named store,
+            Named keeper,
+            Named facility,
+            Named crew,
+            Coordinate home,
             int stores,
             int couriers) {}
+
+    /// A name as the API has it.
+    record Named(String name, String secondName) {}
 }

@@ -56,8 +56,17 @@ final class BinSensors implements Runnable {
 
     /// Fills the bin and reports it at once.
     void fill(Bin bin) {
-        grams.put(bin, NEARLY_FULL * GRAMS_IN_A_FULL_BIN);
+        fill(bin, NEARLY_FULL);
+    }
+
+    /// @param share the new level, from 0 to 1
+    void fill(Bin bin, double share) {
+        grams.put(bin, share * GRAMS_IN_A_FULL_BIN);
         report(bin);
+    }
+
+    int fillPercent(Bin bin) {
+        return (int) Math.round(100 * grams.getOrDefault(bin, 0.0) / GRAMS_IN_A_FULL_BIN);
     }
 
     /// The weight in grams of the contents of a recycling point's bins for these materials.
@@ -92,7 +101,7 @@ final class BinSensors implements Runnable {
         }
     }
 
-    private void report(Bin bin) {
+    void report(Bin bin) {
         double gramsInside = grams.getOrDefault(bin, 0.0);
         var now = clock.instant().atOffset(ZoneOffset.UTC);
         var reading = new ReadingJson(now)

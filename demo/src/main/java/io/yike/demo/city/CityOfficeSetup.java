@@ -82,7 +82,7 @@ final class CityOfficeSetup {
     }
 
     private void createSpace(Name name, Coordinate place) {
-        var space = new NewSpaceJson(name.zh(), point(place)).squareMetres(24);
+        var space = new NewSpaceJson(name.both(), point(place)).squareMetres(24);
         operator.post("/v1/spaces", key(name.en()), space, SpaceJson.class).get();
     }
 
@@ -98,9 +98,9 @@ final class CityOfficeSetup {
     private String populationCsv() {
         return Stream.concat(
                         district.households().stream()
-                                .map(household -> household(household.address(), PEOPLE_PER_HOUSE, "老城街道")),
+                                .map(household -> household(household.address(), PEOPLE_PER_HOUSE, "老城街道 Old Town")),
                         district.streets().estate().houses().stream()
-                                .map(house -> household(house, PEOPLE_PER_NEW_HOUSE, "北门街道")))
+                                .map(house -> household(house, PEOPLE_PER_NEW_HOUSE, "北门街道 North Gate")))
                 .collect(Collectors.joining("\n", "lat,lng,people,街道\n", "\n"));
     }
 

@@ -55,6 +55,8 @@ final class CourierShift implements Runnable {
     private static final Duration REPORT_IDLE = Duration.ofSeconds(20);
     private static final Duration REPORT_RIDING = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration VISITOR_ANSWERS_WITHIN = Duration.ofMinutes(1);
+    private static final Duration STAND_IN_INTERVAL = Duration.ofSeconds(10);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
     private static final int MAX_FAILED_CELL_OPENINGS = 30;
     private static final double BREAKDOWN_PROBABILITY = 0.01;
@@ -87,6 +89,9 @@ final class CourierShift implements Runnable {
     /// Whether a visitor has taken this courier's role.
     private volatile boolean isTakenOver;
 
+    /// Whether the deliveries from before the visitor came are finished.
+    private boolean isStandingIn;
+
     /// @param onShiftStarted called once the courier is on shift and has reported a position
     CourierShift(
             Town town,
@@ -111,7 +116,7 @@ final class CourierShift implements Runnable {
         isTakenOver = true;
     }
 
-    /// Works until the demo city closes or a visitor takes the role.
+    /// Works until the demo city closes.
     @Override
     public void run() {
         boolean working = false;
@@ -123,6 +128,12 @@ final class CourierShift implements Runnable {
                             .get();
                     working = true;
                 }
+                if (isStandingIn) {
+                    standIn(client.get(path("/next-task"), NextTaskJson.class)
+                            .get()
+                            .getOffer());
+                    continue;
+                }
                 if (reportedAt.plus(REPORT_IDLE).isBefore(town.clock().instant())) {
                     report();
                 }
@@ -132,7 +143,8 @@ final class CourierShift implements Runnable {
                 }
                 var task = nextTask(WAIT_SECONDS);
                 if (isTakenOver && !UNDER_WAY.contains(task.getKind())) {
-                    return;
+                    standIn(task.getOffer());
+                    continue;
                 }
                 if (priority.isBreak() && !UNDER_WAY.contains(task.getKind())) {
                     client.post(path("/shift/end"), Map.of(), CourierJson.class).get();
@@ -143,11 +155,26 @@ final class CourierShift implements Runnable {
                 perform(task);
             } catch (ApiException failure) {
                 if (town.waits().isActive()) {
-                    LOG.log(Level.DEBUG, () -> rider.name() + " has trouble", failure);
+                    LOG.log(Level.DEBUG, () -> rider.name().en() + " has trouble", failure);
                     town.waits().wait(RETRY_DELAY);
                 }
             }
         }
+    }
+
+    /// Declines an offer that the visitor has left unanswered, unless its order was placed for them. Offers last for
+    /// minutes in `yike up`, and other buyers must not wait that long.
+    private void standIn(@Nullable CourierOfferJson offer) {
+        isStandingIn = true;
+        if (offer != null
+                && !priority.visitorsOrders().contains(offer.getOrderId())
+                && offer.getOfferedAt()
+                        .toInstant()
+                        .plus(VISITOR_ANSWERS_WITHIN)
+                        .isBefore(town.clock().instant())) {
+            logRefusal("decline an offer", decline(offer));
+        }
+        town.waits().wait(STAND_IN_INTERVAL);
     }
 
     private void waitForEndOfBreak() {
@@ -186,7 +213,8 @@ final class CourierShift implements Runnable {
         }
     }
 
-    /// Accepts or declines the offer, or ignores it until it expires. The first offer of a shift is never ignored.
+    /// Accepts or declines the offer, or ignores a short one until it expires. The first offer of a shift is never
+    /// ignored.
     private void answerOffer(CourierOfferJson offer) {
         if (priority.isForVisitor(offer)) {
             logRefusal("decline an offer", decline(offer));
@@ -196,10 +224,13 @@ final class CourierShift implements Runnable {
         boolean declines = random.chance(rider.declines());
         hasSeenAnOffer = true;
         if (ignores) {
-            town.waits()
-                    .wait(Duration.between(
-                                    town.clock().instant(), offer.getExpiresAt().toInstant())
-                            .plus(POLL_INTERVAL));
+            var left = Duration.between(
+                    town.clock().instant(), offer.getExpiresAt().toInstant());
+            if (left.compareTo(VISITOR_ANSWERS_WITHIN) < 0) {
+                town.waits().wait(left.plus(POLL_INTERVAL));
+            } else {
+                logRefusal("decline an offer", decline(offer));
+            }
             return;
         }
         if (!town.waits().wait(rider.reactionTime())) {
@@ -394,7 +425,7 @@ final class CourierShift implements Runnable {
 
     private void logRefusal(String what, ApiResult<?> answer) {
         if (answer instanceof Refused<?> refused) {
-            LOG.log(Level.DEBUG, () -> rider.name() + " could not " + what + ": " + refused);
+            LOG.log(Level.DEBUG, () -> rider.name().en() + " could not " + what + ": " + refused);
         }
     }
 

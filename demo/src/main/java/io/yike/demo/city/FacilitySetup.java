@@ -58,8 +58,8 @@ final class FacilitySetup {
 
     private static final String FACILITY_CREATED = "shared";
     private static final String LOCKER_CREATED = "stowed";
-    private static final String NAMES_UPDATED_STEP = "bilingual rooms and tools";
-    private static final Name HOUSE = new Name("青芦邻里中心", "Qinglu Community Centre");
+    private static final String NAMES_UPDATED_STEP = "bilingual rooms, tools and address";
+    static final Name HOUSE = new Name("青芦邻里中心", "Qinglu Community Centre");
     private static final int PIECES = 150;
     private static final int SHELF_LIFE_DAYS = 300;
     private static final String CURRENCY = "CNY";
@@ -138,7 +138,8 @@ final class FacilitySetup {
                         StoreRequests.ZONE.getId(),
                         new HoursJson(dayAndNight, List.of(newYearsDay())))
                 .secondName(HOUSE.en())
-                .address(district.streets().homeNear(centre).text());
+                .address(district.streets().homeNear(centre).text())
+                .secondAddress(district.streets().homeNear(centre).english());
     }
 
     /// Updates the names of the facility, amenities and recycling points that an earlier release created.

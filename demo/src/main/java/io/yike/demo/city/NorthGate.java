@@ -60,7 +60,7 @@ final class NorthGate {
                 name.en(),
                 name,
                 Shop.Chain.LANTERN,
-                new Address("北门新村" + name.zh(), "北门新村", place),
+                new Address("北门新村" + name.zh(), "北门新村", place, "North Gate", "North Gate"),
                 shelves,
                 List.of(),
                 Set.of(),
@@ -82,7 +82,7 @@ final class NorthGate {
                         "%s-%02d".formatted(label, number),
                         new Fulfilment.Pickup(),
                         new Household(
-                                "Neighbour " + number,
+                                new Name("邻居 " + number, "Neighbour " + number),
                                 "+861990090%04d".formatted(number),
                                 estate.houses().get(number % HOUSES)),
                         List.of(new Line(medicine.get(number % medicine.size()), 1, false)),

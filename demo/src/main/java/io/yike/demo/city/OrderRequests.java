@@ -105,11 +105,12 @@ final class OrderRequests {
 
     private static DestinationJson destination(PlannedOrder planned) {
         return new DestinationJson(point(planned))
-                .address(planned.household().address().text());
+                .address(planned.household().address().both());
     }
 
     private static RecipientJson recipient(PlannedOrder planned) {
-        return new RecipientJson(planned.household().name(), planned.household().phone());
+        return new RecipientJson(
+                planned.household().name().both(), planned.household().phone());
     }
 
     private static GeoPointJson point(PlannedOrder planned) {

@@ -16,8 +16,9 @@ import java.util.stream.IntStream;
 /// The shops that are not on the platform, as the CSV files that an office would import.
 final class OutletRegister {
 
-    private static final String HEADER = "网点名称,英文名称,业态,详细地址,纬度,经度,经营面积,是否连锁,营业时间,联系电话\n";
+    private static final String HEADER = "网点名称,英文名称,业态,详细地址,英文地址,纬度,经度,经营面积,是否连锁,营业时间,联系电话\n";
     private static final int HOUSES_TRIED = 400;
+    private static final int CORNER_SHOPS = 7;
 
     /// A type of outlet.
     ///
@@ -76,6 +77,19 @@ final class OutletRegister {
         return HEADER + String.join("", lines);
     }
 
+    /// Returns the CSV file of convenience stores across the North Gate estate.
+    static String ofCornerShops(District district) {
+        var houses = district.streets().estate().houses();
+        return IntStream.range(0, CORNER_SHOPS)
+                .mapToObj(at -> {
+                    var owner = People.surname(at);
+                    var name = new Name(owner.zh() + "家便利店", owner.en() + "'s Corner Shop");
+                    var house = houses.get((2 * at + 1) * houses.size() / (2 * CORNER_SHOPS));
+                    return line(name, "便利店", "07:00-23:00", house, name.zh());
+                })
+                .collect(Collectors.joining("", HEADER, ""));
+    }
+
     /// Returns the CSV file of a cobbler and other workshops within a short walk of that home.
     static String ofWorkshops(District district, Coordinate home) {
         var random = SeededRandom.of(district.seed(), "workshops");
@@ -102,11 +116,12 @@ final class OutletRegister {
         int some = Math.floorMod(key.hashCode(), 10);
         return String.format(
                 Locale.ROOT,
-                "%s,%s,%s,%s,%.6f,%.6f,%d,%s,%s,199007%05d\n",
+                "%s,%s,%s,%s,\"%s\",%.6f,%.6f,%d,%s,%s,199007%05d\n",
                 name.zh(),
                 name.en(),
                 trade,
                 house.text(),
+                house.english(),
                 house.point().latitude(),
                 house.point().longitude(),
                 20 * (some + 1),

@@ -9,9 +9,11 @@ import io.yike.contracts.identity.model.RoleJson;
 import io.yike.contracts.identity.model.SubjectKindJson;
 import io.yike.contracts.identity.model.UserJson;
 import io.yike.demo.Player;
+import io.yike.demo.Tour;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.district.Address;
 import io.yike.demo.city.district.District;
+import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.Rider;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.stack.DemoPlatform;
@@ -36,7 +38,8 @@ final class Players {
     static final String COURIER = "courier";
     static final String CREW = "crew";
 
-    static final String RESIDENT = "林夏";
+    static final Name RESIDENT = new Name("林夏", "Lin Xia");
+    static final Name KEEPER_NAME = new Name("吴建国", "Wu Jianguo");
     private static final int ROOM = 301;
     private static final double A_FEW_STREETS_METRES = 250;
 
@@ -107,39 +110,55 @@ final class Players {
         return shop.address().point().metresTo(home);
     }
 
-    static double promiseSeconds(Shop shop, District district, Coordinate home) {
+    private static double promiseSeconds(Shop shop, District district, Coordinate home) {
         var route = district.streets().between(shop.address().point(), home);
         return Math.max(COURIER_ARRIVES_SECONDS, shop.preparation().toSeconds()) + SECONDS_PER_METRE * route.metres();
-    }
-
-    /// The earliest delivery time: a courier waits at the shop, and rides in a straight line.
-    static double earliestSeconds(Shop shop, Coordinate home) {
-        return shop.preparation().toSeconds() + SECONDS_PER_METRE * metresTo(shop, home);
     }
 
     static String crew() {
         return RecyclingCrews.crewNames().getLast();
     }
 
+    static Tour.Scene scene(District district) {
+        return new Tour.Scene(
+                named(RESIDENT),
+                named(rider(district).name()),
+                named(shop(district).name()),
+                named(KEEPER_NAME),
+                named(FacilitySetup.HOUSE),
+                named(RecyclingCrews.crewName(crew())),
+                home(district).point(),
+                district.shops().size(),
+                district.riders().size());
+    }
+
+    private static Tour.Named named(Name name) {
+        return new Tour.Named(name.zh(), name.en());
+    }
+
+    /// The query that gives a resident's page her home.
+    static String homeQuery(Address home, String language) {
+        return "?lat=%s&lng=%s&address=%s"
+                .formatted(home.point().latitude(), home.point().longitude(), encoded(home.in(language)));
+    }
+
     List<Player> all() {
         var shop = shop(district);
         var rider = rider(district);
         var corner = shop.address().point();
-        var home = home(district);
         return List.of(
                 player(
                         RESIDENT_LOGIN,
-                        "%s, a resident: shop, borrow, recycle".formatted(RESIDENT),
-                        "/resident/?lat=%s&lng=%s&address=%s"
-                                .formatted(home.point().latitude(), home.point().longitude(), encoded(home.text())),
-                        RESIDENT,
+                        "%s, a resident: shop, borrow, recycle".formatted(RESIDENT.en()),
+                        "/resident/",
+                        RESIDENT.both(),
                         RoleJson.RESIDENT,
                         "resident:" + residentId(district)),
                 player(
                         AGENT,
                         "an agent at the help desk, who does the same for other residents",
                         "/resident/",
-                        "周敏",
+                        "周敏 Zhou Min",
                         RoleJson.AGENT,
                         null),
                 player(
@@ -147,38 +166,44 @@ final class Players {
                         "the clerk of %s: each time you open it, a neighbour orders something"
                                 .formatted(shop.name().en()),
                         "/store/",
-                        shop.name().zh(),
+                        shop.name().both(),
                         RoleJson.STORE,
                         "store:" + registry.getId(RegistryKeys.of(shop))),
                 player(
                         COURIER,
-                        "%s, a courier who waits at that shop".formatted(rider.name()),
+                        "%s, a courier who waits at that shop"
+                                .formatted(rider.name().en()),
                         "/courier/?at=%s,%s".formatted(corner.latitude(), corner.longitude()),
-                        rider.name(),
+                        rider.name().both(),
                         RoleJson.COURIER,
                         "courier:" + registry.getId(RegistryKeys.of(rider))),
                 player(
                         KEEPER,
                         "the keeper of the shared rooms and tools",
                         "/keeper/?house=" + registry.getId(SharedFacilities.HOUSE),
-                        "吴建国",
+                        KEEPER_NAME.both(),
                         RoleJson.KEEPER,
                         "facility:" + registry.getId(SharedFacilities.HOUSE)),
                 player(
                         CREW,
                         "%s, which empties bins and collects bulky items".formatted(crew()),
                         "/crew/",
-                        RecyclingCrews.crewName(crew()).zh(),
+                        RecyclingCrews.crewName(crew()).both(),
                         RoleJson.CREW,
                         "crew:" + registry.getId(crew())),
-                player("operator", "the city's operator", "/city/", "郑雅", RoleJson.OPERATOR, null),
+                player("operator", "the city's operator", "/city/", "郑雅 Zheng Ya", RoleJson.OPERATOR, null),
                 player(
                         "developer",
                         "a developer of the demo platform",
                         "/developer/",
-                        "许诺",
+                        "许诺 Xu Nuo",
                         RoleJson.PLATFORM,
                         platform()));
+    }
+
+    /// Adds a second operator, as the setup checklist advises. No tile logs in as her.
+    void addSecondOperator() {
+        player("second-operator", "", "/city/", "冯琳 Feng Lin", RoleJson.OPERATOR, null);
     }
 
     private Player player(

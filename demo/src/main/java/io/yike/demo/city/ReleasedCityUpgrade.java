@@ -8,12 +8,12 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 
-/// Updates the names and prices of the stores, goods and couriers that an earlier release created. Ids and the stock
-/// of existing items do not change.
+/// Updates the names, addresses and prices of the stores, goods and couriers that an earlier release created. Ids and
+/// the stock of existing items do not change.
 final class ReleasedCityUpgrade {
 
     /// The name of this upgrade step in the registry. A new city marks it as done from the start.
-    static final String STEP = "bilingual stores";
+    static final String STEP = "bilingual stores, addresses and couriers";
 
     private static final int PARALLELISM = 8;
 
@@ -39,7 +39,7 @@ final class ReleasedCityUpgrade {
                 PARALLELISM,
                 rider -> operator.replace(
                         "/v1/couriers/" + registry.getId(RegistryKeys.of(rider)),
-                        new CourierProfileJson(rider.name(), Couriers.CAPACITY).phone(rider.phone())));
+                        new CourierProfileJson(rider.name().both(), Couriers.CAPACITY).phone(rider.phone())));
     }
 
     private static Set<String> skusOf(ApiClient operator, UUID storeId) {

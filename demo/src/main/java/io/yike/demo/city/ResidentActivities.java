@@ -258,7 +258,7 @@ final class ResidentActivities {
 
     private void confirmAndUse(Resident resident, Amenity amenity, BookingJson held, SeededRandom random) {
         var path = "/v1/bookings/" + held.getBookingId();
-        if (!(resident.app().post(path + "/confirm", Map.of(), BookingJson.class)
+        if (!(resident.app().post(path + "/confirm", SampleBookings.PAID_BY_CARD, BookingJson.class)
                 instanceof Success<BookingJson>(var confirmed, var _))) {
             return;
         }
@@ -370,7 +370,7 @@ final class ResidentActivities {
         }
         var wish = new NewPickupJson(
                 new GeoPointJson(house.point().latitude(), house.point().longitude()),
-                house.text(),
+                house.both(),
                 new StandingJson(random.between(1, 6), random.chance(0.5), StandingJson.WhereEnum.DOOR, false),
                 List.of(new WishedItemJson(pickupItem.code(), pickupItem.condition(random.chance(0.5)), 1)),
                 free.get().getSlotId());

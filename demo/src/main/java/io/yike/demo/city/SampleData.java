@@ -8,10 +8,12 @@ import io.yike.demo.StackAddresses;
 import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.BrowserSession;
+import io.yike.demo.city.history.Backdating;
 import io.yike.demo.city.history.OrderHistory;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -20,11 +22,17 @@ import tools.jackson.databind.JsonNode;
 /// Gives every role that a visitor can take something to do or see. Tests, chaos runs and benchmarks run without it.
 final class SampleData {
 
+    /// The days before and after today that have bookings.
+    private static final int DAYS = 6;
+
+    private static final String OWN_DROP_OFFS = "sample drop-offs of the resident";
+    private static final Duration BETWEEN_ROUND_ORDERS = Duration.ofMinutes(127);
     private static final int PARALLELISM = 4;
     private static final Duration EXTRA_PREPARATION = Duration.ofMinutes(2);
     private static final String ENDPOINT = "Sample webhook endpoint";
     private static final List<String> EVENT_TYPES = List.of("order.*");
-    private static final List<String> AGENTS_RESIDENTS = List.of("王秀兰", "陈德福", "赵桂芳");
+    private static final List<String> AGENTS_RESIDENTS =
+            List.of("王秀兰 Wang Xiulan", "陈德福 Chen Defu", "赵桂芳 Zhao Guifang");
     private static final String MEMBERS = """
             编号,姓名,户号,补贴
             A-01,孙玉梅 Sun Yumei,5-102,7
@@ -37,28 +45,23 @@ final class SampleData {
     private final Town town;
     private final Workforce workforce;
     private final SharedFacilities facilities;
+    private final VisitorRoles visitor;
     private final SampleBookings bookings;
+    private final SampleDropOffs dropOffs;
     private final SampleMarket market;
-    private final SampleStops stops;
-    private final TourResident resident;
+    private final Backdating backdating;
 
-    SampleData(
-            StackAddresses stack,
-            Registry registry,
-            Workloads city,
-            List<RecyclingCrews.Crew> crews,
-            TourResident resident) {
-        this.resident = resident;
+    SampleData(StackAddresses stack, Registry registry, Workloads city, VisitorRoles visitor) {
+        this.visitor = visitor;
         this.stack = stack;
         this.registry = registry;
         this.town = city.town();
         this.workforce = city.workforce();
         this.facilities = city.facilities();
-        this.bookings =
-                new SampleBookings(facilities, town.clock(), town.district().seed());
+        this.bookings = new SampleBookings(town, facilities, visitor.centre());
+        this.dropOffs = new SampleDropOffs(town, facilities, visitor.bins(), city.binSensors());
         this.market = new SampleMarket(city, registry);
-        this.stops = new SampleStops(town, facilities, city.binSensors(), city.collecting(), crews);
-        city.people().execute(stops);
+        this.backdating = new Backdating(stack);
         city.people().execute(new SampleSensors(town, registry, stack.gateway()));
     }
 
@@ -68,37 +71,72 @@ final class SampleData {
     /// @return the number of past orders added
     int add(String providerKey) throws IOException, SQLException, InterruptedException {
         workforce.priority().slowDownForResidents();
-        workforce.handOver(Players.CREW);
         town.pace().setSpeedUp(Pace.SHOWING);
-        if (resident.newestOrder().isEmpty()) {
-            resident.ensureEarlierOrder();
-        }
-        registry.once("sample preparation times", this::lengthenPreparation);
+        registry.once("sample branding", () -> SampleBranding.add(town.operator()));
+        registry.once("sample packing times", this::lengthenPreparation);
+        new Players(town.district(), town.operator(), registry).addSecondOperator();
         subscribeToWebhooks();
+        var today = LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE);
+        addOwnDropOffs(today);
+        visitor.stops().topUp();
+        dropOffs.fillBins();
+        registry.once("sample opening hours", visitor.centre()::setUsualHours);
+        fillPastDays(today);
+        registry.once("sample prices", visitor.centre()::setPrices);
         bookings.topUp();
-        stops.topUp();
+        today.plusDays(1)
+                .datesUntil(today.plusDays(DAYS + 1))
+                .forEach(day -> registry.once(dayStep(day), () -> bookings.fillComingDay(day)));
         market.topUp();
         registry.once("sample projects", () -> SampleProjects.add(town, facilities));
         registry.once("sample mandates", this::addMandates);
         registry.once("sample programme", this::addProgramme);
         registry.once("sample stations", new SampleStations(town.district(), town.operator())::add);
+        registry.once("sample corner shops", this::addCornerShops);
         workforce.awaitShifts();
         var originals = new SampleOrders(town, workforce.recipients(), workforce.priority()).deliver();
         int added = new OrderHistory(
                         stack, providerKey, StoreRequests.ZONE, town.district().seed())
                 .fill(originals, town.clock().instant());
         registry.once("sample ratings", () -> SampleRatings.add(town));
-        SampleRound.topUp(town);
+        var joinedAt =
+                today.minusDays(2).atTime(9, 0).atZone(StoreRequests.ZONE).toInstant();
+        for (var orderId : SampleRound.topUp(town)) {
+            joinedAt = joinedAt.plus(BETWEEN_ROUND_ORDERS);
+            backdating.waitingOrder(orderId, joinedAt);
+        }
         return added;
     }
 
+    private void addOwnDropOffs(LocalDate today) throws SQLException {
+        if (!registry.done(OWN_DROP_OFFS)) {
+            registry.markDone(OWN_DROP_OFFS);
+            dropOffs.addFor(visitor.resident(), today, backdating);
+        }
+    }
+
+    private void fillPastDays(LocalDate today) throws SQLException {
+        visitor.centre().keepOpen();
+        for (var day = today.minusDays(DAYS); day.isBefore(today); day = day.plusDays(1)) {
+            if (!registry.done(dayStep(day))) {
+                bookings.fillPastDay(day, backdating);
+                dropOffs.fillPastDay(day, backdating);
+                registry.markDone(dayStep(day));
+                registry.save();
+            }
+        }
+    }
+
+    private static String dayStep(LocalDate day) {
+        return "sample bookings of " + day;
+    }
+
     /// Replaces work that has been done or has expired since the start.
-    void prepareWorkFor(Player player) {
+    void prepareWorkFor(Player player, String language) {
         switch (player.name()) {
             case Players.KEEPER -> bookings.topUp();
-            case Players.CREW -> stops.topUp();
-            case Players.COURIER ->
-                new NearbyBuyer(town, workforce.recipients(), Players.shop(town.district())).order();
+            case Players.CREW -> visitor.stops().topUp();
+            case Players.COURIER -> visitor.orderForCourier(language);
             default -> {}
         }
     }
@@ -115,6 +153,18 @@ final class SampleData {
                     .replace("/v1/stores/" + store.getKey(), profile)
                     .get();
         });
+    }
+
+    /// Gives the North Gate estate convenience stores, the category on which the operator's coverage map opens.
+    private void addCornerShops() {
+        town.operator()
+                .postText(
+                        "/v1/outlet-imports?datum=wgs84&name=corner-shops.csv",
+                        "sample-corner-shops",
+                        "text/csv",
+                        OutletRegister.ofCornerShops(town.district()),
+                        JsonNode.class)
+                .get();
     }
 
     /// Subscribes the sandbox provider to the demo platform's webhooks. An existing endpoint is updated, because
@@ -143,7 +193,7 @@ final class SampleData {
     /// have only a card.
     private void addProgramme() {
         var canteen = Canteen.open(town, Players.shop(town.district()), "sample-programme");
-        canteen.enrol(Players.residentId(town.district()), Players.RESIDENT, "3-301");
+        canteen.enrol(Players.residentId(town.district()), Players.RESIDENT.both(), "1-301");
         town.operator()
                 .postText(
                         "/v1/programmes/" + canteen.programmeId() + "/member-imports",

@@ -49,7 +49,7 @@ final class SampleMarket {
     private static final int STALL_COUNT = 8;
 
     /// The signs of the booked stalls. The last booking still awaits the keeper's approval.
-    private static final List<String> SIGNS = List.of("二手绘本", "手工果酱", "多肉植物", "旧唱片");
+    private static final List<String> SIGNS = List.of("绘本 Books", "果酱 Jam", "多肉 Plants", "唱片 Records");
 
     private final Town town;
     private final SharedFacilities facilities;
@@ -95,7 +95,8 @@ final class SampleMarket {
                         StoreRequests.ZONE.getId(),
                         new HoursJson(List.of(), dates))
                 .secondName(NAME.en())
-                .address(town.district().streets().homeNear(centre).text());
+                .address(town.district().streets().homeNear(centre).text())
+                .secondAddress(town.district().streets().homeNear(centre).english());
     }
 
     private void addMarket() {
@@ -188,7 +189,8 @@ final class SampleMarket {
     }
 
     private String nameOf(SharedFacilities.Resident resident) {
-        return People.name(SeededRandom.of(town.district().seed(), "resident/" + resident.id()));
+        return People.name(SeededRandom.of(town.district().seed(), "resident/" + resident.id()))
+                .both();
     }
 
     private String key(String name) {

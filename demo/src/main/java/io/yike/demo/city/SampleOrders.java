@@ -161,7 +161,7 @@ final class SampleOrders {
                         label + "-claim",
                         new NewRefundClaimJson(RefundReasonJson.ITEM_DAMAGED)
                                 .lines(List.of(1))
-                                .note("包装压坏了"),
+                                .note("包装压坏了 The pack was crushed"),
                         JsonNode.class);
     }
 }

@@ -19,9 +19,27 @@ final class SampleProjects {
     private record Plan(String category, String wish, Name title, String owner, int votes, int dueInDays) {}
 
     private static final List<Plan> PLANS = List.of(
-            new Plan("childcare", "希望孩子放学后有人照看", new Name("社区托管班", "After-school club"), "街道妇联", 11, 45),
-            new Plan("restaurant", "希望有老人吃得起的食堂", new Name("长者食堂", "Community canteen"), "区民政局", 9, 20),
-            new Plan("pet_care", "附近没有宠物医院", new Name("宠物诊所", "Veterinary clinic"), "区商务局", 5, 0));
+            new Plan(
+                    "childcare",
+                    "希望孩子放学后有人照看 Care for children after school",
+                    new Name("社区托管班", "After-school club"),
+                    "街道妇联 Women’s federation",
+                    11,
+                    45),
+            new Plan(
+                    "restaurant",
+                    "希望有老人吃得起的食堂 Meals that pensioners can afford",
+                    new Name("长者食堂", "Community canteen"),
+                    "区民政局 Civil affairs office",
+                    9,
+                    20),
+            new Plan(
+                    "pet_care",
+                    "附近没有宠物医院 There is no vet nearby",
+                    new Name("宠物诊所", "Veterinary clinic"),
+                    "区商务局 Commerce office",
+                    5,
+                    0));
 
     private SampleProjects() {}
 

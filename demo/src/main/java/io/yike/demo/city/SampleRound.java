@@ -17,6 +17,7 @@ import io.yike.demo.city.district.Name;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -37,7 +38,9 @@ final class SampleRound {
     private SampleRound() {}
 
     /// Opens the round and places its orders, unless the shop already has an open round.
-    static void topUp(Town town) {
+    ///
+    /// @return the ids of the new orders
+    static List<UUID> topUp(Town town) {
         var shop = Players.shop(town.district());
         var storeId = town.storeId(shop);
         var storeClient = town.storeClientOf(shop);
@@ -45,7 +48,7 @@ final class SampleRound {
                 .get("/v1/rounds?storeId=" + storeId, RoundPageJson.class)
                 .get();
         if (rounds.getItems().stream().anyMatch(round -> round.getState() == RoundStateJson.OPEN)) {
-            return;
+            return List.of();
         }
         var price = new PriceJson(PRICE_FEN, StoreRequests.CURRENCY);
         storeClient
@@ -82,6 +85,7 @@ final class SampleRound {
                 .place("南门")
                 .secondPlace("South gate");
         var roundId = open(town, form).getRoundId();
+        var orderIds = new ArrayList<UUID>();
         for (int number = 1; number <= ORDERS; number++) {
             var line = new BasketLineJson(SKU, number % 4 == 0 ? 2 : 1)
                     .unitPrice(price)
@@ -89,14 +93,16 @@ final class SampleRound {
             var payment = number % 5 == 0
                     ? new PaymentInstructionJson(PaymentMethodJson.CASH)
                     : new PaymentInstructionJson(PaymentMethodJson.PROVIDER).token("tok_ok");
-            town.smallPlatform()
+            var order = town.smallPlatform()
                     .post(
                             "/v1/orders",
                             roundId + "-" + number,
                             new PlaceOrderRequestJson(FulfilmentJson.PICKUP, List.of(line), payment).roundId(roundId),
                             OrderJson.class)
                     .get();
+            orderIds.add(order.getOrderId());
         }
+        return orderIds;
     }
 
     /// Opens the round. Retries, because a new item takes a moment to reach the catalogue.

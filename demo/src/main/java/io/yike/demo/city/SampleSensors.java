@@ -76,7 +76,7 @@ final class SampleSensors implements Runnable {
                 .post(
                         "/v1/sensor-networks",
                         "sample-sensor-network",
-                        new NewSensorNetworkJson("青芦物联网", SensorPresetJson.CHIRPSTACK),
+                        new NewSensorNetworkJson("青芦物联网 Qinglu IoT", SensorPresetJson.CHIRPSTACK),
                         SensorNetworkSecretJson.class)
                 .get()
                 .getNetworkId();

@@ -67,6 +67,7 @@ final class SampleStations {
                 .name(station.name().zh())
                 .secondName(station.name().en())
                 .address(house.text())
+                .secondAddress(house.english())
                 .point(new GeoPointJson(house.point().latitude(), house.point().longitude()))
                 .categories(List.of(CATEGORY))
                 .skills(station.skills())

@@ -11,6 +11,8 @@ import io.yike.contracts.recycling.model.PickupConfirmationJson;
 import io.yike.contracts.recycling.model.PickupJson;
 import io.yike.contracts.recycling.model.StandingJson;
 import io.yike.contracts.recycling.model.StopJson;
+import io.yike.contracts.recycling.model.StopOutcomeJson;
+import io.yike.contracts.recycling.model.StopOutcomeReportJson;
 import io.yike.contracts.recycling.model.WishedItemJson;
 import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.ApiResult.Success;
@@ -22,10 +24,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import tools.jackson.databind.JsonNode;
 
-/// Creates stops for the crew that a visitor can play: full clothing bins and old appliances. The simulated crew may
-/// carry neither, so the stops wait for the visitor.
+/// Creates stops for the crew that a visitor can play: full clothing bins and old appliances. The simulated crew
+/// carries everything but those, so the stops wait for the visitor.
 final class SampleStops implements Runnable {
 
     private static final System.Logger LOG = System.getLogger(SampleStops.class.getName());
@@ -40,32 +43,41 @@ final class SampleStops implements Runnable {
 
     private final Town town;
     private final SharedFacilities facilities;
+    private final Workforce workforce;
+    private final SharedFacilities.Bin tourBin;
     private final BinSensors bins;
     private final CrewSetup collecting;
     private final List<RecyclingCrews.Crew> crews;
+    private final Executor people;
+    private boolean isWatching;
     private List<StopJson> planned = List.of();
 
-    SampleStops(
-            Town town,
-            SharedFacilities facilities,
-            BinSensors bins,
-            CrewSetup collecting,
-            List<RecyclingCrews.Crew> crews) {
-        this.town = town;
-        this.facilities = facilities;
-        this.bins = bins;
-        this.collecting = collecting;
+    /// @param tourBin the bin that only the tour fills
+    SampleStops(Workloads city, List<RecyclingCrews.Crew> crews, SharedFacilities.Bin tourBin) {
+        this.town = city.town();
+        this.workforce = city.workforce();
+        this.facilities = city.facilities();
+        this.bins = city.binSensors();
+        this.collecting = city.collecting();
+        this.people = city.people();
+        this.tourBin = tourBin;
         this.crews = crews;
     }
 
     /// Puts the visitor's crew on a shift that covers the next hours, and adds stops if it has no pickup left.
     synchronized void topUp() {
+        workforce.handOver(Players.CREW);
+        if (!isWatching) {
+            isWatching = true;
+            people.execute(this);
+        }
         var begins =
                 LocalTime.ofInstant(town.clock().instant(), StoreRequests.ZONE).truncatedTo(ChronoUnit.HOURS);
         for (var crew : crews) {
             var form = collecting.crewForm(crew.name());
             if (crew.equals(visitorCrew())) {
-                form.shiftStart(begins.toString())
+                form.materials(List.of(MaterialJson.TEXTILES))
+                        .shiftStart(begins.toString())
                         .shiftEnd(begins.plusHours(SHIFT_HOURS).toString());
             } else {
                 form.skills(List.of(CrewSkillJson.BULKY, CrewSkillJson.TWO_PERSONS))
@@ -86,7 +98,7 @@ final class SampleStops implements Runnable {
         var random =
                 SeededRandom.of(town.district().seed(), "stops/" + town.clock().instant());
         var forClothes = facilities.bins().stream()
-                .filter(bin -> bin.material() == MaterialJson.TEXTILES)
+                .filter(bin -> bin.material() == MaterialJson.TEXTILES && !bin.equals(tourBin))
                 .toList();
         random.sample(FULL_BINS, forClothes).forEach(bins::fill);
         var slotId = collecting.openSlot(key(), town.clock().instant().plus(SLOT_BEGINS_IN), SLOT);
@@ -96,14 +108,14 @@ final class SampleStops implements Runnable {
             var point = home.address().point();
             var pickup = new NewPickupJson(
                             new GeoPointJson(point.latitude(), point.longitude()),
-                            home.address().text(),
+                            home.address().both(),
                             new StandingJson(random.between(1, 6), true, StandingJson.WhereEnum.DOOR, false),
                             List.of(new WishedItemJson(
                                     APPLIANCES.get(at),
                                     at == 0 ? PickupConditionJson.BROKEN : PickupConditionJson.WORKING,
                                     1)),
                             slotId)
-                    .contact(home.name())
+                    .contact(home.name().both())
                     .phone(home.phone());
             var resident = residents.get(at).app();
             if (resident.post("/v1/pickups", key(), pickup, PickupJson.class)
@@ -152,7 +164,35 @@ final class SampleStops implements Runnable {
         });
     }
 
-    private List<StopJson> stops() {
+    void arrive(StopJson stop) {
+        visitorCrew()
+                .app()
+                .post("/v1/stops/" + stop.getStopId() + "/arrive", Map.of(), JsonNode.class)
+                .get();
+    }
+
+    /// Collects everything at a stop, as the visitor's crew.
+    void collect(StopJson stop) {
+        if (stop.getState() == StopJson.StateEnum.PLANNED) {
+            arrive(stop);
+        }
+        var pointId = stop.getPointId();
+        var report = new StopOutcomeReportJson(StopOutcomeJson.COLLECTED)
+                .weightGrams(pointId == null ? null : bins.gramsInside(pointId, stop.getMaterials()));
+        visitorCrew()
+                .app()
+                .post("/v1/stops/" + stop.getStopId() + "/finish", report, JsonNode.class)
+                .get();
+        if (pointId != null) {
+            bins.emptyBins(pointId, stop.getMaterials());
+        }
+    }
+
+    UUID crewId() {
+        return visitorCrew().id();
+    }
+
+    List<StopJson> stops() {
         return visitorCrew()
                 .app()
                 .get("/v1/crews/" + visitorCrew().id() + "/route", CrewRouteJson.class)

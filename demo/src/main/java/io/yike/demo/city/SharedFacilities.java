@@ -53,7 +53,7 @@ record SharedFacilities(
             List.of(MaterialJson.PAPER, MaterialJson.TEXTILES));
 
     /// A bin and its device.
-    record Bin(UUID pointId, MaterialJson material, UUID deviceId) {}
+    record Bin(Point point, UUID pointId, MaterialJson material, UUID deviceId) {}
 
     /// A simulated resident and the API client of their app.
     record Resident(UUID id, ApiClient app) {}
@@ -107,7 +107,10 @@ record SharedFacilities(
                 points(district).stream()
                         .flatMap(point -> point.materials().stream()
                                 .map(material -> new Bin(
-                                        registry.getId(point.key()), material, registry.getId(point.bin(material)))))
+                                        point,
+                                        registry.getId(point.key()),
+                                        material,
+                                        registry.getId(point.bin(material)))))
                         .toList(),
                 residentNames().stream()
                         .map(name ->

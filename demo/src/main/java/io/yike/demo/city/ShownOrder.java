@@ -54,9 +54,9 @@ final class ShownOrder {
                 .get();
         recipients.expect(placed.getOrderId());
         orderId = placed.getOrderId();
-        line.accept(
-                "order " + placed.getOrderId() + " for " + planned.household().name() + ", "
-                        + planned.household().address().english());
+        line.accept("order " + placed.getOrderId() + " for "
+                + planned.household().name().en() + ", "
+                + planned.household().address().english());
         var format = new TimelineFormat(id -> courierName(town, id), this::englishStoreName);
         var delivered = new AtomicBoolean();
         var path = "/v1/orders/" + placed.getOrderId();
@@ -81,7 +81,7 @@ final class ShownOrder {
         var rider = town.riders().get(courierId);
         return rider == null
                 ? "courier " + courierId
-                : rider.name() + " of " + rider.fleet().title();
+                : rider.name().en() + " of " + rider.fleet().title();
     }
 
     private String englishStoreName(String name) {

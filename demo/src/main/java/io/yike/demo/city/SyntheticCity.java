@@ -1,5 +1,6 @@
 package io.yike.demo.city;
 
+import io.yike.demo.Bins;
 import io.yike.demo.DemoCity;
 import io.yike.demo.Player;
 import io.yike.demo.StackAddresses;
@@ -51,8 +52,7 @@ public final class SyntheticCity implements DemoCity {
     private @Nullable Workloads workloads;
     private @Nullable VendingCloud vendingCloud;
     private volatile @Nullable SampleData sampleData;
-    private @Nullable GuidedOrder tour;
-    private @Nullable TourResident resident;
+    private @Nullable VisitorRoles visitor;
     private List<RecyclingCrews.Crew> crews = List.of();
 
     public SyntheticCity(StackAddresses stack, long seed, Clock clock) {
@@ -212,26 +212,43 @@ public final class SyntheticCity implements DemoCity {
     }
 
     @Override
-    public synchronized Tour tour() {
-        var current = tour;
-        if (current == null) {
-            var loaded = requireLoaded(town);
-            var courierId =
-                    Registry.in(stack.demoFolder(), district.seed()).getId(RegistryKeys.of(Players.rider(district)));
-            current = new GuidedOrder(loaded, requireLoaded(workforce), resident(), new TourCourier(loaded, courierId));
-            tour = current;
-            requireLoaded(workforce).leaveAtFeaturedShop(current::includes);
-            people.execute(current);
-        }
-        return current;
+    public Map<String, Tour> tours() {
+        return visitor().tours();
     }
 
-    private synchronized TourResident resident() {
-        if (resident == null) {
-            var login = Registry.in(stack.demoFolder(), district.seed()).getClient(Players.RESIDENT_LOGIN);
-            resident = new TourResident(requireLoaded(town), stack.gateway(), login);
+    @Override
+    public Tour.Scene scene() {
+        return Players.scene(district);
+    }
+
+    @Override
+    public Bins bins() {
+        return visitor().bins();
+    }
+
+    @Override
+    public List<String> courierCodes() {
+        return visitor().courier().codes();
+    }
+
+    private synchronized VisitorRoles visitor() {
+        if (visitor == null) {
+            visitor = new VisitorRoles(
+                    requireLoaded(workloads), crews, Registry.in(stack.demoFolder(), district.seed()), stack.gateway());
         }
-        return resident;
+        return visitor;
+    }
+
+    @Override
+    public String enter(Player player, String language) {
+        if (!player.name().equals(Players.RESIDENT_LOGIN)) {
+            return player.page();
+        }
+        var resident = visitor().resident();
+        if (sampleData != null && !resident.isInUse()) {
+            resident.ensureEarlierOrder(language);
+        }
+        return player.page() + Players.homeQuery(resident.home(), language);
     }
 
     @Override
@@ -245,15 +262,16 @@ public final class SyntheticCity implements DemoCity {
     }
 
     @Override
-    public void prepareWorkFor(Player player) {
+    public void prepareWorkFor(Player player, String language) {
         var samples = sampleData;
         if (player.name().equals(Players.CLERK)) {
-            people.execute(new NearbyBuyer(
-                    requireLoaded(town), requireLoaded(workforce).recipients(), Players.shop(district))::order);
+            var buyer = new NearbyBuyer(
+                    requireLoaded(town), requireLoaded(workforce).recipients(), Players.shop(district));
+            people.execute(() -> buyer.order(language));
         } else if (samples != null) {
             people.execute(() -> {
                 try {
-                    samples.prepareWorkFor(player);
+                    samples.prepareWorkFor(player, language);
                 } catch (ApiException failure) {
                     LOG.log(Level.DEBUG, () -> "no work could be prepared for the " + player.name(), failure);
                 }
@@ -264,7 +282,7 @@ public final class SyntheticCity implements DemoCity {
     @Override
     public void addSampleData(String providerKey, Consumer<String> line) {
         var registry = Registry.in(stack.demoFolder(), district.seed());
-        var samples = new SampleData(stack, registry, requireLoaded(workloads), crews, resident());
+        var samples = new SampleData(stack, registry, requireLoaded(workloads), visitor());
         sampleData = samples;
         people.execute(() -> {
             try {
@@ -292,7 +310,7 @@ public final class SyntheticCity implements DemoCity {
     }
 
     @Override
-    public String enterAtVendingMachine(String code, boolean jams) {
+    public Dispensed enterAtVendingMachine(String code, boolean jams) {
         return vendingCloud(Registry.in(stack.demoFolder(), district.seed())).enter(code, jams);
     }
 

@@ -1,68 +1,78 @@
 package io.yike.demo.city;
 
-import io.yike.demo.Tour.Candidate;
 import io.yike.demo.city.district.Item;
 import io.yike.demo.city.district.Shop;
 import io.yike.travel.Coordinate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// The stores that compete for the tour's order, and the few with which the tour explains the choice.
 final class TourCandidates {
 
     private static final int SHOWN = 3;
-    private static final int MARGIN_SECONDS = 90;
+    private static final int PARALLELISM = 4;
     private static final Comparator<Candidate> NEAREST_FIRST = Comparator.comparingInt(Candidate::metres);
+
+    /// A store that is compared for the order.
+    ///
+    /// @param route from the store to the resident's home, along the streets
+    /// @param verdict as in the order's routing: `offered`, `eligible` or `passed_over`; before the order, `quoted`
+    ///     stands for `offered`
+    /// @param reason why the store was skipped
+    record Candidate(
+            String name,
+            String secondName,
+            Coordinate point,
+            List<Coordinate> route,
+            int metres,
+            String verdict,
+            @Nullable String reason,
+            int promiseSeconds,
+            boolean lacksItems) {}
 
     private TourCandidates() {}
 
-    /// Marks the item as sold out at every store that could be faster than the featured one, so that an order with it
-    /// rings on the visitor's tablet.
+    /// Marks the item as sold out at every other store that may deliver to the home. An order with it then rings on
+    /// the visitor's tablet, and waits there as long as an order does that no other store can take.
     static void sellOutAtRivals(Town town, Coordinate home, Item item) {
-        var featured = Players.shop(town.district());
-        double limitSeconds = Players.promiseSeconds(featured, town.district(), home) + MARGIN_SECONDS;
-        for (var shop : town.district().shops()) {
-            var stocked = shop.stock().stream()
+        var rivals = town.district().shops().stream()
+                .filter(shop -> !shop.equals(Players.shop(town.district())))
+                .filter(shop -> !(shop.reach() instanceof Shop.Reach.Radius(int metres))
+                        || shop.address().point().metresTo(home) <= metres)
+                .toList();
+        Parallel.map(rivals, PARALLELISM, shop -> {
+            shop.stock().stream()
                     .filter(each -> each.item().equals(item))
-                    .findFirst();
-            if (stocked.isPresent() && !shop.equals(featured) && Players.earliestSeconds(shop, home) < limitSeconds) {
-                StoreSetup.importTable(
-                        town.operator(),
-                        shop,
-                        town.storeId(shop),
-                        "tour-" + UUID.randomUUID(),
-                        StoreRequests.stock(
-                                new Shop.Stocked(item, 0, stocked.get().priceFen())));
-            }
-        }
+                    .forEach(stocked -> StoreSetup.importTable(
+                            town.operator(),
+                            shop,
+                            town.storeId(shop),
+                            "tour-" + UUID.randomUUID(),
+                            StoreRequests.stock(new Shop.Stocked(item, 0, stocked.priceFen()))));
+            return shop;
+        });
     }
 
-    /// The featured store and the stores nearest to the home.
+    /// The featured store and the stores nearest to the home, as [#sellOutAtRivals] leaves them.
     static List<Candidate> near(Town town, Coordinate home) {
         var featured = Players.shop(town.district());
         return town.district().shops().stream()
                 .sorted(Comparator.comparing((Shop shop) -> !shop.equals(featured))
                         .thenComparingDouble(shop -> shop.address().point().metresTo(home)))
                 .limit(SHOWN)
-                .map(shop -> new Candidate(
-                        shop.name().zh(),
-                        shop.name().en(),
-                        shop.address().point(),
-                        (int) shop.address().point().metresTo(home),
-                        null,
-                        null,
-                        0,
-                        false))
+                .map(shop -> shop.equals(featured)
+                        ? candidate(town, shop, home, "quoted", null, 0, false)
+                        : candidate(town, shop, home, "passed_over", null, 0, true))
                 .sorted(NEAREST_FIRST)
                 .toList();
     }
 
     /// The chosen store and the nearest others, from the order's routing. Empty until a store is chosen.
-    static List<Candidate> of(Town town, UUID orderId) {
+    static List<Candidate> of(Town town, UUID orderId, Coordinate home) {
         var attempts = town.operator()
                 .get("/v1/orders/" + orderId + "/routing", JsonNode.class)
                 .get()
@@ -71,26 +81,42 @@ final class TourCandidates {
                 .path("candidates")
                 .valueStream()
                 .filter(each -> each.has("distanceMetres"))
-                .flatMap(each -> candidate(town, each))
-                .sorted(Comparator.comparing((Candidate each) -> !"offered".equals(each.verdict()))
-                        .thenComparing(NEAREST_FIRST))
+                .sorted(Comparator.comparing((JsonNode each) ->
+                                !"offered".equals(each.path("verdict").asString()))
+                        .thenComparingInt(each -> each.path("distanceMetres").asInt()))
+                .flatMap(each -> Stream.ofNullable(town.shops()
+                                .get(UUID.fromString(each.path("storeId").asString())))
+                        .map(shop -> candidate(
+                                town,
+                                shop,
+                                home,
+                                each.path("verdict").asString(),
+                                each.path("reason").asString(""),
+                                each.path("promiseSeconds").asInt(0),
+                                !each.path("missing").isEmpty())))
                 .limit(SHOWN)
                 .sorted(NEAREST_FIRST)
                 .toList();
     }
 
-    private static Stream<Candidate> candidate(Town town, JsonNode compared) {
-        return Optional.ofNullable(
-                town.shops().get(UUID.fromString(compared.path("storeId").asString())))
-                .map(shop -> new Candidate(
-                        shop.name().zh(),
-                        shop.name().en(),
-                        shop.address().point(),
-                        compared.path("distanceMetres").asInt(),
-                        compared.path("verdict").asString(),
-                        compared.path("reason").asString(""),
-                        compared.path("promiseSeconds").asInt(0),
-                        !compared.path("missing").isEmpty()))
-                .stream();
+    private static Candidate candidate(
+            Town town,
+            Shop shop,
+            Coordinate home,
+            String verdict,
+            @Nullable String reason,
+            int promiseSeconds,
+            boolean lacksItems) {
+        var point = shop.address().point();
+        return new Candidate(
+                shop.name().zh(),
+                shop.name().en(),
+                point,
+                town.district().streets().between(point, home).corners(),
+                (int) point.metresTo(home),
+                verdict,
+                reason,
+                promiseSeconds,
+                lacksItems);
     }
 }

@@ -59,6 +59,25 @@ final class TourCourier {
         return id.equals(delivery.getCourierId());
     }
 
+    /// Puts her on shift at the store, unless she has an offer or a delivery.
+    ///
+    /// @return whether she needs work
+    boolean reportForWork() {
+        client.post(path("/shift/start"), Map.of(), JsonNode.class).get();
+        var task = nextTask();
+        boolean isFree = task.getOffer() == null && task.getDelivery() == null;
+        if (isFree) {
+            moveTo(store);
+        }
+        return isFree;
+    }
+
+    /// The codes of her delivery, which the store and the recipient would show her; empty if she has none.
+    List<String> codes() {
+        var delivery = nextTask().getDelivery();
+        return delivery == null ? List.of() : List.of(bagCode(delivery), recipientCode(delivery));
+    }
+
     /// Takes one step towards waiting at the store without a delivery.
     ///
     /// @return whether she waits there now
@@ -92,11 +111,13 @@ final class TourCourier {
         }
     }
 
-    /// Returns her open offer for the order. She declines offers for other orders.
-    Optional<CourierOfferJson> offerFor(@Nullable UUID orderId) {
+    /// Returns her open offer for the order. While the tour is watched, she declines offers for other orders.
+    Optional<CourierOfferJson> offerFor(@Nullable UUID orderId, boolean isWatched) {
         var offer = nextTask().getOffer();
         if (offer != null && !offer.getOrderId().equals(orderId)) {
-            decline(offer);
+            if (isWatched) {
+                decline(offer);
+            }
             return Optional.empty();
         }
         return Optional.ofNullable(offer);

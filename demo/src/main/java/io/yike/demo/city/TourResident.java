@@ -18,7 +18,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// The resident that a visitor plays, ordering breakfast with her own login.
+/// The resident that a visitor plays, acting with her own login. Her name and address are in the
+/// visitor's language.
 final class TourResident {
 
     private static final List<String> BREAKFAST = List.of("Whole milk", "Fresh eggs", "White toast");
@@ -67,15 +68,22 @@ final class TourResident {
 
     /// Makes sure that her newest order is a breakfast for her home, by placing and cancelling one if necessary. The
     /// resident's app takes her address and phone number from that order, and can fill the cart from it.
-    synchronized UUID ensureEarlierOrder() {
+    synchronized UUID ensureEarlierOrder(String language) {
         return newestOrder()
                 .filter(this::isEndedBreakfast)
+                .filter(order -> order.getDestination() != null
+                        && home.in(language).equals(order.getDestination().getAddress()))
                 .map(OrderJson::getOrderId)
                 .orElseGet(() -> {
-                    var orderId = order();
+                    var orderId = order(language);
                     cancel(orderId);
                     return orderId;
                 });
+    }
+
+    /// Whether a visitor has placed an order of their own as her, or her breakfast is on its way.
+    boolean isInUse() {
+        return newestOrder().filter(order -> !isEndedBreakfast(order)).isPresent();
     }
 
     private boolean isEndedBreakfast(OrderJson order) {
@@ -87,12 +95,21 @@ final class TourResident {
                         .equals(breakfast.stream().map(Item::sku).toList());
     }
 
-    /// Orders breakfast, and pays with the demo's card.
-    synchronized UUID order() {
+    /// Orders breakfast, and pays with the demo's card. The last item allows no substitute, so that only a store
+    /// with it can take the order.
+    synchronized UUID order(String language) {
         var point = StoreRequests.point(home.point());
         var place = Map.of("lat", point.getLat(), "lng", point.getLng());
         var lines = breakfast.stream()
-                .map(item -> Map.of("sku", item.sku(), "name", item.name().zh(), "quantity", 1))
+                .map(item -> Map.of(
+                        "sku",
+                        item.sku(),
+                        "name",
+                        item.name().zh(),
+                        "quantity",
+                        1,
+                        "substitution",
+                        item.equals(breakfast.getLast()) ? "refused" : "allowed"))
                 .toList();
         var quote = post("/v1/quotes", Map.of("fulfilment", "delivery", "lines", lines, "destination", place));
         var order = post(
@@ -101,8 +118,8 @@ final class TourResident {
                         "fulfilment", "delivery",
                         "lines", lines,
                         "quoteId", quote.path("quoteId").asString(),
-                        "destination", Map.of("point", place, "address", home.text()),
-                        "recipient", Map.of("name", Players.RESIDENT, "phone", PHONE),
+                        "destination", Map.of("point", place, "address", home.in(language)),
+                        "recipient", Map.of("name", Players.RESIDENT.in(language), "phone", PHONE),
                         "payment", Map.of("method", "provider", "token", "tok_ok")));
         return UUID.fromString(order.path("orderId").asString());
     }
@@ -111,11 +128,19 @@ final class TourResident {
         post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "changed_mind"));
     }
 
-    private JsonNode post(String path, Object body) {
+    JsonNode get(String path) {
+        return send(path, null);
+    }
+
+    JsonNode post(String path, Object body) {
+        return send(path, body);
+    }
+
+    private synchronized JsonNode send(String path, @Nullable Object body) {
         try {
             var current = session == null ? BrowserSession.openWithRetry(gateway, login) : session;
             session = current;
-            return current.post(path, body);
+            return body == null ? current.get(path) : current.post(path, body);
         } catch (IOException failure) {
             // The visitor may have logged her out on all devices.
             session = null;

@@ -15,6 +15,8 @@ import io.yike.contracts.store.model.StorePageJson;
 import io.yike.contracts.store.model.StoreProfileJson;
 import io.yike.contracts.store.model.StoreSummaryJson;
 import io.yike.contracts.store.model.WeeklyOpeningJson;
+import io.yike.demo.DemoCity.Dispensed;
+import io.yike.demo.DemoCity.Dispensed.Outcome;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.Connection;
@@ -90,6 +92,7 @@ final class VendingCloud implements Runnable {
                         always,
                         new ReachJson().radiusMetres(300))
                 .secondName("Lobby vending machine")
+                .secondAddress(building.english())
                 .licences(List.of(new HeldLicenceJson(LicenceJson.FOOD, "JY100000001")))
                 .preparationSeconds(30)
                 .loadCap(50)
@@ -148,10 +151,10 @@ final class VendingCloud implements Runnable {
     /// Handles a code from the keypad, and returns the text for the machine's display.
     ///
     /// @param jams whether one piece of the first line stays in the machine
-    synchronized String enter(String code, boolean jams) {
+    synchronized Dispensed enter(String code, boolean jams) {
         var lookup = cloud.post("/v1/pickup-code-lookups", Map.of("storeId", storeId, "code", code), JsonNode.class);
         if (lookup.refusedWith("wrong_code")) {
-            return "自提码错误 · Wrong code";
+            return new Dispensed(Outcome.WRONG_CODE, 0, 0);
         }
         var orderId = lookup.get().path("orderId").asString();
         OfferJson offer = cloud.get("/v1/stores/" + storeId + "/offers?orderId=" + orderId, OfferPageJson.class)
@@ -163,7 +166,7 @@ final class VendingCloud implements Runnable {
         // An offer that is ready was dispensed before, and only its collection is missing.
         if (offer.getState() != OfferStateJson.ACCEPTED) {
             collect(orderId, code);
-            return "已出货 · Already dispensed";
+            return new Dispensed(Outcome.ALREADY_DISPENSED, 0, pieces);
         }
         if (jams && pieces == 1) {
             cloud.post(
@@ -172,7 +175,7 @@ final class VendingCloud implements Runnable {
                             Map.of("reason", "item_sold_out"),
                             JsonNode.class)
                     .get();
-            return "卡货，订单已免费取消 · Jammed. The order is cancelled free of charge";
+            return new Dispensed(Outcome.CANCELLED, 0, pieces);
         }
         if (jams) {
             var first = offer.getLines().getFirst();
@@ -183,7 +186,7 @@ final class VendingCloud implements Runnable {
         cloud.post("/v1/offers/" + offer.getId() + "/ready", Map.of(), JsonNode.class)
                 .get();
         collect(orderId, code);
-        return "已出货 %1$d 件，共 %2$d 件 · Dispensed %1$d of %2$d".formatted(jams ? pieces - 1 : pieces, pieces);
+        return new Dispensed(Outcome.DISPENSED, jams ? pieces - 1 : pieces, pieces);
     }
 
     /// Reports the order as collected. Retries, because order-service may not yet have consumed the event that the

@@ -31,6 +31,7 @@ final class VisitorPriority {
 
     private final Town town;
     private final Set<UUID> sampleOrders = ConcurrentHashMap.newKeySet();
+    private final Set<UUID> visitorsOrders = ConcurrentHashMap.newKeySet();
     private volatile Instant breakUntil = Instant.EPOCH;
     private volatile @Nullable UUID visitor;
     private volatile boolean slowsDown;
@@ -48,6 +49,11 @@ final class VisitorPriority {
     /// break while there are any.
     Set<UUID> sampleOrders() {
         return sampleOrders;
+    }
+
+    /// The ids of the orders that a tour or the courier's link placed for the visitor to deliver.
+    Set<UUID> visitorsOrders() {
+        return visitorsOrders;
     }
 
     /// The simulated couriers go off shift for some minutes.

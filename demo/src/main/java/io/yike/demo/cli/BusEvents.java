@@ -5,27 +5,31 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import io.yike.local.engine.AmqpAddress;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Consumes the events of orders from a temporary queue on the broker, so that the tour can show them.
+/// Consumes events from a temporary queue on the broker, so that the tours can show them.
 final class BusEvents implements AutoCloseable {
 
     private static final String EXCHANGE = "yike.events";
-    private static final List<String> TYPES = List.of("order.#", "store.#", "delivery.#");
-    private static final int ORDERS_KEPT = 200;
+    private static final List<String> TYPES = List.of("order.#", "store.#", "delivery.#", "booking.#", "recycling.#");
+
+    /// The fields that say what an event is about. The first that it has is its key.
+    private static final List<String> KEY_FIELDS = List.of("orderId", "bookingId", "weighInId", "stopId", "crewId");
+
+    private static final int KEYS_KEPT = 200;
 
     private final AmqpAddress broker;
 
-    /// The events by order id and event id. The order that was used last comes last.
-    private final SequencedMap<String, Map<String, JsonNode>> byOrder = new LinkedHashMap<>(ORDERS_KEPT, 0.75f, true);
+    /// The events by key and event id. The key that was used last comes last.
+    private final SequencedMap<String, Map<String, JsonNode>> byKey = new LinkedHashMap<>(KEYS_KEPT, 0.75f, true);
 
     private @Nullable Connection connection;
 
@@ -58,21 +62,43 @@ final class BusEvents implements AutoCloseable {
     }
 
     private void add(JsonNode event) {
-        synchronized (byOrder) {
-            byOrder.computeIfAbsent(event.at("/data/orderId").asString(""), _ -> new LinkedHashMap<>())
+        synchronized (byKey) {
+            byKey.computeIfAbsent(keyOf(event), _ -> new LinkedHashMap<>())
                     .putIfAbsent(event.path("id").asString(""), event);
-            if (byOrder.size() > ORDERS_KEPT) {
-                byOrder.pollFirstEntry();
+            if (byKey.size() > KEYS_KEPT) {
+                byKey.pollFirstEntry();
             }
         }
     }
 
-    /// The order's events as CloudEvents, in the order of their arrival.
-    List<JsonNode> of(UUID orderId) {
-        synchronized (byOrder) {
-            return List.copyOf(
-                    byOrder.getOrDefault(orderId.toString(), Map.of()).values());
+    private static String keyOf(JsonNode event) {
+        return KEY_FIELDS.stream()
+                .map(field -> event.path("data").path(field).asString(""))
+                .filter(id -> !id.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /// The events with these keys as CloudEvents, from the first event of the first key on.
+    List<JsonNode> of(List<String> keys) {
+        List<JsonNode> events;
+        synchronized (byKey) {
+            if (keys.isEmpty() || !byKey.containsKey(keys.getFirst())) {
+                return List.of();
+            }
+            events = keys.stream()
+                    .flatMap(key -> byKey.getOrDefault(key, Map.of()).values().stream())
+                    .toList();
         }
+        var begin = timeOf(events.getFirst());
+        return events.stream()
+                .filter(event ->
+                        keyOf(event).equals(keys.getFirst()) || !timeOf(event).isBefore(begin))
+                .toList();
+    }
+
+    private static Instant timeOf(JsonNode event) {
+        return Instant.parse(event.path("time").asString());
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -21,12 +22,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The demo's own web server, with the front page, the tour, the login links and the vending machine's keypad. It
+/// The demo's own web server, with the front page, the tours, the login links and the simulated devices. It
 /// listens on loopback only and is not part of the platform.
 public final class DemoSite implements AutoCloseable {
 
     /// The gateway's variable for this site's URL.
     public static final String URL_VARIABLE = "YIKE_PAGES_DEMO_URL";
+
+    /// The deadlines for a platform that people try by hand. A reader of the tours needs minutes for a step.
+    public static final Map<String, String> DEADLINES_FOR_PEOPLE = Map.of(
+            "YIKE_UNREACHABLE_AFTER", "15m",
+            "YIKE_LAST_STORE_WAIT", "10m",
+            "YIKE_KEEP_OFFERS_OPEN", "true",
+            "YIKE_DISPATCH_OFFERS_ANSWER_WITHIN", "10m");
 
     static final int DEFAULT_PORT = 8089;
 
@@ -52,17 +60,23 @@ public final class DemoSite implements AutoCloseable {
     /// Starts serving a city that is loaded and open.
     public void open(StackAddresses stack, AmqpAddress broker, DemoCity city) {
         players = city.players();
-        var tour = city.tour();
         var bus = new BusEvents(broker);
         var pages = new SiteFiles(stack.gateway());
         events = bus;
         files = pages;
         var facts = JsonMapper.shared()
                 .writeValueAsString(
-                        Map.of("gateway", stack.gateway(), "provider", stack.paymentProvider(), "scene", tour.scene()));
+                        Map.of("gateway", stack.gateway(), "provider", stack.paymentProvider(), "scene", city.scene()));
         players.forEach(player -> add("/" + player.name(), new OneClickLogin(stack.gateway(), city, player)));
-        add("/keypad", new VendingKeypad(city));
-        add(TourRoutes.PATH, new TourRoutes(tour, bus));
+        add(DeviceRoutes.PATH, new DeviceRoutes(city));
+        city.tours().forEach((name, tour) -> add("/tour/" + name + "/", new TourRoutes(tour, bus)));
+        add("/inbox", exchange -> {
+            try (exchange) {
+                var inbox = stack.paymentProvider().resolve("/inbox?lang=" + language(exchange));
+                exchange.getResponseHeaders().set("Location", inbox.toString());
+                exchange.sendResponseHeaders(303, -1);
+            }
+        });
         add("/demo.json", exchange -> {
             try (exchange) {
                 respond(exchange, 200, "application/json", facts);
@@ -97,12 +111,45 @@ public final class DemoSite implements AutoCloseable {
                         "Open in a browser, logged in as\n",
                         line.formatted(address("localhost", "tour"), "the tour: buy, accept and deliver one order")
                                 + line.formatted(
+                                        address("localhost", "borrow"), "the tour: borrow a drill and return it")
+                                + line.formatted(
+                                        address("localhost", "recycle"), "the tour: earn credit and empty a bin")
+                                + line.formatted(
+                                        address("localhost", "bin"), "the keypad and scale of any recycling bin")
+                                + line.formatted(
                                         address("localhost", "keypad"),
                                         "the keypad of the vending machine at the resident's building")));
     }
 
     private URI address(String host, String path) {
         return URI.create("http://%s:%d/%s".formatted(host, server.getAddress().getPort(), path));
+    }
+
+    /// The value of a query parameter; empty if it is absent.
+    static String parameter(HttpExchange exchange, String name) {
+        return Arrays.stream(String.valueOf(exchange.getRequestURI().getQuery()).split("&", -1))
+                .filter(pair -> pair.startsWith(name + "="))
+                .map(pair -> pair.substring(name.length() + 1))
+                .findFirst()
+                .orElse("");
+    }
+
+    /// The visitor's language as far as the demo city has it, `zh` or `en`: that of `?lang=`, or else the browser's.
+    static String language(HttpExchange exchange) {
+        var chosen = parameter(exchange, "lang");
+        var wanted =
+                chosen.isEmpty() ? String.valueOf(exchange.getRequestHeaders().getFirst("Accept-Language")) : chosen;
+        return wanted.startsWith("zh") ? "zh" : "en";
+    }
+
+    static boolean isPostFromOwnPage(HttpExchange exchange) {
+        var headers = exchange.getRequestHeaders();
+        return exchange.getRequestMethod().equals("POST")
+                && ("http://" + headers.getFirst("Host")).equals(headers.getFirst("Origin"));
+    }
+
+    static void respondWithJson(HttpExchange exchange, Object body) throws IOException {
+        respond(exchange, 200, "application/json", JsonMapper.shared().writeValueAsString(body));
     }
 
     static void respond(HttpExchange exchange, int status, String type, String text) throws IOException {

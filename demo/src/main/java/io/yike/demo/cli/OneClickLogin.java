@@ -25,6 +25,9 @@ record OneClickLogin(URI gateway, DemoCity city, Player player) implements HttpH
     /// The query parameter with which the tour logs in its frames. It opens their pages itself.
     private static final String TOUR = "tour";
 
+    /// The query parameter with the order on which the operator's app opens.
+    private static final String ORDER = "order";
+
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
@@ -49,16 +52,21 @@ record OneClickLogin(URI gateway, DemoCity city, Player player) implements HttpH
             exchange.sendResponseHeaders(204, -1);
             return;
         }
+        var language = DemoSite.language(exchange);
         city.handOverTo(player);
         if (!parameters.contains(ALONE)) {
-            city.prepareWorkFor(player);
+            city.prepareWorkFor(player, language);
         } else if (player.name().equals(COURIER)) {
             city.leaveDeliveriesToVisitor();
         }
+        var page = city.enter(player, language);
+        var orderId = DemoSite.parameter(exchange, ORDER);
+        if (orderId.matches("[0-9a-f-]{36}")) {
+            page += "?view=orders&id=" + orderId;
+        }
         // The cookie belongs to the host name that the browser used, so the redirect keeps that name.
         var host = String.valueOf(exchange.getRequestHeaders().getFirst("Host")).replaceAll(":\\d+$", "");
-        exchange.getResponseHeaders()
-                .set("Location", "http://%s:%d%s".formatted(host, gateway.getPort(), player.page()));
+        exchange.getResponseHeaders().set("Location", "http://%s:%d%s".formatted(host, gateway.getPort(), page));
         exchange.sendResponseHeaders(303, -1);
     }
 }

@@ -13,12 +13,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Serves the front page and the tour. They use the web apps' styles, modules and map, which it fetches from the
-/// gateway, because browsers load modules and icons only from a page's own origin.
+/// Serves the front page, the tours and the devices' pages. They use the web apps' styles, modules and map, which it
+/// fetches from the gateway, because browsers load modules and icons only from a page's own origin.
 final class SiteFiles implements HttpHandler, AutoCloseable {
 
-    private static final Map<String, String> PAGES =
-            Map.of("/", "front.html", "/tour", "tour.html", "/order", "tour.html", "/frame-check", "frame-check.html");
+    private static final Map<String, String> PAGES = Map.of(
+            "/",
+            "front.html",
+            "/tour",
+            "tour.html",
+            "/order",
+            "tour.html",
+            "/borrow",
+            "tour.html",
+            "/recycle",
+            "tour.html",
+            "/keypad",
+            "device.html",
+            "/bin",
+            "device.html",
+            "/frame-check",
+            "frame-check.html");
     private static final Map<String, String> TYPES =
             Map.of("html", "text/html", "css", "text/css", "js", "text/javascript");
     private static final Pattern OWN = Pattern.compile("/site/[a-z-]+\\.(css|js)");

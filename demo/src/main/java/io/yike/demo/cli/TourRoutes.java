@@ -5,14 +5,10 @@ import com.sun.net.httpserver.HttpHandler;
 import io.yike.demo.Tour;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
 
-/// The tour's API under `/tour/`. Every request returns the tour's state with the events of its order.
+/// The API of one tour, under `/tour/NAME/`. Every request returns the tour's state with the events of its run.
 final class TourRoutes implements HttpHandler {
-
-    static final String PATH = "/tour/";
 
     private final Tour tour;
     private final BusEvents events;
@@ -25,15 +21,16 @@ final class TourRoutes implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var command = String.valueOf(exchange.getRequestURI().getPath()).substring(PATH.length());
+            var command = String.valueOf(exchange.getRequestURI().getPath())
+                    .substring(exchange.getHttpContext().getPath().length());
             if (command.equals("state")) {
                 respondWithState(exchange);
-            } else if (!isPostFromOwnPage(exchange)) {
+            } else if (!DemoSite.isPostFromOwnPage(exchange)) {
                 DemoSite.respond(exchange, 403, "text/plain", "Only the tour's page may do this\n");
             } else if (command.equals("leave")) {
                 tour.leave();
                 exchange.sendResponseHeaders(204, -1);
-            } else if (execute(command)) {
+            } else if (execute(command, DemoSite.language(exchange))) {
                 respondWithState(exchange);
             } else {
                 DemoSite.respond(exchange, 404, "text/plain", "Not found\n");
@@ -42,11 +39,11 @@ final class TourRoutes implements HttpHandler {
     }
 
     /// @return whether the command is known
-    private boolean execute(String command) throws IOException {
+    private boolean execute(String command, String language) throws IOException {
         events.listen();
         switch (command) {
-            case "open" -> tour.open();
-            case "restart" -> tour.restart();
+            case "open" -> tour.open(language);
+            case "restart" -> tour.restart(language);
             default -> {
                 var step = Arrays.stream(Tour.Step.values())
                         .filter(each -> command.equals("steps/" + each.name()))
@@ -58,16 +55,10 @@ final class TourRoutes implements HttpHandler {
         return true;
     }
 
-    private static boolean isPostFromOwnPage(HttpExchange exchange) {
-        var headers = exchange.getRequestHeaders();
-        return exchange.getRequestMethod().equals("POST")
-                && ("http://" + headers.getFirst("Host")).equals(headers.getFirst("Origin"));
-    }
-
     private void respondWithState(HttpExchange exchange) throws IOException {
         var state = tour.watch();
-        var orderId = state.orderId();
-        var body = Map.of("state", state, "events", orderId == null ? List.of() : events.of(orderId));
-        DemoSite.respond(exchange, 200, "application/json", JsonMapper.shared().writeValueAsString(body));
+        DemoSite.respondWithJson(
+                exchange,
+                Map.of("state", state, "events", events.of(state.view().eventKeys())));
     }
 }

@@ -121,10 +121,7 @@ public final class UpCommand implements AddedCommand {
             environment.put("YIKE_PORT", port.toString());
         }
         if (!exit && orders == null) {
-            // A person at the door needs minutes. Unattended runs keep the demo's few seconds.
-            environment.putIfAbsent("YIKE_UNREACHABLE_AFTER", "2m");
-            environment.putIfAbsent("YIKE_LAST_STORE_WAIT", "10m");
-            environment.putIfAbsent("YIKE_KEEP_OFFERS_OPEN", "true");
+            DemoSite.DEADLINES_FOR_PEOPLE.forEach(environment::putIfAbsent);
         }
         if (!noCity && !environment.containsKey("YIKE_CITY_NAME")) {
             environment.put("YIKE_CITY_NAME", CITY_NAME);

@@ -52,7 +52,7 @@ final class AlipaySimulator {
         JsonNode content = Request.json(request.parameter("biz_content"));
         Optional<String> refusal = wire.refusal(request);
         if (PRODUCTS.containsKey(method)) {
-            return refusal.map(AlipaySimulator::errorPage).orElseGet(() -> open(request, content));
+            return refusal.map(code -> errorPage(request, code)).orElseGet(() -> open(request, content));
         }
         if (refusal.isPresent()) {
             return wire.signed(method, AlipayWire.failure("40002", "Invalid Arguments", refusal.get()));
@@ -86,10 +86,10 @@ final class AlipaySimulator {
                 || !text(content, "subject").matches("[^/=&]{1,256}")
                 || amount <= 0
                 || expiry.isEmpty()) {
-            return errorPage("INVALID_PARAMETER");
+            return errorPage(request, "INVALID_PARAMETER");
         }
         if (!clock.instant().isBefore(expiry.get())) {
-            return errorPage("ORDER_TIMEOUT");
+            return errorPage(request, "ORDER_TIMEOUT");
         }
         Trade trade = trades.open(
                 new Order(
@@ -105,7 +105,7 @@ final class AlipaySimulator {
                 null);
         return trade.order().amount() == amount
                 ? Response.redirect(address + CashierPage.path(trade))
-                : errorPage("CONTEXT_INCONSISTENT");
+                : errorPage(request, "CONTEXT_INCONSISTENT");
     }
 
     private Optional<Instant> expiry(JsonNode content) {
@@ -209,9 +209,9 @@ final class AlipaySimulator {
         return AlipayWire.failure("40004", "Business Failed", subCode);
     }
 
-    private static Response errorPage(String code) {
-        return DemoPage.of(
-                400, "Alipay · 支付宝", "<p>The payment link was refused. 付款链接无效。</p><code>" + code + "</code>");
+    private static Response errorPage(Request request, String code) {
+        var page = DemoPage.of(request);
+        return page.render(400, page.text("Alipay refused the payment link", "支付宝付款链接无效"), "<code>" + code + "</code>");
     }
 
     private static String text(JsonNode content, String field) {

@@ -82,7 +82,7 @@ final class AliyunSimulator {
                 .forEach(field -> fields.put(field.getKey(), field.getValue().asString("")));
         String phone = number.matches("1\\d{10}") ? "+86" + number : "+" + number.replace("+", "");
         String id = UUID.randomUUID().toString();
-        inbox.add(new Inbox.Message(id, clock.instant(), "SMS", phone, template, fields, ""));
+        inbox.add(new Inbox.Message(id, clock.instant(), "SMS · 短信", phone, template, fields, ""));
         sent.addFirst(new Sent(number, request.parameter("OutId")));
         if (sent.size() > MAX_REPORTS) {
             sent.removeLast();

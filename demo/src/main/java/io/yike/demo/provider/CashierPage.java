@@ -22,15 +22,16 @@ final class CashierPage {
     }
 
     Response handle(Request request) {
+        var page = DemoPage.of(request);
         if (request.path().equals(PATH)) {
-            return list();
+            return list(page);
         }
         return trades.find(request.path().substring(PATH.length() + 1))
-                .map(trade -> request.method().equals("POST") ? choose(trade, request) : show(trade, request))
-                .orElseGet(() -> DemoPage.of(404, "Cashier · 收银台", "<p>There is no such payment. 没有这笔付款。</p>"));
+                .map(trade -> request.method().equals("POST") ? choose(trade, request) : show(trade, page))
+                .orElseGet(() -> page.render(404, page.text("There is no such payment", "没有这笔付款"), ""));
     }
 
-    private Response list() {
+    private Response list(DemoPage page) {
         String rows = trades.all().reversed().stream()
                 .limit(MAX_LISTED_TRADES)
                 .map(trade -> "<li><a href=\"%s\">¥%s · %s</a><small>%s · %s</small></li>"
@@ -38,43 +39,60 @@ final class CashierPage {
                                 path(trade),
                                 Trade.yuan(trade.order().amount()),
                                 DemoPage.escape(trade.order().subject()),
-                                wallet(trade),
-                                status(trade)))
+                                wallet(trade, page),
+                                status(trade, page)))
                 .collect(Collectors.joining());
-        return DemoPage.of(
+        String none = page.text(
+                "No payments yet. Place an order, and pay with WeChat Pay or Alipay.", "还没有付款。请先下单，并选择微信支付或支付宝。");
+        return page.render(
                         200,
-                        "Cashier · 收银台",
-                        rows.isEmpty()
-                                ? "<p>No payments yet. Place an order and pay online. 还没有付款，请先下单并选择在线支付。</p>"
-                                : "<ul>" + rows + "</ul>")
+                        page.text("Cashier", "收银台"),
+                        rows.isEmpty() ? "<p class=\"card\">" + none + "</p>" : "<ul>" + rows + "</ul>")
                 .with("Refresh", "5");
     }
 
-    private static Response show(Trade trade, Request request) {
+    private static Response show(Trade trade, DemoPage page) {
+        var request = page.request();
         String returnUrl =
                 request.parameters().getOrDefault("redirect_url", trade.order().returnUrl());
         String back = isWebAddress(returnUrl) ? DemoPage.onHostOf(request.header("Referer"), returnUrl) : "";
-        String choices = trade.state() == State.WAITING
-                ? """
-                <form method="post"><input type="hidden" name="back" value="%s">
-                <button class="go" name="choice" value="pay">Pay · 付款</button>
-                <button name="choice" value="give-up">Give up · 放弃付款</button>
-                <button name="choice" value="late">Pay late · 延迟付款</button></form>
-                <small>A late payment arrives just when Yike closes it: after you cancel, choose another way or run out
-                of time. 延迟付款会在一刻关闭这笔交易（取消、更换支付方式或超时）的那一刻到账。</small>""".formatted(DemoPage.escape(back))
-                : back.isEmpty()
-                        ? "<p>Return to the page of your order. 请返回订单页面。</p>"
-                        : "<p><a href=\"%s\">Back to the shop · 返回商户</a></p>".formatted(DemoPage.escape(back));
-        return DemoPage.of(
+        return page.render(
                 200,
-                wallet(trade),
-                "<p class=\"amount\">¥%s</p><p>%s<small>%s</small></p><p role=\"status\">%s</p>%s"
+                wallet(trade, page),
+                "<div class=\"card\"><p class=\"amount\">¥%s</p><p>%s<small>%s</small></p><p role=\"status\"><b>%s</b></p></div>%s"
                         .formatted(
                                 Trade.yuan(trade.order().amount()),
                                 DemoPage.escape(trade.order().subject()),
                                 DemoPage.escape(trade.order().reference()),
-                                status(trade),
-                                choices));
+                                status(trade, page),
+                                trade.state() == State.WAITING ? choices(back, page) : wayBack(back, page)));
+    }
+
+    private static String choices(String back, DemoPage page) {
+        return """
+                <form method="post"><input type="hidden" name="back" value="%s">
+                <button class="go" name="choice" value="pay">%s</button>
+                <button name="choice" value="give-up">%s</button>
+                <button name="choice" value="late">%s</button></form><small>%s</small>""".formatted(
+                        DemoPage.escape(back),
+                        page.text("Pay now", "立即付款"),
+                        page.text("Give up", "放弃付款"),
+                        page.text("Pay late", "延迟付款"),
+                        page.text(
+                                "A late payment arrives just when Yike closes it: after you cancel, choose another way or run out of time.",
+                                "延迟付款会在一刻关闭这笔交易（取消、更换支付方式或超时）的那一刻到账。"));
+    }
+
+    /// A payment by QR code has no return URL. Its page stays open in another tab, and updates by itself.
+    private static String wayBack(String back, DemoPage page) {
+        return back.isEmpty()
+                ? "<p>%s</p><button class=\"go\" onclick=\"window.close()\">%s</button>%s"
+                        .formatted(
+                                page.text("The page with the QR code updates by itself.", "显示二维码的页面会自动更新。"),
+                                page.text("Close this tab", "关闭此标签页"),
+                                page.frontPageLink("button"))
+                : "<a class=\"button go\" href=\"%s\">%s</a>"
+                        .formatted(DemoPage.escape(back), page.text("Back to the shop", "返回商户"));
     }
 
     /// Applies the payer's choice and redirects. As at a real wallet, giving up leaves the payment open.
@@ -93,16 +111,19 @@ final class CashierPage {
         return text.matches("https?://\\S+");
     }
 
-    private static String wallet(Trade trade) {
-        return trade.order().wallet() == Wallet.ALIPAY ? "Alipay · 支付宝" : "WeChat Pay · 微信支付";
+    private static String wallet(Trade trade, DemoPage page) {
+        return trade.order().wallet() == Wallet.ALIPAY ? page.text("Alipay", "支付宝") : page.text("WeChat Pay", "微信支付");
     }
 
-    private static String status(Trade trade) {
+    private static String status(Trade trade, DemoPage page) {
         return switch (trade.state()) {
-            case WAITING -> "Not paid · 待付款";
-            case PAYING -> "Payment delayed · 付款处理中";
-            case CLOSED -> "Closed · 已关闭";
-            case PAID -> trade.refunds().isEmpty() ? "Paid · 已付款" : "Refunded · 已退款 ¥" + Trade.yuan(trade.refunded());
+            case WAITING -> page.text("Not paid", "待付款");
+            case PAYING -> page.text("Payment delayed", "付款处理中");
+            case CLOSED -> page.text("Closed", "已关闭");
+            case PAID ->
+                trade.refunds().isEmpty()
+                        ? page.text("Paid", "已付款")
+                        : page.text("Refunded", "已退款") + " ¥" + Trade.yuan(trade.refunded());
         };
     }
 }

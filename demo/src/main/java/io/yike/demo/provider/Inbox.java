@@ -50,19 +50,19 @@ final class Inbox implements AutoCloseable {
 
     /// Renders the messages, the newest first. The parameter `to` filters by a part of the recipient.
     synchronized Response page(Request request) {
+        var page = DemoPage.of(request);
         String to = request.parameter("to").strip();
         String rows = byId.sequencedValues().reversed().stream()
                 .filter(message -> message.to().contains(to))
                 .limit(MAX_LISTED_MESSAGES)
-                .map(Inbox::row)
+                .map(message -> row(message, page))
                 .collect(Collectors.joining());
-        return DemoPage.of(
+        String none =
+                page.text("No messages yet. Verification codes and notifications appear here.", "还没有消息。验证码和通知会显示在这里。");
+        return page.render(
                         200,
-                        "Inbox · 收件箱",
-                        rows.isEmpty()
-                                ? "<p>No messages yet. Verification codes and notifications appear here."
-                                        + " 还没有消息。验证码和通知会显示在这里。</p>"
-                                : "<ul>" + rows + "</ul>")
+                        page.text("Inbox", "收件箱"),
+                        rows.isEmpty() ? "<p class=\"card\">" + none + "</p>" : "<ul>" + rows + "</ul>")
                 .with("Refresh", "5");
     }
 
@@ -71,21 +71,21 @@ final class Inbox implements AutoCloseable {
         file.close();
     }
 
-    private static String row(Message message) {
+    private static String row(Message message, DemoPage page) {
         String fields = message.fields().entrySet().stream()
                 .map(field -> "<br>%s: <b>%s</b>"
                         .formatted(DemoPage.escape(field.getKey()), DemoPage.escape(field.getValue())))
                 .collect(Collectors.joining());
         String link = message.link().matches("https?://\\S+")
-                ? "<br><a href=\"%s\">Open · 查看</a>".formatted(DemoPage.escape(message.link()))
+                ? "<br><a href=\"%s\">%s</a>".formatted(DemoPage.escape(message.link()), page.text("Open", "查看"))
                 : "";
         return "<li><small>%s · %s → <a href=\"?%s\">%s</a></small>%s%s%s</li>"
                 .formatted(
                         Trade.beijingTime(message.at()),
-                        message.channel(),
+                        page.half(message.channel()),
                         Request.encode(Map.of("to", message.to())),
                         DemoPage.escape(message.to()),
-                        DemoPage.escape(message.template()),
+                        DemoPage.escape(page.half(message.template())),
                         fields,
                         link);
     }

@@ -48,7 +48,8 @@ final class WeChatSimulator {
                 || !request.parameter("response_type").equals("code")
                 || !request.parameter("scope").equals("snsapi_base")
                 || !redirect.matches("https?://\\S+")) {
-            return DemoPage.of(400, "WeChat · 微信", "<p>The link has an invalid parameter. 链接参数错误。</p>");
+            var page = DemoPage.of(request);
+            return page.render(400, page.text("The WeChat link has an invalid parameter", "微信链接参数错误"), "");
         }
         Matcher cookie = USER_COOKIE.matcher(request.header("Cookie"));
         String openid = cookie.find() ? String.valueOf(cookie.group(1)) : "o" + random().substring(0, 27);
@@ -117,7 +118,7 @@ final class WeChatSimulator {
         }
         String id = openid + " " + body.path("client_msg_id").asString(random());
         String link = body.path("url").asString("");
-        inbox.add(new Inbox.Message(id, clock.instant(), "WeChat", openid, template, fields, link));
+        inbox.add(new Inbox.Message(id, clock.instant(), "WeChat · 微信", openid, template, fields, link));
         return Response.json(200, Map.of("errcode", 0, "errmsg", "ok", "msgid", clock.millis()));
     }
 

@@ -29,6 +29,7 @@ record DemoVariables(
             "YIKE_CITY_SECOND_NAME",
             "YIKE_PAGES_DEMO_URL",
             "YIKE_LAST_STORE_WAIT",
+            "YIKE_DISPATCH_OFFERS_ANSWER_WITHIN",
             "YIKE_KEEP_OFFERS_OPEN");
 
     @Override

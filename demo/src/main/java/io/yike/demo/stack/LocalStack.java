@@ -153,6 +153,7 @@ public final class LocalStack {
                 data.log("payment-provider"),
                 ports.take(8090),
                 secrets.get("payment-provider"),
+                environment.getOrDefault("YIKE_PAGES_DEMO_URL", ""),
                 new HealthProbe());
         this.broker = broker;
         narrator.note("AMQP: " + broker.why());

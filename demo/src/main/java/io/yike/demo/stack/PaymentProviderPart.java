@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /// The process that simulates the providers of payments and messages.
-record PaymentProviderPart(Path folder, Path log, int port, String key, HealthProbe probe) implements Part {
+///
+/// @param frontPage the URL to which its pages link back; empty if the demo has no front page
+record PaymentProviderPart(Path folder, Path log, int port, String key, String frontPage, HealthProbe probe)
+        implements Part {
 
     @Override
     public String name() {
@@ -56,7 +59,7 @@ record PaymentProviderPart(Path folder, Path log, int port, String key, HealthPr
                         List.of(
                                 Integer.toString(port),
                                 folder.resolve("effects").toString())),
-                Map.of("YIKE_PAYMENT_PROVIDER_KEY", key),
+                Map.of("YIKE_PAYMENT_PROVIDER_KEY", key, "YIKE_PAGES_DEMO_URL", frontPage),
                 folder,
                 log);
     }

@@ -22,6 +22,7 @@ public final class SimulatedAccounts implements DemoPaymentAccounts {
                 data.log("payment-provider"),
                 addressOf(data, "payment-provider").getPort(),
                 secrets.get("payment-provider"),
+                "",
                 new HealthProbe());
         return new DemoVariables(simulators, data, secrets, addressOf(data, "gateway|services"), environment)
                 .of(Service.ORDER, uri -> uri);

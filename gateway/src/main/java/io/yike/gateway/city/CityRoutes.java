@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -69,7 +70,8 @@ class CityRoutes {
             SavedBrand brand,
             LanguageFiles languages,
             RateLimit rateLimit,
-            PageFiles pages) {
+            PageFiles pages,
+            @Value("${yike.gateway.pages.demo-url:}") String demoUrl) {
         List<String> codes = languages.addedTo(city);
         return route().GET(
                         "/city.json",
@@ -81,7 +83,8 @@ class CityRoutes {
                                                 codes,
                                                 saved.getT1(),
                                                 saved.getT2().details(),
-                                                pages))))
+                                                pages,
+                                                demoUrl))))
                 .POST(
                         "/phone-numbers",
                         request -> rateLimit.admitAnonymous(request.exchange()).then(parsePhone(city, request)))
@@ -89,7 +92,12 @@ class CityRoutes {
     }
 
     private static Map<String, Object> describe(
-            CityFacts city, List<String> languages, Optional<String> helpPhone, Brand.Details brand, PageFiles pages) {
+            CityFacts city,
+            List<String> languages,
+            Optional<String> helpPhone,
+            Brand.Details brand,
+            PageFiles pages,
+            String demoUrl) {
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("name", city.name());
         if (!city.secondName().isEmpty()) {
@@ -115,6 +123,9 @@ class CityRoutes {
         facts.put(
                 "operator",
                 new OperatorFacts(brand.legalName(), brand.contact(), brand.filingNumber(), brand.filingUrl()));
+        if (!demoUrl.isBlank()) {
+            facts.put("demoUrl", demoUrl);
+        }
         return facts;
     }
 

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.web.csrf.CsrfToken;
@@ -59,6 +60,9 @@ final class PageWriter {
     private final Brandings brandings;
     private final LegalDocuments legalDocuments;
 
+    /// The front page of `yike up`, which links to the inbox with the codes; empty in a real city.
+    private final String demoUrl;
+
     PageWriter(
             LoginTemplates templates,
             CityFacts city,
@@ -66,7 +70,9 @@ final class PageWriter {
             MessageChannels channels,
             HelpPhone helpPhone,
             Brandings brandings,
-            LegalDocuments legalDocuments) {
+            LegalDocuments legalDocuments,
+            @Value("${YIKE_PAGES_DEMO_URL:}") String demoUrl) {
+        this.demoUrl = demoUrl;
         this.templates = templates;
         this.city = city;
         this.languages = languages.offered();
@@ -143,6 +149,9 @@ final class PageWriter {
         values.put(channels.hasAny() ? "codes" : "noCodes", "");
         values.put(channels.hasSms() ? "anyContact" : "emailOnly", "");
         values.put("minutes", Long.toString(channels.codeMinutes()));
+        if (!demoUrl.isBlank()) {
+            values.put("demoUrl", demoUrl);
+        }
         helpPhone.find().ifPresent(phone -> {
             values.put("helpPhone", phone);
             values.put("helpPhoneShown", city.phoneNumbers().forDisplay(phone));

@@ -65,9 +65,9 @@ class MachineJourneyIT {
     private static void enter(Page keypad, Page phone, String display) {
         assertThat(phone.locator(".digits")).hasText(Pattern.compile("\\d{3} \\d{3}"));
         assertThat(phone.locator("main")).containsText("Vending machine");
-        keypad.getByLabel("Collection code").fill(phone.locator(".digits").innerText());
         keypad.getByLabel("One piece jams").check();
-        keypad.getByRole(AriaRole.BUTTON).click();
+        keypad.getByLabel("Collection code")
+                .pressSequentially(phone.locator(".digits").innerText().replace(" ", ""));
         assertThat(keypad.getByRole(AriaRole.STATUS)).containsText(display);
     }
 }

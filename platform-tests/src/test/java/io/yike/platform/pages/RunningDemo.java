@@ -26,6 +26,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -66,11 +67,14 @@ public final class RunningDemo implements AutoCloseable {
         // These payment methods are offered only to a browser that identifies as a phone. Other browsers pay
         // by token.
         var site = new DemoSite(new Ports().take(0));
-        var environment = Map.of(
+        var environment = new HashMap<>(Map.of(
                 "YIKE_CHECKOUT_WAYS",
                 "wechat_h5,alipay_wap",
                 DemoSite.URL_VARIABLE,
-                site.address().toString());
+                site.address().toString()));
+        if (hasSampleData) {
+            environment.putAll(DemoSite.DEADLINES_FOR_PEOPLE);
+        }
         var stack = new LocalStack(CHECKOUT, data, Layout.QUICK, environment, new RecordingNarrator(), Wiring.DIRECT);
         addresses = stack.start();
         var city = new SyntheticCity(addresses, 1, Clock.systemUTC());

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Page;
 import io.yike.local.invariants.InvariantCheck.Invariant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import tools.jackson.databind.JsonNode;
@@ -27,6 +28,26 @@ class SampleDataIT {
                 assertThat(day.at("/orders/delivered").asInt()).isGreaterThan(50);
                 assertThat(day.at("/money/paid")).isEqualTo(day.at("/orders/paid"));
             }
+            for (int day : List.of(-6, -1, 1, 6)) {
+                var begin = today.plusDays(day).atStartOfDay(ZoneId.of("Asia/Shanghai"));
+                assertThat(items(
+                                operator,
+                                "/v1/bookings?from=%s&until=%s"
+                                        .formatted(
+                                                begin.toInstant(),
+                                                begin.plusDays(1).toInstant())))
+                        .hasSizeGreaterThan(2);
+            }
+            var week = Api.get(operator, "/v1/city-figures?from=%s&to=%s".formatted(today.minusDays(6), today));
+            assertThat(week.path("collected").findValues("kilograms")).anyMatch(kilograms -> kilograms.asInt() > 0);
+            assertThat(items(operator, "/v1/weigh-ins?limit=100").findValuesAsString("weighedAt").stream()
+                            .map(time -> time.substring(0, 10))
+                            .distinct())
+                    .hasSizeGreaterThan(5);
+            assertThat(items(operator, "/v1/resources?q=kitchen")
+                            .at("/0/pricing/perHour/amount")
+                            .asInt())
+                    .isEqualTo(1_500);
             assertThat(items(operator, "/v1/projects")).hasSize(3);
             assertThat(items(operator, "/v1/markets?withinDays=7")).hasSize(1);
             assertThat(items(operator, "/v1/resources?feature=care")).hasSize(1);

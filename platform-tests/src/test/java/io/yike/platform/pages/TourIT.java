@@ -194,7 +194,7 @@ class TourIT {
     }
 
     private static String orderId(Page tour) {
-        return Api.get(tour, "/tour/state").at("/state/orderId").asString();
+        return Api.get(tour, "/tour/order/state").at("/state/view/subjectId").asString();
     }
 
     /// @return the operator's window

@@ -32,10 +32,10 @@ class WalletJourneyIT {
         phone.getByLabel(wallet).check();
         button(phone, "Place order").click();
 
-        assertThat(phone.locator("header")).containsText("DEMO");
+        assertThat(phone.locator("main")).containsText("DEMO");
         assertThat(phone.locator("h1")).containsText(wallet);
         assertThat(Browsers.obstacles(phone)).isEmpty();
-        button(phone, "Pay · ").click();
+        button(phone, "Pay now").click();
         link(phone, "See the order").click();
         String order = "/v1/orders/" + ShoppingJourneyIT.placedOrder(phone);
         Api.post(phone, order + "/cancel", Map.of("reason", "changed_mind"));

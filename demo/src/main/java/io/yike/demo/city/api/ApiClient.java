@@ -76,6 +76,11 @@ public final class ApiClient {
         if (!(current instanceof Success<JsonNode>(var _, var etag)) || etag == null) {
             return current;
         }
+        return replace(path, etag, body);
+    }
+
+    /// Replaces that version of a resource.
+    public ApiResult<JsonNode> replace(String path, String etag, Object body) {
         var request = request().header("Content-Type", "application/json").header("If-Match", etag);
         return exchange(new Call(path, request.PUT(json(body))), JsonNode.class);
     }

@@ -81,15 +81,27 @@ public final class BrowserSession {
         return cookie;
     }
 
+    /// Reads from the API as the user's page does.
+    public JsonNode get(String path) throws IOException, InterruptedException {
+        return send(path, HttpRequest.newBuilder());
+    }
+
     /// Calls the API as the user's page does.
     public JsonNode post(String path, Object body) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(gateway.resolve(path))
+        return send(
+                path,
+                HttpRequest.newBuilder()
+                        .header("Content-Type", "application/json")
+                        .header("Idempotency-Key", UUID.randomUUID().toString())
+                        .POST(HttpRequest.BodyPublishers.ofString(
+                                JsonMapper.shared().writeValueAsString(body))));
+    }
+
+    private JsonNode send(String path, HttpRequest.Builder call) throws IOException, InterruptedException {
+        var request = call.uri(gateway.resolve(path))
                 .timeout(TIMEOUT)
                 .header("Cookie", cookie)
                 .header("X-Yike-Page", "1")
-                .header("Content-Type", "application/json")
-                .header("Idempotency-Key", UUID.randomUUID().toString())
-                .POST(HttpRequest.BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(body)))
                 .build();
         try (var http = HttpClient.newHttpClient()) {
             var response = http.send(request, HttpResponse.BodyHandlers.ofString());

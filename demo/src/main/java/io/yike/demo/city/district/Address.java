@@ -20,15 +20,20 @@ public record Address(String text, String street, Coordinate point, String engli
 
     static Address inEstate(PlaceName estate, int building, Coordinate point) {
         return new Address(
-                estate.zh() + building + "号楼",
-                estate.zh(),
-                point,
-                "Building " + building + ", " + estate.en(),
-                estate.en());
+                estate.zh() + building + "号楼", estate.zh(), point, estate.en() + ", Building " + building, estate.en());
+    }
+
+    /// The address in both languages, for a field that has no second language, such as a recipient's address.
+    public String both() {
+        return text.equals(english) ? text : text + " · " + english;
+    }
+
+    public String in(String language) {
+        return new Name(text, english).in(language);
     }
 
     /// The address of a flat in this building.
     public Address room(int number) {
-        return new Address(text + number + "室", street, point, "Room " + number + ", " + english, englishStreet);
+        return new Address(text + number + "室", street, point, english + ", Room " + number, englishStreet);
     }
 }

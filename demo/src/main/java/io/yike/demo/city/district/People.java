@@ -25,9 +25,9 @@ public final class People {
 
     private People() {}
 
-    /// A resident's name in Chinese, such as `林悦`.
-    public static String name(SeededRandom random) {
-        return full(random.oneOf(SURNAMES), random.oneOf(GIVEN_NAMES)).zh();
+    /// A resident's name, such as `林悦` and `Lin Yue`.
+    public static Name name(SeededRandom random) {
+        return full(random.oneOf(SURNAMES), random.oneOf(GIVEN_NAMES));
     }
 
     /// The surname for this number. Any sixteen consecutive numbers give different surnames.
@@ -40,7 +40,7 @@ public final class People {
         var surname = random.oneOf(SURNAMES);
         return new Rider(
                 full(surname, random.oneOf(GIVEN_NAMES)).en() + " " + (number + 1),
-                full(surname, COURIER_GIVEN_NAMES.get(number)).zh(),
+                full(surname, COURIER_GIVEN_NAMES.get(number)),
                 "+86190%08d".formatted(number + 1),
                 FLEETS.get(number % FLEETS.size()),
                 streets.house(random).point(),

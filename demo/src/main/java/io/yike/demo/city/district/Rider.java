@@ -12,7 +12,7 @@ import java.time.Duration;
 /// @param ignores how often an offer is left unanswered, 0 to 1
 public record Rider(
         String key,
-        String name,
+        Name name,
         String phone,
         Fleet fleet,
         Coordinate home,

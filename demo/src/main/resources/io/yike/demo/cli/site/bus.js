@@ -1,23 +1,9 @@
-/// The order's events on the bus: the ten main ones as arrows between the services, and all of them in a dialog.
+/// A tour's events on the bus: the main ones as arrows between the services, and all of them in a dialog. A tour's
+/// `bus` has the services as `lanes`, and each `main` event with the service that publishes it and one that acts on it.
 import { html, modal, nothing, redraw, svg } from '/0/shared/render.js';
 import { texts } from './demo.js';
 
-const LANES = ['store', 'order', 'dispatch'];
 const LANE_HEIGHT = 34;
-
-/** The main events of a delivered order, with the service that publishes each and the one that acts on it. */
-const MAIN_EVENTS = [
-  ['order.placed', 'order', 'store'],
-  ['store.offer_made', 'store', 'order'],
-  ['store.offer_accepted', 'store', 'order'],
-  ['order.accepted', 'order', 'dispatch'],
-  ['delivery.assigned', 'dispatch', 'order'],
-  ['store.order_ready', 'store', 'order'],
-  ['order.ready', 'order', 'dispatch'],
-  ['delivery.picked_up', 'dispatch', 'order'],
-  ['delivery.delivered', 'dispatch', 'order'],
-  ['order.completed', 'order', 'store'],
-];
 
 /** The id of the event that is unfolded in the dialog; empty for none, and null while the dialog is closed. */
 let opened = null;
@@ -28,7 +14,6 @@ function open(id) {
 }
 
 const typeOf = event => event.type.replace(/\.v\d+$/, '');
-const yOf = lane => (LANES.indexOf(lane) + 0.5) * LANE_HEIGHT;
 const inOrder = events => [...events].sort((a, b) => Date.parse(a.time) - Date.parse(b.time));
 
 function sinceFirst(event, events) {
@@ -36,39 +21,41 @@ function sinceFirst(event, events) {
   return texts.seconds(seconds.toFixed(seconds < 10 ? 1 : 0));
 }
 
-function arrow(from, to) {
+function arrow(lanes, from, to = from) {
+  const yOf = lane => (lanes.indexOf(lane) + 0.5) * LANE_HEIGHT;
   const down = Math.sign(yOf(to) - yOf(from));
   const tip = yOf(to) - 2 * down;
   return html`<svg aria-hidden="true">
-    ${LANES.map(lane => svg`<line x2="100%" y1=${yOf(lane)} y2=${yOf(lane)}></line>`)}
+    ${lanes.map(lane => svg`<line x2="100%" y1=${yOf(lane)} y2=${yOf(lane)}></line>`)}
     <svg x="50%">
       <path class="shaft" d="M0 ${yOf(from)}V${tip}"></path>
-      <path d="M-5 ${tip - 6 * down}L0 ${tip}L5 ${tip - 6 * down}"></path>
+      ${down ? svg`<path d="M-5 ${tip - 6 * down}L0 ${tip}L5 ${tip - 6 * down}"></path>` : nothing}
       <circle cy=${yOf(from)} r="5"></circle>
     </svg>
   </svg>`;
 }
 
-function column([type, from, to], events, newest) {
+function column(lanes, [type, from, to], events, newest) {
   const event = events.filter(each => typeOf(each) === type).pop();
   const [subject, name] = type.split('.');
   return html`<li class=${event ? '' : 'next'} aria-current=${event && event === newest ? 'true' : nothing}>
     <button ?disabled=${!event} @click=${() => open(event.id)}>
-      ${arrow(from, to)}<span class="type">${subject}.<b>${name}</b></span
-      ><small class="hop">${from}-service → ${to}-service</small><time>${event ? sinceFirst(event, events) : ''}</time>
+      ${arrow(lanes, from, to)}<span class="type">${subject}.<b>${name}</b></span
+      ><small class="hop">${from}-service${to ? ` → ${to}-service` : ''}</small
+      ><time>${event ? sinceFirst(event, events) : ''}</time>
     </button>
   </li>`;
 }
 
-const newestOf = events =>
+const newestOf = (main, events) =>
   inOrder(events)
-    .filter(event => MAIN_EVENTS.some(([type]) => type === typeOf(event)))
+    .filter(event => main.some(([type]) => type === typeOf(event)))
     .pop();
 
-export const busCard = events =>
+export const busCard = ({ lanes, main }, title, events) =>
   html`<section class="card" id="bus">
     <div class="title">
-      <h2>${texts.bus}</h2>
+      <h2>${title}</h2>
       ${
         events.length
           ? html`<button class="plain live-dot" @click=${() => open('')}>${texts.allEvents(events.length)}</button>`
@@ -77,17 +64,17 @@ export const busCard = events =>
     </div>
     <div class="bus">
       <ul class="lanes">
-        ${LANES.map(lane => html`<li><span>${lane}-service</span></li>`)}
+        ${lanes.map(lane => html`<li><span>${lane}-service</span></li>`)}
       </ul>
       <ol class="events">
-        ${MAIN_EVENTS.map(each => column(each, events, newestOf(events)))}
+        ${main.map(each => column(lanes, each, events, newestOf(main, events)))}
       </ol>
     </div>
   </section>`;
 
 /** On a phone, the newest event, as a link to the others. */
-export function newestEventLink(events) {
-  const event = newestOf(events);
+export function newestEventLink({ main }, events) {
+  const event = newestOf(main, events);
   return event
     ? html`<a class="latest row live-dot" href="#bus"
         ><b class="grow">${typeOf(event)}</b><small>${sinceFirst(event, events)}</small></a
@@ -95,11 +82,11 @@ export function newestEventLink(events) {
     : nothing;
 }
 
-export const eventsDialog = events =>
+export const eventsDialog = (title, events) =>
   opened === null
     ? nothing
     : modal(
-        texts.bus,
+        title,
         html`<ol class="all-events">
           ${inOrder(events).map(
             event =>

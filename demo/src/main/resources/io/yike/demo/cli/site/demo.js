@@ -1,5 +1,6 @@
-/// What the front page and the tour share: the demo's addresses, its texts, and the host names of its people.
-import { language, loadTexts } from '/0/shared/i18n.js';
+/// What the demo's pages share: its addresses, its texts, and the names and host names of its people.
+import { formatMoney, language, loadTexts } from '/0/shared/i18n.js';
+import { inLanguage } from '/0/shared/names.js';
 import { html } from '/0/shared/render.js';
 
 const CHECK_TIMEOUT_MS = 8000;
@@ -8,6 +9,22 @@ export const [texts, demo] = await Promise.all([
   loadTexts(new URL('en.js', import.meta.url)),
   fetch('/demo.json').then(response => response.json()),
 ]);
+
+/** The English names of stores end with the street, which the tours have no room for. */
+export const shortName = ({ name, secondName }) => inLanguage(name, secondName.replace(/,.*/, ''));
+
+export const names = Object.fromEntries(
+  ['resident', 'courier', 'store', 'keeper', 'facility', 'crew'].map(each => [each, shortName(demo.scene[each])]),
+);
+
+export const yuan = fen => formatMoney({ amount: fen, currency: 'CNY' });
+
+/** Operates a simulated device, and returns what it shows. */
+export async function operate(path, parameters = {}) {
+  const response = await fetch(`/devices/${path}?${new URLSearchParams(parameters)}`, { method: 'POST' });
+  if (!response.ok) throw new Error(await response.text());
+  return response.json();
+}
 
 export const gatewayPort = new URL(demo.gateway).port;
 

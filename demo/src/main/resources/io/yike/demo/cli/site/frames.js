@@ -7,10 +7,9 @@ import { gatewayPort, isReachable, loginLink, passes } from './demo.js';
 const TOUR_HOST = 'demo.localhost';
 const hostOf = person => `${person}.${TOUR_HOST}`;
 
-/** The page that each app shows. The resident's depends on the order. */
-const pages = { resident: '', clerk: '/store/', courier: '/courier/?at=server' };
+/** The page that each app was last sent to. */
+let pages = {};
 const loggedIn = new Set();
-let run = 0;
 
 /** `problem` is `names`, `port` or `frames` if the apps cannot be shown. */
 export const frames = { problem: '' };
@@ -33,14 +32,14 @@ const framesWork = () =>
 export async function moveToTourHost() {
   if (location.hostname === TOUR_HOST) return true;
   if (await isReachable(TOUR_HOST)) {
-    location.replace(`http://${TOUR_HOST}:${location.port}/tour?lang=${language}`);
+    location.replace(`http://${TOUR_HOST}:${location.port}${location.pathname}?lang=${language}`);
     return false;
   }
   frames.problem = 'names';
   return true;
 }
 
-export async function logInFrames() {
+export async function logInFrames(people) {
   if (frames.problem) return;
   const [hasGateway, hasFrames] = await Promise.all([
     isReachable(hostOf('resident'), gatewayPort),
@@ -49,21 +48,27 @@ export async function logInFrames() {
   frames.problem = !hasGateway ? 'port' : !hasFrames ? 'frames' : '';
   redraw();
   if (frames.problem) return;
-  for (const person of Object.keys(pages)) {
+  for (const person of people) {
     await fetch(loginLink(person, hostOf(person), 'tour'), { mode: 'no-cors', credentials: 'include' });
     loggedIn.add(person);
     redraw();
   }
 }
 
-/** The resident's app goes to an order that the visitor places by itself. It must be sent to any other. */
-export function followOrder(state) {
-  if (state.run !== run) pages.resident = '';
-  run = state.run;
-  if (!pages.resident || state.isPlacedByTour) pages.resident = state.residentPage ?? '';
+/** Sends each app to the page of the step. The resident's app goes by itself to what the visitor starts in it. */
+export function followPages({ pages: next, subjectId, isStartedByTour }) {
+  const staysPut = subjectId && !isStartedByTour && pages.resident;
+  pages = staysPut ? { ...next, resident: pages.resident } : next;
 }
 
-export const isShown = person => loggedIn.has(person) && Boolean(pages.resident || person === 'clerk');
+/**
+ * Asks an app to scroll to what the step names. The app does so once for each key.
+ * @param {string} selector
+ */
+export const pointAt = (person, selector, key) =>
+  document.querySelector(`#frame-${person}`)?.contentWindow.postMessage({ selector, key }, '*');
+
+export const isShown = person => loggedIn.has(person) && Boolean(pages[person]);
 
 export const frame = (person, title) =>
   isShown(person)

@@ -1,6 +1,7 @@
-/// The demo's front page: the tour, and a login link for each role.
+/// The demo's front page: the tours, and a login link for each role.
 import { circleIllustration } from '/0/circle-illustration.js';
-import { cityName, commonTexts, setTextSize, textSize } from '/0/shared/i18n.js';
+import { illustration } from '/0/shared/goods.js';
+import { cityName, commonTexts, formatCode, language, setTextSize, textSize } from '/0/shared/i18n.js';
 import { languageSwitch } from '/0/shared/languages.js';
 import { html, icon, nothing, redraw, setTitle, showPage } from '/0/shared/render.js';
 import { demo, demoIcon, isReachable, loginLink, texts } from './demo.js';
@@ -17,7 +18,27 @@ const PEOPLE = {
   developer: 'code',
 };
 
+const CODES_POLL_MS = 3000;
+
 let hasHostNames = true;
+/** The pickup and delivery code of the courier's delivery, which a store and a recipient would show her. */
+let courierCodes = [];
+
+function watchCourier() {
+  setInterval(async () => {
+    if (document.hidden) return;
+    courierCodes = await fetch('/devices/courier-codes')
+      .then(response => response.json())
+      .catch(() => []);
+    redraw();
+  }, CODES_POLL_MS);
+}
+
+const shortTour = (path, picture, { title, means }) =>
+  html`<a class="card row" href=${path}
+    >${picture}<span class="grow"><b>${title}</b><small>${means}</small></span
+    >${icon('go')}</a
+  >`;
 
 const tile = ([person, iconName]) =>
   html`<a
@@ -29,6 +50,7 @@ const tile = ([person, iconName]) =>
     >${icon('go')}</a
   >`;
 
+const { acts } = texts.tours.order;
 const act = (iconName, name) => html`<li><span class="badge">${icon(iconName)}</span>${name}</li>`;
 const arrow = html`<li aria-hidden="true">${demoIcon('arrow')}</li>`;
 
@@ -40,7 +62,7 @@ function toggleTextSize() {
 const page = () =>
   html`<header class="bar">
       ${icon('mark', 'mark')}
-      <h1>${commonTexts.yike} <span class="chip">${texts.demo}</span></h1>
+      <h1>${texts.yike} <span class="chip">${texts.demo}</span></h1>
       <a class="button plain minor" href="${demo.gateway}/docs">${texts.apiDocs}</a>
       <button class="plain minor" @click=${toggleTextSize}>
         ${textSize() ? commonTexts.usualSize : commonTexts.largeType}
@@ -54,13 +76,17 @@ const page = () =>
           <p class="lead">${texts.lead(cityName, demo.scene.stores, demo.scene.couriers)}</p>
           <section class="card start">
             <ol class="three">
-              ${act('home', texts.acts[0])}${arrow}${act('shop', texts.acts[1])}${arrow}${act('scooter', texts.acts[2])}
+              ${act('home', acts[0])}${arrow}${act('shop', acts[1])}${arrow}${act('scooter', acts[2])}
             </ol>
             <a class="button big go" href="/tour"
-              ><span>${texts.follow}<small>${texts.followMeans}</small></span
+              ><span>${texts.tours.order.title}<small>${texts.tours.order.means}</small></span
               >${demoIcon('arrow')}</a
             >
           </section>
+          <div class="more-tours">
+            ${shortTour('/borrow', illustration('drill', 'gold'), texts.tours.borrow)}
+            ${shortTour('/recycle', illustration('shirt', 'plum'), texts.tours.recycle)}
+          </div>
         </div>
         ${circleIllustration()}
       </div>
@@ -70,20 +96,23 @@ const page = () =>
           <small>${texts.openAppMeans}</small>
         </div>
         ${hasHostNames ? nothing : html`<p class="note" role="status"><span>${texts.oneAtATime}</span></p>`}
+        ${courierCodes.length ? html`<p class="note" role="status">${icon('scooter')}<span>${texts.courierCodes(...courierCodes.map(formatCode))}</span></p>` : nothing}
         <div class="people">${Object.entries(PEOPLE).map(tile)}</div>
       </section>
       <footer class="row wrap">
         <a href="${demo.gateway}/resident/">${texts.asGuest}</a>
         <a href="${demo.gateway}/circle/">${texts.coverage}</a>
         <a href="${demo.gateway}/join/">${texts.join}</a>
-        <a href="${demo.provider}/cashier">${texts.cashier}</a>
-        <a href="${demo.provider}/inbox">${texts.inbox}</a>
+        <a href="${demo.provider}/cashier?lang=${language}">${texts.cashier}</a>
+        <a href="/inbox?lang=${language}">${texts.inbox}</a>
+        <a href="/bin">${texts.bin}</a>
         <a href="/keypad">${texts.machine}</a>
         <a href="${demo.gateway}/docs">${texts.apiDocs}</a>
         <small class="push">${texts.licence}</small>
       </footer>
     </main>`;
 
+watchCourier();
 setTitle(texts.demo);
 showPage(page);
 hasHostNames = await isReachable('resident.localhost');

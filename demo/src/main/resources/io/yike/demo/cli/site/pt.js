@@ -1,4 +1,4 @@
-/// Portuguese texts of the front page and the tour. The keys match those of en.js.
+/// Portuguese texts of the demo's pages. The keys match those of en.js.
 export const isComplete = true;
 
 export default {
@@ -7,9 +7,6 @@ export default {
   slogan: ['Tudo o que precisa,', 'a 15 minutos'],
   lead: (city, stores, couriers) =>
     `${city ? `${city.replace(/^\p{Script=Han}+ /u, '')}, uma cidade inventada,` : 'Uma cidade inventada'} funciona neste computador: ${stores} lojas, ${couriers} estafetas, salas partilhadas e reciclagem. Não circula dinheiro real.`,
-  acts: ['Encomendar', 'Loja mais próxima', 'Entrega imediata'],
-  follow: 'Seguir uma encomenda',
-  followMeans: 'Uma visita de dois minutos a três aplicações',
   openApp: 'Ou abra uma aplicação',
   openAppMeans: 'Cada uma abre num novo separador, com sessão iniciada',
   oneAtATime: 'Este navegador não abre nomes como resident.localhost, por isso só pode ter uma sessão de cada vez.',
@@ -29,32 +26,15 @@ export default {
   cashier: 'Caixa de demonstração',
   inbox: 'Mensagens de demonstração',
   machine: 'Máquina de venda',
+  yike: 'Yike',
+  bin: 'Contentor de reciclagem',
+  backToDemo: 'Voltar à demonstração',
+  courierCodes: (pickup, delivery) => `Os códigos do estafeta: ${pickup} na loja e ${delivery} à porta.`,
   licence: 'Código aberto · Apache-2.0',
 
   yikeDemo: 'Demo Yike',
   stepOf: (step, count) => `Passo ${step} de ${count}`,
   done: 'Concluído',
-  steps: {
-    PREPARING: () => ['A encher o carrinho e a chamar o estafeta à loja…'],
-    ORDER: ({ resident }) => [`É a ${resident}, e tem o pequeno-almoço no carrinho.`, 'Toque em Encomendar.'],
-    ROUTING: () => ['O Yike está a propor a encomenda à melhor loja…'],
-    ACCEPT_ORDER: () => ['A loja mais rápida que tem tudo está a tocar.', 'Toque em Aceitar.'],
-    FINDING_COURIER: () => ['A loja aceitou. O Yike procura um estafeta…'],
-    ACCEPT_DELIVERY: () => ['Um estafeta recebe a proposta.', 'Toque em Aceitar no telemóvel do estafeta.'],
-    PACK: () => ['A loja tem a encomenda.', 'Prepare o saco e toque em Pronta.'],
-    OTHER_STORE: () => ['Outra loja recebeu a encomenda. O lojista simulado está a prepará-la…'],
-    OTHER_COURIER: () => ['Um estafeta simulado aceitou esta entrega e vai a caminho…'],
-    PICK_UP: ({ code }) => ['A loja mostra o código de recolha.', `Escreva ${code} no telemóvel do estafeta.`],
-    RIDING: ({ resident }) => [`O estafeta tem o saco e vai a caminho de ${resident}…`],
-    HAND_OVER: ({ resident, code }) => [
-      `À porta, ${resident} mostra o código.`,
-      `Escreva ${code} no telemóvel do estafeta.`,
-    ],
-    DELIVERED: () => ['Entregue. Três pessoas e três serviços, ligados por eventos.'],
-    OTHER_KIND: () => ['A visita só segue uma entrega imediata à porta.', 'Toque em Recomeçar.'],
-    NOT_DELIVERED: () => ['Esta encomenda terminou sem entrega.', 'Toque em Recomeçar.'],
-  },
-  collectFirst: 'Confirme a cobrança.',
   useButton: 'Toque em Fazer por mim.',
   forMe: 'Fazer por mim',
   playAll: 'Reproduzir tudo',
@@ -70,57 +50,217 @@ export default {
     ACCEPT_DELIVERY: 'A proposta ao estafeta ia expirar, por isso a visita aceitou-a por si.',
   },
   problems: {
-    names: () => 'Este navegador não abre nomes como demo.localhost, por isso as três aplicações não são mostradas.',
+    names: () => 'Este navegador não abre nomes como demo.localhost, por isso as aplicações não são mostradas.',
     port: port =>
-      `As três aplicações não são mostradas, porque a porta ${port} está inacessível. Numa máquina remota, encaminhe-a também.`,
-    frames: () => 'Este navegador bloqueia frames ou os seus cookies, por isso as três aplicações não são mostradas.',
+      `As aplicações não são mostradas, porque a porta ${port} está inacessível. Numa máquina remota, encaminhe-a também.`,
+    frames: () => 'Este navegador bloqueia frames ou os seus cookies, por isso as aplicações não são mostradas.',
   },
-  stillPlays: 'A visita continua a fazer uma encomenda real.',
-  summaries: {
-    resident: [
-      [1, 'Faz a encomenda'],
-      [6, 'Mostra o código de entrega'],
-    ],
-    clerk: [
-      [2, 'Aceita a encomenda'],
-      [4, 'Prepara o saco'],
-      [5, 'Mostra o código de recolha'],
-    ],
-    courier: [
-      [3, 'Aceita a entrega'],
-      [5, 'Recolhe o saco'],
-      [6, 'Entrega-o'],
-    ],
+  appOf: {
+    resident: 'A aplicação do residente',
+    clerk: 'A aplicação da loja',
+    courier: 'A aplicação do estafeta',
+    keeper: 'A aplicação do responsável',
+    crew: 'A aplicação da equipa',
   },
-  appOf: { resident: 'A aplicação do residente', clerk: 'A aplicação da loja', courier: 'A aplicação do estafeta' },
-  phoneOf: name => `O telemóvel de ${name}`,
-  tabletOf: name => `O tablet de ${name}`,
-  courierPhoneOf: name => `O telemóvel de ${name}`,
-  chosenBy: 'Escolhida por stock, distância e carga',
-  captions: {
-    stores: ({ resident }) => [
-      `${resident} não escolhe a loja.`,
-      'O Yike compara as lojas próximas e propõe a encomenda à melhor.',
-    ],
-    ride: ({ courier }) => [`${courier} está a entregar.`, 'A residente segue o mesmo percurso na sua aplicação.'],
-    delivered: () => [
-      'Uma encomenda, uma loja, um estafeta.',
-      'O operador vê a mesma encomenda nos números e nas contas do dia.',
-    ],
-  },
-  mapOfStores: 'As lojas perto da casa da residente',
-  mapOfRide: 'O percurso da loja até à porta',
-  whichStore: 'Que loja a vai receber?',
-  rule: 'Das lojas que têm tudo, recebe-a a mais rápida.',
-  metres: metres => `${Math.round(metres / 10) * 10} m`,
-  notAsked: 'Por consultar',
-  notAskedMeans: 'Perto da casa da residente',
-  hasEverything: 'Tem tudo',
-  lacksItems: 'Faltam artigos',
-  arrivesIn: minutes => `chega em ${minutes} min`,
-  slower: 'Mais lenta',
-  bus: 'Esta encomenda no barramento de eventos',
   busMeans: 'Cada seta acende quando o evento é publicado',
   allEvents: count => `Todos os eventos (${count}), com o conteúdo`,
   seconds: seconds => `${seconds} s`,
+
+  tours: {
+    order: {
+      title: 'Seguir uma encomenda',
+      means: 'Uma visita de dois minutos a três aplicações',
+      acts: ['Encomendar', 'Loja mais próxima', 'Entrega imediata'],
+      devices: ({ resident, courier }) => [
+        `O telemóvel de ${resident}`,
+        'Escolhida por stock, distância e carga',
+        `O telemóvel de ${courier}`,
+      ],
+      quoted: 'A melhor loja',
+      steps: {
+        PREPARING: () => ['A encher o carrinho e a chamar o estafeta à loja…'],
+        ORDER: ({ resident }) => [`É a ${resident}, e tem o pequeno-almoço no carrinho.`, 'Toque em Encomendar.'],
+        ROUTING: () => ['O Yike está a propor a encomenda à melhor loja…'],
+        ACCEPT_ORDER: () => ['A loja mais rápida que tem tudo está a tocar.', 'Toque em Aceitar.'],
+        FINDING_COURIER: () => ['A loja aceitou. O Yike procura um estafeta…'],
+        ACCEPT_DELIVERY: () => ['Um estafeta recebe a proposta.', 'Toque em Aceitar no telemóvel do estafeta.'],
+        PACK: () => ['A loja tem a encomenda.', 'Prepare o saco e toque em Pronta.'],
+        OTHER_STORE: () => ['Outra loja recebeu a encomenda. O lojista simulado está a prepará-la…'],
+        OTHER_COURIER: () => ['Um estafeta simulado aceitou esta entrega e vai a caminho…'],
+        PICK_UP: ({ code }) => ['A loja mostra o código de recolha.', `Escreva ${code} no telemóvel do estafeta.`],
+        RIDING: ({ resident }) => [`O estafeta tem o saco e vai a caminho de ${resident}…`],
+        HAND_OVER: ({ resident, code, collects }) => [
+          `À porta, ${resident} mostra o código.`,
+          `${collects ? 'Confirme a cobrança. ' : ''}Escreva ${code} no telemóvel do estafeta.`,
+        ],
+        DELIVERED: () => ['Entregue. Três pessoas e três serviços, ligados por eventos.'],
+        OTHER_KIND: () => ['A visita só segue uma entrega imediata à porta.', 'Toque em Recomeçar.'],
+        CANCELLED: () => ['Esta encomenda terminou sem entrega.', 'Toque em Recomeçar.'],
+      },
+      stillPlays: 'A visita continua a fazer uma encomenda real.',
+      summaries: {
+        resident: [
+          [1, 'Faz a encomenda'],
+          [6, 'Mostra o código de entrega'],
+        ],
+        clerk: [
+          [2, 'Aceita a encomenda'],
+          [4, 'Prepara o saco'],
+          [5, 'Mostra o código de recolha'],
+        ],
+        courier: [
+          [3, 'Aceita a entrega'],
+          [5, 'Recolhe o saco'],
+          [6, 'Entrega-o'],
+        ],
+      },
+      captions: {
+        stores: ({ resident }) => [
+          `${resident} não escolhe a loja.`,
+          'O Yike compara as lojas próximas e propõe a encomenda à melhor.',
+        ],
+        ride: ({ courier }) => [`${courier} está a entregar.`, 'A residente segue o mesmo percurso na sua aplicação.'],
+        delivered: () => [
+          'Uma encomenda, uma loja, um estafeta.',
+          'O operador vê a mesma encomenda nos números e nas contas do dia.',
+        ],
+      },
+      mapOfStores: 'As lojas perto da casa da residente',
+      mapOfRide: 'O percurso da loja até à porta',
+      rule: 'Das lojas que têm tudo, recebe-a a mais rápida.',
+      metres: metres => `${Math.round(metres / 10) * 10} m`,
+      hasEverything: 'Tem tudo',
+      lacksItems: 'Falta um artigo',
+      arrivesIn: minutes => `chega em ${minutes} min`,
+      slower: 'Mais lenta',
+      bus: 'Esta encomenda no barramento de eventos',
+    },
+    borrow: {
+      title: 'Requisitar um berbequim',
+      means: 'Reservar, levantar e reaver a caução',
+      acts: ['Reservar', 'Entregar e receber'],
+      devices: ({ resident, keeper, facility }) => [
+        `O telemóvel de ${resident}`,
+        `O tablet de ${keeper}, responsável de ${facility}`,
+      ],
+      steps: {
+        PREPARING: () => ['A abrir o centro comunitário…'],
+        BOOK: ({ resident, deposit }) => [
+          `É a ${resident}, e precisa de um berbequim. É gratuito, com uma caução de ${deposit}.`,
+          'Toque em Pagar e reservar.',
+        ],
+        HOLDING_DEPOSIT: () => ['O Yike está a cativar a caução no cartão…'],
+        CHECK_OUT: ({ resident }) => [
+          `${resident} mostra o código ao balcão, e o responsável escolhe um berbequim.`,
+          'Toque em Entregar.',
+        ],
+        CHECK_IN: () => ['A prateleira está montada, e o berbequim volta em bom estado.', 'Toque em Receber.'],
+        RELEASING_DEPOSIT: () => ['O Yike está a libertar a caução…'],
+        RETURNED: ({ deposit, kept }) => [
+          kept
+            ? `Devolvido. O responsável reteve ${kept} da caução pelos danos.`
+            : `Devolvido. A caução de ${deposit} foi libertada, e o berbequim está livre para um vizinho.`,
+        ],
+        OTHER_KIND: () => ['A visita só segue um berbequim reservado para a próxima hora.', 'Toque em Recomeçar.'],
+        CANCELLED: () => ['Esta reserva terminou sem empréstimo.', 'Toque em Recomeçar.'],
+      },
+      explained: 'O que acontece à caução?',
+      outcomes: ({ deposit, kept }) => [
+        [`${deposit} cativos`, 'Nada é cobrado no cartão'],
+        ['Um berbequim emprestado', 'Mais ninguém o pode reservar'],
+        [kept ? `${kept} retidos` : `${deposit} libertados`, 'Só se retém uma parte em caso de danos'],
+      ],
+      stillPlays: 'A visita continua a fazer um empréstimo real.',
+      summaries: {
+        resident: [[1, 'Reserva o berbequim']],
+        keeper: [
+          [2, 'Entrega-o'],
+          [3, 'Recebe-o'],
+        ],
+      },
+      bus: 'Esta reserva no barramento de eventos',
+    },
+    recycle: {
+      title: 'Reciclar',
+      means: 'Ganhar saldo, encher um contentor, chamar a equipa',
+      acts: ['Obter código', 'Pesar', 'Recolher'],
+      devices: ({ resident, crew }) => [
+        `O telemóvel de ${resident}`,
+        'Um contentor com teclado e balança',
+        `O telemóvel de ${crew}`,
+      ],
+      steps: {
+        PREPARING: () => ['A iniciar o turno da equipa…'],
+        GET_CODE: ({ resident }) => [
+          `É a ${resident}, junto ao contentor, com dois sacos de roupa usada.`,
+          'Toque em Obter código do coletor.',
+        ],
+        ENTER_CODE: ({ code }) => [
+          'O código abre o contentor e indica quem ganha o saldo.',
+          `Escreva ${code} no contentor.`,
+        ],
+        PUT_IN: ({ weight }) => ['A porta está aberta.', `Toque em Depositar ${weight}.`],
+        PLANNING_ROUTE: ({ credit }) => [
+          `Ganhou ${credit}. O contentor ficou cheio, e o Yike está a alterar a rota da equipa…`,
+        ],
+        EARLIER_STOPS: ({ credit }) => [
+          `Ganhou ${credit} e encheu o contentor, que entrou na rota da equipa.`,
+          'Toque em Fazer por mim para concluir as paragens anteriores.',
+        ],
+        ARRIVE: () => ['O contentor cheio é a próxima paragem da equipa.', 'Toque em Cheguei.'],
+        EMPTY_BIN: ({ kilograms }) => [
+          'A equipa esvazia o contentor.',
+          `Escreva ${kilograms} como peso e toque em Tudo recolhido.`,
+        ],
+        EMPTIED: ({ resident, credit }) => [`Esvaziado. ${resident} tem mais ${credit} para a próxima encomenda.`],
+        OTHER_KIND: () => ['A visita só segue roupa neste contentor.', 'Toque em Recomeçar.'],
+      },
+      explained: 'O que desencadeia um depósito?',
+      outcomes: ({ weight, credit }) => [
+        [credit ? `${weight} renderam ${credit}` : 'O peso dá saldo', 'Paga encomendas e recolhas'],
+        ['A rota muda', 'A 80%, o contentor chama a equipa'],
+        ['O contentor é esvaziado', 'A carga é seguida até à central'],
+      ],
+      stillPlays: 'A visita continua a fazer um depósito real.',
+      summaries: {
+        resident: [[1, 'Obtém um código']],
+        crew: [
+          [4, 'Vai até ao contentor'],
+          [5, 'Esvazia-o'],
+        ],
+      },
+      bus: 'Este depósito no barramento de eventos',
+    },
+  },
+
+  devices: {
+    clear: 'Limpar',
+    erase: 'Apagar',
+    outOfOrder: detail => `Fora de serviço: ${detail}`,
+    collectionCode: 'Código de levantamento',
+    enterCollectionCode: 'Marque o código de levantamento',
+    jams: 'Um artigo encrava',
+    machineMeans: 'Esta máquina é simulada. Para obter um código, encomende-lhe algo no topo da loja do residente.',
+    outcomes: {
+      DISPENSED: (pieces, ordered) => `Entregues ${pieces} de ${ordered}`,
+      ALREADY_DISPENSED: () => 'Já foi entregue',
+      WRONG_CODE: () => 'Código errado',
+      CANCELLED: () => 'Encravou. A encomenda foi cancelada sem custos',
+    },
+    whichBin: 'Contentor',
+    binCode: 'Código do contentor',
+    enterBinCode: 'Marque o seu código',
+    binMeans: 'Este contentor é simulado. Para obter um código, abra Reciclar na aplicação do residente.',
+    materials: { paper: 'Papel', plastic: 'Plástico', metal: 'Metal', glass: 'Vidro', textiles: 'Roupa' },
+    percentFull: percent => `${percent}% cheio`,
+    refusals: {
+      wrong_code: 'Código errado para este contentor',
+      code_locked: 'Demasiados códigos errados. Tente daqui a 10 minutos',
+    },
+    doorOpen: 'A porta está aberta',
+    howMuch: 'Quanto traz?',
+    putIn: weight => `Depositar ${weight}`,
+    credited: (weight, credit) => `${weight} · ${credit} de saldo. Obrigado!`,
+    held: weight => `${weight}. O saldo entra após verificação`,
+  },
 };

@@ -1,42 +1,40 @@
-/// The stores near the resident: the map, and why one of them got the order.
+/// The stores near the resident: the map, and why one of them gets the order.
 import { map } from '/0/shared/map.js';
-import { inLanguage } from '/0/shared/names.js';
 import { html, icon } from '/0/shared/render.js';
 import { texts as choiceTexts } from '/0/shared/store-choice/texts.js';
-import { demo, texts } from './demo.js';
+import { demo, names, shortName, texts as allTexts } from './demo.js';
 
+const texts = allTexts.tours.order;
 const pointOf = ({ latitude, longitude }) => ({ lat: latitude, lng: longitude });
-const route = demo.scene.route.map(pointOf);
-const home = route[route.length - 1];
-const lines = [{ points: route }];
+const home = pointOf(demo.scene.home);
 
-/** The English names end with the street, which the tour has no room for. */
-export const storeName = (name, secondName) => inLanguage(name, secondName.replace(/,.*/, ''));
-
-export const chosenStore = ({ candidates }) => candidates.find(({ verdict }) => verdict === 'offered');
+/** Before the order, the best store is the one that gave the price. */
+const isBest = ({ verdict }) => verdict === 'offered' || verdict === 'quoted';
 
 function reasonOf({ verdict, reason, promiseSeconds, lacksItems }) {
-  if (!verdict) return texts.notAskedMeans;
-  if (verdict === 'passed_over') return choiceTexts.reasons[reason] ?? choiceTexts.skipped;
-  return `${lacksItems ? texts.lacksItems : texts.hasEverything} · ${texts.arrivesIn(Math.max(1, Math.round(promiseSeconds / 60)))}`;
+  if (verdict === 'passed_over')
+    return lacksItems || !reason ? texts.lacksItems : (choiceTexts.reasons[reason] ?? choiceTexts.skipped);
+  const stock = lacksItems ? texts.lacksItems : texts.hasEverything;
+  return promiseSeconds ? `${stock} · ${texts.arrivesIn(Math.max(1, Math.round(promiseSeconds / 60)))}` : stock;
 }
 
 function verdictOf({ verdict, lacksItems }) {
+  if (verdict === 'quoted') return html`<span class="chip">${texts.quoted}</span>`;
   if (verdict === 'offered') return html`<span class="chip">${icon('check')}${choiceTexts.chosen}</span>`;
-  const text = !verdict ? texts.notAsked : verdict === 'eligible' && !lacksItems ? texts.slower : choiceTexts.skipped;
-  return html`<span class="chip off">${text}</span>`;
+  return html`<span class="chip off"
+    >${verdict === 'eligible' && !lacksItems ? texts.slower : choiceTexts.skipped}</span
+  >`;
 }
 
-export const whyCard = state =>
+export const whyCard = candidates =>
   html`<section class="card why">
-    <h2>${chosenStore(state) ? choiceTexts.why : texts.whichStore}<small>${texts.rule}</small></h2>
+    <h2>${choiceTexts.why}<small>${texts.rule}</small></h2>
     <ul class="list">
-      ${state.candidates.map(
+      ${candidates.map(
         store =>
-          html`<li class=${store.verdict === 'offered' ? 'won' : ''}>
+          html`<li class=${isBest(store) ? 'won' : ''}>
             ${icon('shop')}<span class="grow"
-              ><b>${storeName(store.name, store.secondName)} · ${texts.metres(store.metres)}</b
-              ><small>${reasonOf(store)}</small></span
+              ><b>${shortName(store)} · ${texts.metres(store.metres)}</b><small>${reasonOf(store)}</small></span
             >${verdictOf(store)}
           </li>`,
       )}
@@ -47,25 +45,36 @@ export const whyCard = state =>
 let drawn = { key: '' };
 
 /** Shows the stores to choose from, or the ride once the courier has the bag. */
-export function storesMap(state, isRide) {
-  const chosen = chosenStore(state);
-  const stores = isRide && chosen ? [chosen] : state.candidates;
-  const points = [home, ...stores.map(({ point }) => pointOf(point))];
-  const key = JSON.stringify([points, isRide && state.courier]);
-  if (key !== drawn.key)
+export function storesMap({ candidates, courier }, isRide) {
+  const stores = isRide ? candidates.filter(isBest) : candidates;
+  const key = JSON.stringify([stores, isRide && courier]);
+  if (key !== drawn.key) {
+    const points = [home, ...stores.flatMap(({ route }) => route.map(pointOf))];
+    // The labels need room beside the outermost pins.
+    const fit = [
+      ...points,
+      ...points.flatMap(at => [1, -1].map(side => ({ lat: at.lat + side * 3e-4, lng: at.lng + side * 8e-4 }))),
+    ];
     drawn = {
       key,
-      fit: JSON.stringify(points) === JSON.stringify(drawn.fit) ? drawn.fit : points,
-      lines: isRide && chosen?.name === demo.scene.store ? lines : undefined,
+      fit: JSON.stringify(fit) === JSON.stringify(drawn.fit) ? drawn.fit : fit,
+      lines: stores.map(store => ({
+        points: store.route.map(pointOf),
+        isDotted: !isRide,
+        colour: isBest(store) ? 'go-text' : 'edge',
+      })),
       spots: [
-        ...stores.map(({ point, name, secondName }) => ({
-          at: pointOf(point),
-          icon: 'shop',
-          name: storeName(name, secondName),
+        ...stores.map(store => ({
+          at: pointOf(store.point),
+          pin: 'store',
+          colour: isBest(store) ? 'go' : 'edge',
+          name: shortName(store),
+          label: `${shortName(store)} · ${texts.metres(store.metres)}`,
         })),
-        { at: home, icon: 'home' },
-        ...(isRide ? [{ at: pointOf(state.courier), icon: 'scooter' }] : []),
+        { at: home, icon: 'home', label: isRide ? '' : names.resident },
+        ...(isRide ? [{ at: pointOf(courier), icon: 'scooter' }] : []),
       ],
     };
+  }
   return map(isRide ? texts.mapOfRide : texts.mapOfStores, drawn);
 }

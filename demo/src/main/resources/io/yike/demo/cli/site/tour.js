@@ -1,44 +1,28 @@
-/// The tour: one order through the resident's, the store's and the courier's app. The demo's server knows the step.
+/// The frame of the tours: one line that says what to do, the apps side by side, and the events below them. The demo's
+/// server knows the step.
+///
+/// A tour's module describes it. Its `people` each have an app in a frame, or a `panel`. Its `steps` each have a number
+/// and the `app` that they concern; with `isTurn` the visitor acts, and `shows` selects what that app scrolls to.
+/// `values` turns the server's facts into what the texts need, `explanation` into a card, and `cover` into something
+/// that covers an app.
 import { formatCode, language } from '/0/shared/i18n.js';
 import { html, icon, nothing, redraw, setTitle, showPage } from '/0/shared/render.js';
 import { busCard, eventsDialog, newestEventLink } from './bus.js';
-import { demo, demoIcon, gatewayPort, loginLink, texts } from './demo.js';
-import { followOrder, frame, frames, isShown, logInFrames, moveToTourHost } from './frames.js';
-import { chosenStore, storeName, storesMap, whyCard } from './stores.js';
+import { demoIcon, gatewayPort, loginLink, names, texts } from './demo.js';
+import { followPages, frame, frames, isShown, logInFrames, moveToTourHost, pointAt } from './frames.js';
 
 const POLL_MS = 700;
 /** How long "Play all steps" shows each step. */
 const PLAY_MS = 4000;
-const STEP_COUNT = 6;
-const PEOPLE = ['resident', 'clerk', 'courier'];
-const ICONS = { resident: 'home', clerk: 'shop', courier: 'scooter' };
+/** Each tour's path, in the order in which one leads to the next. */
+const PATHS = { order: '/tour', borrow: '/borrow', recycle: '/recycle' };
 
-/** Each step's number and the app that it concerns. `isTurn`: the visitor acts. `map`: the map covers the tablet. */
-const STEPS = {
-  PREPARING: { number: 1, app: 'resident', map: 'stores' },
-  ORDER: { number: 1, app: 'resident', map: 'stores', isTurn: true },
-  ROUTING: { number: 2, app: 'clerk', map: 'stores' },
-  ACCEPT_ORDER: { number: 2, app: 'clerk', isTurn: true },
-  FINDING_COURIER: { number: 3, app: 'courier' },
-  ACCEPT_DELIVERY: { number: 3, app: 'courier', isTurn: true },
-  PACK: { number: 4, app: 'clerk', isTurn: true },
-  OTHER_STORE: { number: 4, app: 'clerk', map: 'stores' },
-  OTHER_COURIER: { number: 5, app: 'resident' },
-  PICK_UP: { number: 5, app: 'courier', isTurn: true },
-  RIDING: { number: 6, app: 'courier', map: 'ride' },
-  HAND_OVER: { number: 6, app: 'courier', map: 'ride', isTurn: true },
-  DELIVERED: { number: 7, app: 'resident', map: 'ride', isEnd: true },
-  OTHER_KIND: { number: 1, app: 'resident', map: 'stores', isEnd: true },
-  NOT_DELIVERED: { number: 1, app: 'resident', map: 'stores', isEnd: true },
-};
+const tourName = Object.keys(PATHS).find(name => PATHS[name] === location.pathname) ?? 'order';
+const nextTour = Object.keys(PATHS)[Object.keys(PATHS).indexOf(tourName) + 1];
+const { default: tour } = await import(`./${tourName}-tour.js`);
+const words = texts.tours[tourName];
 
-const names = {
-  resident: demo.scene.resident,
-  courier: demo.scene.courier,
-  store: storeName(demo.scene.store, demo.scene.storeSecondName),
-};
-
-let state = { step: 'PREPARING', candidates: [] };
+let state = { step: 'PREPARING', view: { pages: {} } };
 let events = [];
 let stepBeganAt = 0;
 let isOffline = false;
@@ -52,7 +36,7 @@ let [sent, received] = [0, 0];
 async function request(method, path) {
   const number = ++sent;
   try {
-    const response = await fetch(`/tour/${path}`, { method });
+    const response = await fetch(`/tour/${tourName}/${path}?lang=${language}`, { method });
     const next = await response.json();
     isOffline = false;
     if (number > received) show(next);
@@ -64,15 +48,19 @@ async function request(method, path) {
 }
 
 function show(next) {
+  const step = tour.steps[next.state.step];
   if (next.state.step !== state.step) {
     stepBeganAt = performance.now();
     chosenApp = '';
-    // The courier's code pad then takes the keyboard without a click.
-    if (next.state.code) setTimeout(() => document.querySelector('#frame-courier')?.focus({ preventScroll: true }));
+    scrollTo(0, 0);
+    // The code pad then takes the keyboard without a click.
+    if (next.state.code)
+      setTimeout(() => document.querySelector('.turn :is(iframe, .keypad)')?.focus({ preventScroll: true }));
   }
   ({ state, events } = next);
-  if (STEPS[state.step].isEnd) isPlaying = false;
-  followOrder(state);
+  if (step.isEnd) isPlaying = false;
+  followPages(state.view);
+  if (step.shows) pointAt(step.app, step.shows(state.view.facts), `${state.run} ${state.step}`);
 }
 
 async function command(path) {
@@ -96,26 +84,38 @@ function togglePlaying() {
   redraw();
 }
 
-function instruction() {
+function instruction(step) {
   if (isOffline) return html`${texts.offline}`;
-  const [situation, action] = texts.steps[state.step]({ ...names, code: formatCode(state.code ?? '') });
+  const { facts } = state.view;
+  const values = { ...(facts && tour.values(facts)), ...names, code: formatCode(state.code ?? '') };
+  const [situation, action] = words.steps[state.step](values);
   if (!action) return html`${situation}`;
-  const isByHand = !frames.problem || !STEPS[state.step].isTurn;
-  const before = state.step === 'HAND_OVER' && state.collects ? `${texts.collectFirst} ` : '';
-  return html`${situation} <b>${isByHand ? before + action : texts.useButton}</b>`;
+  const hasPanel = tour.people.some(({ id, panel }) => panel && id === step.app);
+  return html`${situation} <b>${frames.problem && step.isTurn && !hasPanel ? texts.useButton : action}</b>`;
 }
 
-function actions({ isTurn, isEnd }) {
+function actions({ number, isTurn, isEnd }) {
   const again = classes => html`<button class=${classes} @click=${restart}>${texts.again}</button>`;
-  const operatorHost = frames.problem === 'names' ? location.hostname : 'operator.localhost';
-  if (state.step === 'DELIVERED')
-    return html`${again('plain')}<a class="button plain minor" href="/">${texts.allApps}</a
-      ><a class="button for-me" target="_blank" href=${loginLink('operator', operatorHost)}
-        >${texts.asOperator}${demoIcon('arrow')}</a
+  const { subjectId } = state.view;
+  if (number > tour.stepCount) {
+    const operatorHost = frames.problem === 'names' ? location.hostname : 'operator.localhost';
+    const asOperator =
+      tour.operatorQuery &&
+      html`<a
+        class="button plain minor"
+        target="_blank"
+        href=${loginLink('operator', operatorHost, tour.operatorQuery(subjectId))}
+        >${texts.asOperator}</a
       >`;
+    return html`${again('plain')}${asOperator ?? nothing}<a
+        class="button for-me"
+        href="${PATHS[nextTour] ?? '/'}?lang=${language}"
+        >${nextTour ? texts.tours[nextTour].title : texts.allApps}${demoIcon('arrow')}</a
+      >`;
+  }
   if (isEnd) return again('for-me');
-  return html`${state.orderId ? again('plain') : nothing}${
-      !state.orderId || isPlaying
+  return html`${subjectId ? again('plain') : nothing}${
+      !subjectId || isPlaying
         ? html`<button class="plain minor" @click=${togglePlaying}>${isPlaying ? texts.pause : texts.playAll}</button>`
         : nothing
     }<button class="for-me" ?disabled=${!isTurn || isBusy} @click=${doStep}>${demoIcon('play')}${texts.forMe}</button>`;
@@ -123,54 +123,46 @@ function actions({ isTurn, isEnd }) {
 
 const guide = step =>
   html`<header class="guide" data-step=${state.step}>
-    <a class="home" href="/?lang=${language}">${icon('mark', 'mark')}${texts.yikeDemo}</a>
+    <a class="home" href="/?lang=${language}">${icon('mark', 'mark')}<span>${texts.yikeDemo}</span></a>
     <div class="where">
-      ${step.number > STEP_COUNT ? texts.done : texts.stepOf(step.number, STEP_COUNT)}
+      ${step.number > tour.stepCount ? texts.done : texts.stepOf(step.number, tour.stepCount)}
       <ol class="dots" aria-hidden="true">
         ${Array.from(
-          { length: STEP_COUNT },
+          { length: tour.stepCount },
           (_, at) => html`<li class=${at + 1 < step.number ? 'was' : at + 1 === step.number ? 'is' : ''}></li>`,
         )}
       </ol>
     </div>
-    <h1 aria-live="polite">${instruction()}</h1>
+    <h1 aria-live="polite">${instruction(step)}</h1>
     <div class="acts">${actions(step)}</div>
   </header>`;
 
-/** The step after which each person has nothing more to do. */
-const LAST_STEP = { resident: 1, clerk: 4, courier: 6 };
-
 function heading(person, at, step) {
-  const isDone = step.number > LAST_STEP[person];
-  const details = {
-    resident: texts.phoneOf(names.resident),
-    clerk: chosenStore(state) ? texts.tabletOf(names.store) : texts.chosenBy,
-    courier: texts.courierPhoneOf(names.courier),
-  };
+  const isDone = step.number > person.lastStep;
   const choose = () => {
-    chosenApp = person;
+    chosenApp = person.id;
     redraw();
   };
-  return html`<li class=${isDone ? 'was' : ''} aria-current=${!isDone && step.app === person ? 'step' : nothing}>
-    <span class="badge">${icon(isDone ? 'check' : ICONS[person])}</span
-    ><button @click=${choose}><b>${texts.acts[at]}</b><small>${details[person]}</small></button>${
-      at < PEOPLE.length - 1 ? html`<span class="then">${icon('go')}</span>` : nothing
+  return html`<li class=${isDone ? 'was' : ''} aria-current=${!isDone && step.app === person.id ? 'step' : nothing}>
+    <span class="badge">${icon(isDone ? 'check' : person.icon)}</span
+    ><button @click=${choose}><b>${words.acts[at]}</b><small>${words.devices(names)[at]}</small></button>${
+      at < tour.people.length - 1 ? html`<span class="then">${icon('go')}</span>` : nothing
     }
   </li>`;
 }
 
-/** Stands in for an app while it loads, or if it cannot be shown: what its person has done so far. */
-function summary(person, step) {
-  if (!frames.problem)
-    return html`<div class="summary">
-      <p class="ghost"></p>
-      <p class="ghost"></p>
-    </div>`;
-  return html`<div class="summary">
-    <span class="badge">${icon(ICONS[person])}</span>
-    <h2>${texts.people[person][0]}</h2>
+const loadingApp = html`<div class="summary">
+  <p class="ghost"></p>
+  <p class="ghost"></p>
+</div>`;
+
+/** Stands in for an app that cannot be shown: what its person has done so far. */
+const summary = (person, step) =>
+  html`<div class="summary">
+    <span class="badge">${icon(person.icon)}</span>
+    <h2>${texts.people[person.id][0]}</h2>
     <ol class="steps">
-      ${texts.summaries[person].map(
+      ${words.summaries[person.id].map(
         ([number, text]) =>
           html`<li
             class=${number > step.number ? 'next' : ''}
@@ -181,61 +173,62 @@ function summary(person, step) {
       )}
     </ol>
   </div>`;
-}
 
-function mapCover(step) {
-  const [title, text] = texts.captions[state.step === 'DELIVERED' ? 'delivered' : step.map](names);
-  return html`<div class="cover">
-    ${storesMap(state, step.map === 'ride')}
-    <p class="caption"><b>${title}</b><small>${text}</small></p>
-  </div>`;
+function screen(person, step) {
+  if (person.panel) return state.view.facts ? person.panel(state.view.facts) : loadingApp;
+  if (frames.problem) return summary(person, step);
+  return isShown(person.id) ? frame(person.id, texts.appOf[person.id]) : loadingApp;
 }
 
 function device(person, step) {
-  const isTurn = step.isTurn && step.app === person && !frames.problem;
-  const isCovered = person === 'clerk' && step.map && state.candidates.length;
-  return html`<div
-    class="device ${isTurn ? 'turn' : ''} ${(chosenApp || step.app) === person ? 'shown' : ''} ${isCovered ? 'covered' : ''}"
-  >
-    <div class="screen">${isShown(person) ? frame(person, texts.appOf[person]) : summary(person, step)}</div>
-    ${isCovered ? mapCover(step) : nothing}${isTurn ? html`<span class="chip">${texts.yourTurn}</span>` : nothing}
+  const isTurn = step.isTurn && step.app === person.id && (person.panel || !frames.problem);
+  const cover = state.view.facts && tour.cover?.(person.id, step, state.view.facts);
+  const isChosen = (chosenApp || step.app) === person.id;
+  return html`<div class="device ${isTurn ? 'turn' : ''} ${isChosen ? 'shown' : ''} ${cover ? 'covered' : ''}">
+    <div class="screen">${screen(person, step)}</div>
+    ${cover ? html`<div class="cover">${cover}</div>` : nothing}${
+      isTurn ? html`<span class="chip">${texts.yourTurn}</span>` : nothing
+    }
   </div>`;
 }
 
 const note = (text, classes = '') => html`<p class="note ${classes}" role="status"><span>${text}</span></p>`;
 
 function page() {
-  const step = STEPS[state.step];
+  const step = tour.steps[state.step];
+  const { facts } = state.view;
   return html`${guide(step)}
-    <main>
-      ${frames.problem ? note(`${texts.problems[frames.problem](gatewayPort)} ${texts.stillPlays}`) : nothing}
+    <main data-devices=${tour.people.map(person => person.device).join(' ')}>
+      ${frames.problem ? note(`${texts.problems[frames.problem](gatewayPort)} ${words.stillPlays}`) : nothing}
       ${state.failure ? note(texts.failed(state.failure), 'hot') : nothing}
-      ${state.rescued ? note(texts.rescued[state.rescued], 'rescued') : nothing}
       <ol class="headings">
-        ${PEOPLE.map((person, at) => heading(person, at, step))}
+        ${tour.people.map((person, at) => heading(person, at, step))}
       </ol>
-      <div class="stage">${PEOPLE.map(person => device(person, step))}</div>
-      ${newestEventLink(events)}
-      <div class="under">${whyCard(state)}${busCard(events)}</div>
+      <div class="stage">${tour.people.map(person => device(person, step))}</div>
+      ${state.rescued ? note(texts.rescued[state.rescued], 'rescued') : nothing}${newestEventLink(tour.bus, events)}
+      <div class="under">
+        ${facts ? tour.explanation(facts, step) : html`<div class="card"></div>`}${busCard(tour.bus, words.bus, events)}
+      </div>
     </main>
-    ${eventsDialog(events)}`;
+    ${eventsDialog(words.bus, events)}`;
 }
 
 async function poll() {
   if (!document.hidden) await request('GET', 'state');
   // The demo was restarted while this page stayed open.
   if (state.run === 0 && !isOffline) await request('POST', 'open');
-  if (isPlaying && STEPS[state.step].isTurn && !isBusy && performance.now() - stepBeganAt > PLAY_MS) await doStep();
+  if (isPlaying && tour.steps[state.step].isTurn && !isBusy && performance.now() - stepBeganAt > PLAY_MS)
+    await doStep();
   setTimeout(poll, POLL_MS);
 }
 
-setTitle(texts.follow);
+setTitle(words.title);
 showPage(page);
 if (await moveToTourHost()) {
-  const leave = () => navigator.sendBeacon('/tour/leave');
+  const leave = () => navigator.sendBeacon(`/tour/${tourName}/leave`);
   addEventListener('pagehide', leave);
   document.addEventListener('visibilitychange', () => document.hidden && leave());
-  logInFrames().catch(() => {
+  logInFrames(tour.people.filter(person => !person.panel).map(person => person.id)).catch(() => {
     frames.problem = 'frames';
   });
   await request('POST', 'open');
