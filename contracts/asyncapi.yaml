@@ -109,6 +109,11 @@ channels:
     messages:
       StoreRoutingFailed: {$ref: '#/components/messages/StoreRoutingFailed'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  StoreHoursChanged:
+    address: store.hours_changed.v1
+    messages:
+      StoreHoursChanged: {$ref: '#/components/messages/StoreHoursChanged'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   StoreOrderReady:
     address: store.order_ready.v1
     messages:
@@ -163,6 +168,16 @@ channels:
     address: delivery.returning.v1
     messages:
       DeliveryReturning: {$ref: '#/components/messages/DeliveryReturning'}
+    bindings: {$ref: '#/components/channelBindings/events'}
+  DeliveryRetimed:
+    address: delivery.retimed.v1
+    messages:
+      DeliveryRetimed: {$ref: '#/components/messages/DeliveryRetimed'}
+    bindings: {$ref: '#/components/channelBindings/events'}
+  DeliveryCorrected:
+    address: delivery.corrected.v1
+    messages:
+      DeliveryCorrected: {$ref: '#/components/messages/DeliveryCorrected'}
     bindings: {$ref: '#/components/channelBindings/events'}
   DeliveryReturned:
     address: delivery.returned.v1
@@ -393,6 +408,11 @@ channels:
     address: order.changed_to_pickup.v1
     messages:
       OrderChangedToPickup: {$ref: '#/components/messages/OrderChangedToPickup'}
+    bindings: {$ref: '#/components/channelBindings/events'}
+  OrderPassedOn:
+    address: order.passed_on.v1
+    messages:
+      OrderPassedOn: {$ref: '#/components/messages/OrderPassedOn'}
     bindings: {$ref: '#/components/channelBindings/events'}
   OrderPostponed:
     address: order.postponed.v1
@@ -810,6 +830,17 @@ operations:
     description: store-service publishes `store.routing_failed.v1`.
     channel: {$ref: '#/channels/StoreRoutingFailed'}
     tags: [{name: store-service}]
+  storeSendsStoreHoursChanged:
+    action: send
+    description: store-service publishes `store.hours_changed.v1`.
+    channel: {$ref: '#/channels/StoreHoursChanged'}
+    tags: [{name: store-service}]
+  orderReceivesStoreHoursChanged:
+    action: receive
+    description: order-service consumes `store.hours_changed.v1`.
+    channel: {$ref: '#/channels/StoreHoursChanged'}
+    tags: [{name: order-service}]
+    bindings: {$ref: '#/components/operationBindings/order'}
   storeSendsStoreOrderReady:
     action: send
     description: store-service publishes `store.order_ready.v1`.
@@ -925,6 +956,34 @@ operations:
     description: dispatch-service publishes `delivery.returning.v1`.
     channel: {$ref: '#/channels/DeliveryReturning'}
     tags: [{name: dispatch-service}]
+  dispatchSendsDeliveryRetimed:
+    action: send
+    description: dispatch-service publishes `delivery.retimed.v1`.
+    channel: {$ref: '#/channels/DeliveryRetimed'}
+    tags: [{name: dispatch-service}]
+  orderReceivesDeliveryRetimed:
+    action: receive
+    description: order-service consumes `delivery.retimed.v1`.
+    channel: {$ref: '#/channels/DeliveryRetimed'}
+    tags: [{name: order-service}]
+    bindings: {$ref: '#/components/operationBindings/order'}
+  dispatchSendsDeliveryCorrected:
+    action: send
+    description: dispatch-service publishes `delivery.corrected.v1`.
+    channel: {$ref: '#/channels/DeliveryCorrected'}
+    tags: [{name: dispatch-service}]
+  orderReceivesDeliveryCorrected:
+    action: receive
+    description: order-service consumes `delivery.corrected.v1`.
+    channel: {$ref: '#/channels/DeliveryCorrected'}
+    tags: [{name: order-service}]
+    bindings: {$ref: '#/components/operationBindings/order'}
+  webhookReceivesDeliveryCorrected:
+    action: receive
+    description: webhook-service delivers the event to the parties it concerns.
+    channel: {$ref: '#/channels/DeliveryCorrected'}
+    tags: [{name: webhook-service}]
+    bindings: {$ref: '#/components/operationBindings/webhook'}
   dispatchSendsDeliveryReturned:
     action: send
     description: dispatch-service publishes `delivery.returned.v1`.
@@ -1635,6 +1694,23 @@ operations:
     channel: {$ref: '#/channels/OrderPostponed'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
+  orderSendsOrderPassedOn:
+    action: send
+    description: order-service publishes `order.passed_on.v1`.
+    channel: {$ref: '#/channels/OrderPassedOn'}
+    tags: [{name: order-service}]
+  storeReceivesOrderPassedOn:
+    action: receive
+    description: store-service consumes `order.passed_on.v1`.
+    channel: {$ref: '#/channels/OrderPassedOn'}
+    tags: [{name: store-service}]
+    bindings: {$ref: '#/components/operationBindings/store'}
+  webhookReceivesOrderPassedOn:
+    action: receive
+    description: webhook-service delivers the event to the parties it concerns.
+    channel: {$ref: '#/channels/OrderPassedOn'}
+    tags: [{name: webhook-service}]
+    bindings: {$ref: '#/components/operationBindings/webhook'}
   orderSendsOrderPostponed:
     action: send
     description: order-service publishes `order.postponed.v1`.
@@ -2309,6 +2385,19 @@ components:
               properties:
                 type: {const: store.routing_failed.v1}
                 data: {$ref: './events/store.routing_failed.v1.schema.json'}
+    StoreHoursChanged:
+      name: store.hours_changed.v1
+      title: The hours of a store with a packed order changed
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: store.hours_changed.v1}
+                data: {$ref: './events/store.hours_changed.v1.schema.json'}
     StoreOrderReady:
       name: store.order_ready.v1
       title: The store packed the bag
@@ -2452,6 +2541,32 @@ components:
               properties:
                 type: {const: delivery.returning.v1}
                 data: {$ref: './events/delivery.returning.v1.schema.json'}
+    DeliveryRetimed:
+      name: delivery.retimed.v1
+      title: The arrival time of a delivery changed
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: delivery.retimed.v1}
+                data: {$ref: './events/delivery.retimed.v1.schema.json'}
+    DeliveryCorrected:
+      name: delivery.corrected.v1
+      title: A step or payment of a delivery was corrected
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: delivery.corrected.v1}
+                data: {$ref: './events/delivery.corrected.v1.schema.json'}
     DeliveryReturned:
       name: delivery.returned.v1
       title: The bag was returned to the store
@@ -3050,6 +3165,19 @@ components:
               properties:
                 type: {const: order.changed_to_pickup.v1}
                 data: {$ref: './events/order.changed_to_pickup.v1.schema.json'}
+    OrderPassedOn:
+      name: order.passed_on.v1
+      title: The store passed an order on
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: order.passed_on.v1}
+                data: {$ref: './events/order.passed_on.v1.schema.json'}
     OrderPostponed:
       name: order.postponed.v1
       title: The order was postponed

@@ -95,6 +95,15 @@ dispatch-service:
   returnDelivery:
     own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery, store: receives the returned bag}
     any: {operator: acts for a courier whose phone is down}
+  sendBagAgain:
+    own: {store: is the pickup store}
+    any: {operator: acts for a store whose POS is down}
+  undoDeliveryStep:
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery, store: delivers the order itself}
+    any: {operator: corrects a step after the carrier's time for it}
+  correctDeliveryPayment:
+    own: {courier: is assigned to the delivery, fleet: its courier is assigned to the delivery, store: delivers the order itself}
+    any: {operator: corrects a payment after the carrier's time for it}
   getBagCode:
     own: {store: is the pickup store}
     any: {operator: acts for a store whose POS is down}

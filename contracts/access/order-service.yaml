@@ -37,6 +37,8 @@ order-service:
     any: {operator: helps when a code is locked}
   collectOrder:
     own: {store: accepted the order}
+  passOrderOn:
+    own: {store: accepted the order}
   changeOrderToPickup:
     own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter, agent: has a mandate from the resident}
   findOrderByPickupCode:

@@ -108,6 +108,9 @@ store-service:
   listComingOrders:
     own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: acts for a store whose POS is down}
+  declineComingOrder:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: acts for a store whose POS is down}
   checkHours:
     own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: manages the city's stores}

@@ -30,6 +30,8 @@ tags:
     description: Deliveries offered to couriers. An offer expires after 20 seconds.
   - name: OpenDeliveries
     description: Deliveries that an idle courier can take without an offer.
+  - name: Corrections
+    description: Undoing a step, correcting a payment, and a second trip.
   - name: TakeOvers
     description: A store delivers an order itself.
   - name: Trips
@@ -719,7 +721,7 @@ paths:
       operationId: takeOverDelivery
       summary: Take over a delivery as its store
       description: |-
-        The store becomes the carrier of a `pending` delivery that has `ownDelivery`. An open offer to a courier is withdrawn. The request is idempotent.
+        The store becomes the carrier of a `pending` delivery that has `ownDelivery`. From `courierOverdueAt`, any store may, also in place of a courier who has not arrived, unless the bag goes to a locker. An open offer to a courier is withdrawn. The request is idempotent.
 
         The store then calls the courier's operations for this delivery: `getDeliveryRecipient`, `pickUp`, `arriveAtDropoff`, `handOver`, `failDelivery` and `uploadPhoto`. It reports positions with `reportPositions` and the delivery's `courierId`. `withdrawFromDelivery` passes the delivery to couriers.
       responses:
@@ -935,7 +937,7 @@ paths:
       operationId: handOver
       summary: Hand over a bag
       description: |-
-        The standard proof is the code that the recipient shows. If the buyer chose `unreachable: leave_at_door`, a photo is also accepted: when the recipient has no code at hand, or when the bag is left at the door and no payment is due. A photo requires a reported position within 150 m of the door; otherwise the request fails with `not_seen_at_door` and an incident is raised for an operator. Before the buyer's delivery window, only the code is accepted (`too_early`). For a locker cell, `locker_cell` confirms that the bag is inside. In all other cases a photo cannot replace the code, even after wrong attempts: the recipient looks up the code, or the store issues a new one. Any payment due must be collected in full.
+        The standard proof is the code that the recipient shows. If the buyer chose `unreachable: leave_at_door`, a photo is also accepted: when the recipient has no code at hand, or when the bag is left at the door and no payment is due. A photo requires a reported position within 150 m of the door; otherwise the request fails with `not_seen_at_door` and an incident is raised for an operator. Before the buyer's delivery window, only the code is accepted (`too_early`). For a locker cell, `locker_cell` confirms that the bag is inside. In all other cases a photo cannot replace the code, even after wrong attempts: the recipient looks up the code, or the store issues a new one. Any payment due must be collected in full: in cash, or by card if `cardPossible` is true. After `failDelivery`, the code still completes the delivery while `resumable` is true.
 
         For the courier or their fleet. The request is idempotent for the same caller. A different handover of a bag that is already handed over fails with `delivery_state`.
       requestBody:
@@ -1034,6 +1036,125 @@ paths:
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422': {$ref: '#/components/responses/WrongCode'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/deliveries/{deliveryId}/send-again:
+    parameters:
+      - {$ref: '#/components/parameters/DeliveryId'}
+    post:
+      tags: [Corrections]
+      operationId: sendBagAgain
+      summary: Send a returned bag out again
+      description: >-
+        For the store or an operator, instead of `returnDelivery`, once the bag is back and while `canSendAgain` is true. This delivery ends as `returned`,
+        and the order stays open. A second delivery, `nextDeliveryId`, has the same recipient code and a new bag code. It stays with a store that carried the
+        bag; otherwise it is offered to couriers, and the store may take it over. If the buyer was at fault, the first trip is paid by the store, or by the
+        city if an operator sends the bag. The request is idempotent.
+      responses:
+        '200':
+          description: The returned delivery, with `nextDeliveryId`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Delivery'}
+              examples:
+                delivery: {$ref: '#/components/examples/ReturnedDelivery'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `cannot_send_again`: the goods are damaged, the order has ended, or the return was confirmed. `delivery_state`: the bag is not returning.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:cannot_send_again', title: 'The goods are damaged, or the order has ended', status: 409, code: cannot_send_again}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/deliveries/{deliveryId}/undo:
+    parameters:
+      - {$ref: '#/components/parameters/DeliveryId'}
+    post:
+      tags: [Corrections]
+      operationId: undoDeliveryStep
+      summary: Undo a delivery's last step
+      description: >-
+        For the carrier until `correctableUntil`, and for an operator at any time. `at_pickup` goes back to `assigned`, `picked_up` to `at_pickup` with a new
+        bag code, and `at_dropoff` and `returning` to `picked_up`. The history keeps both entries. A final state cannot be undone; refund the order instead.
+        The request is idempotent.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StepUndo'}
+            example: {state: returning}
+      responses:
+        '200':
+          description: The updated delivery.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Delivery'}
+              examples:
+                delivery: {$ref: '#/components/examples/PickedUpDelivery'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `correction_too_late`: `correctableUntil` has passed, or an operator recorded the step. `delivery_state`: the delivery is in another state, or its order has ended.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:correction_too_late', title: 'Only an operator can correct this step now', status: 409, code: correction_too_late}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/deliveries/{deliveryId}/correct-payment:
+    parameters:
+      - {$ref: '#/components/parameters/DeliveryId'}
+    post:
+      tags: [Corrections]
+      operationId: correctDeliveryPayment
+      summary: Correct how the recipient paid
+      description: >-
+        Changes the payment of a delivered order from cash to card, or from card to cash. For the carrier until `correctableUntil`, and for an operator at any
+        time. The money moves between the carrier's account and that of the card terminals. The request is idempotent.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PaymentCorrection'}
+            example: {method: cash}
+      responses:
+        '200':
+          description: The updated delivery.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Delivery'}
+              examples:
+                delivery: {$ref: '#/components/examples/DeliveredDelivery'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `correction_too_late`: `correctableUntil` has passed. `delivery_state`: the bag is not delivered.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:correction_too_late', title: 'Only an operator can correct this step now', status: 409, code: correction_too_late}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `nothing_to_collect`: no payment was due at the door. `must_be_collected`: the city allows no cards at the door.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:nothing_to_collect', title: 'No payment is due', status: 422, code: nothing_to_collect}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/deliveries/{deliveryId}/bag-code:
@@ -2026,7 +2147,7 @@ components:
       additionalProperties: false
       required: [reason]
       properties:
-        reason: {type: string, enum: [order_cancelled, order_returned, changed_to_pickup], description: 'How the order is about to end. `changed_to_pickup`: the buyer collects the order instead, and the delivery is stopped only if it has no carrier.'}
+        reason: {type: string, enum: [order_cancelled, order_returned, changed_to_pickup, passed_on], description: 'How the order is about to end. `changed_to_pickup`: the buyer collects the order instead, and the delivery is stopped only if it has no carrier. `passed_on`: the order goes to another store; a response without `deliveryId` means that nothing was stopped yet.'}
         recallFault: {$ref: '#/components/schemas/Fault', description: 'If the courier has the bag, it is recalled at the fault of this party. Default: a bag in transit is not recalled.'}
     DeliveryStop:
       type: object
@@ -2107,6 +2228,14 @@ components:
         handledBy: {$ref: '#/components/schemas/DeliveryHandler'}
         ownDelivery: {type: string, enum: [optional, always], description: "The store's setting when it accepted the order. Absent if the store may not deliver this order."}
         anonymousCounterOrder: {type: boolean, description: 'True for a counter order that has neither a platform nor a resident, whose recipient code the store may read. Otherwise absent.'}
+        cardPossible: {type: boolean, description: 'True if the payment in `collect` may be made by card. It may always be made in cash. Otherwise absent.'}
+        correctableUntil: {type: string, format: date-time, description: 'Until when the carrier can undo the last step, or correct the payment. Absent if there is nothing to correct.'}
+        resumable: {type: boolean, description: "True while a returning bag can still be handed over with the recipient's code, because its order is open. Otherwise absent."}
+        canSendAgain: {type: boolean, description: 'True while the store can call `sendBagAgain`. Otherwise absent.'}
+        courierOverdueAt: {type: string, format: date-time, description: 'When a packed bag has waited too long for a courier to be found or to arrive. From then on, any store can take the delivery over. Absent unless it waits for one.'}
+        courierNearby: {type: boolean, description: 'True if the assigned courier is within 150 m of the store, and has not reported arriving. Shown only to the store and operators. Otherwise absent.'}
+        previousDeliveryId: {type: string, format: uuid, description: "The order's ended delivery that this one replaces, for a second trip or another store."}
+        nextDeliveryId: {type: string, format: uuid, description: The delivery with which a returned bag went out again.}
     BagItem:
       type: object
       required: [sku, quantity]
@@ -2157,6 +2286,7 @@ components:
         at: {type: string, format: date-time, description: When the change happened.}
         actor: {type: string, description: 'A party (`courier:ID`, `store:ID`, …), `operator`, or a service.'}
         reason: {type: string, description: 'The reason for the change, if it has one.'}
+        note: {type: string, description: The reason that was given for a correction. Shown only to operators.}
     DeliveryRecipient:
       type: object
       required: [point]
@@ -2205,7 +2335,7 @@ components:
         proof: {$ref: '#/components/schemas/HandOverProof'}
         recipientCode: {$ref: '#/components/schemas/Code', description: "The recipient's code, for the proof `recipient_code`."}
         photoId: {type: string, format: uuid, description: 'The photo, for the proofs `photo` and `left_at_door`.'}
-        collected: {$ref: '#/components/schemas/Collection', description: 'The collected payment, if one is due.'}
+        collected: {$ref: '#/components/schemas/Collection', description: 'The payment as it was really made, if one is due.'}
         happenedAt: {type: string, format: date-time, description: 'Time of an action done offline, at most 24 hours ago. Default: now.'}
         ageChecked: {type: boolean, description: "Whether the courier has checked the recipient's age. For age-restricted goods, `false` is rejected with `age_not_checked`. Default: not reported."}
     Failure:
@@ -2223,6 +2353,21 @@ components:
       description: |-
         Why the delivery failed. The resident is at fault for `recipient_unreachable`, `recipient_refused`, `wrong_address` and `cannot_pay`, which must be reported from the door; for a locker cell, no party is at fault. The courier is at fault for `goods_damaged` and `vehicle_broken`.
       enum: [recipient_unreachable, recipient_refused, wrong_address, cannot_pay, goods_damaged, vehicle_broken]
+    StepUndo:
+      type: object
+      additionalProperties: false
+      required: [state]
+      properties:
+        state: {type: string, enum: [at_pickup, picked_up, at_dropoff, returning], description: The state that the wrong step led to.}
+        changedAt: {type: string, format: date-time, description: "The delivery's `changedAt` in that state. If the carrier has taken the step again since, nothing is undone. Default: the latest such step."}
+        note: {type: string, minLength: 1, maxLength: 200, pattern: '^[^\u0000]*$', description: 'The reason for the correction. Required from operators, and shown only to them.'}
+    PaymentCorrection:
+      type: object
+      additionalProperties: false
+      required: [method]
+      properties:
+        method: {$ref: '#/components/schemas/CollectMethod', description: How the recipient really paid.}
+        note: {type: string, minLength: 1, maxLength: 200, pattern: '^[^\u0000]*$', description: 'The reason for the correction. Required from operators, and shown only to them.'}
     BagReturn:
       type: object
       additionalProperties: false

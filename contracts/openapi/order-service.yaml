@@ -21,6 +21,8 @@ tags:
     description: The stored and live timeline of an order, and its routing decisions.
   - name: Courier
     description: The courier's position during a delivery.
+  - name: PassingOn
+    description: Passing an automatically accepted order to the next store.
   - name: Pickup
     description: Orders that the resident collects at the store with a pickup code.
   - name: PickupLookups
@@ -447,7 +449,8 @@ paths:
         For the buyer, cancelling is free before `accepted`. By default it costs 20 % of the goods (at most 20.00) in `accepted`. In `ready`, or once the
         courier has the bag, it costs the goods and the delivery fee in full. After the first promised time has passed, it is free again until the hand-over,
         regardless of who is late, and a bag in transit is returned. The accepting store and operators can also cancel. If the fault is that of the store,
-        courier, carrier or nobody, the buyer is refunded in full. Cancelling a cancelled order returns the same response.
+        courier, carrier or nobody, the buyer is refunded in full. A store that withdraws its own counter order is at fault, unless the bag has left and the
+        reason is `changed_mind` or `too_slow`. Cancelling a cancelled order returns the same response.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -741,6 +744,41 @@ paths:
               examples:
                 wrong_code:
                   value: {type: 'urn:yike:problem:wrong_code', title: The pickup code is wrong, status: 422, code: wrong_code, detail: 4 tries left, fields: [{field: code, code: wrong_code}]}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/orders/{orderId}/pass-on:
+    parameters:
+      - {$ref: '#/components/parameters/OrderId'}
+    post:
+      tags: [PassingOn]
+      operationId: passOrderOn
+      summary: Pass an order on to the next store
+      description: >-
+        For a store that accepted the order automatically, while `canPassOn` is true. The store's offer becomes `declined`, its stock is released, and the
+        delivery is cancelled. The order is `placed` again and is offered to the next store; if there is none, it becomes `unfulfilled`. The buyer pays no
+        more than agreed. The request is idempotent.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PassOn'}
+            example: {reason: store_too_busy}
+      responses:
+        '204':
+          description: The store no longer has the order.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `cannot_pass_on`: a person accepted the order, it is packed or has left, or only this store can serve it; cancel it instead. `order_final`: the order has ended.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:cannot_pass_on', title: 'The order can only be cancelled', status: 409, code: cannot_pass_on}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/orders/{orderId}/change-to-pickup:
@@ -3464,6 +3502,7 @@ components:
         `take_back_line_unknown`, `take_back_more_than_new`, `take_back_new_one_too_cheap`. Quote: `quote_unknown`, `quote_expired`, `quote_not_serviceable`,
         `quote_for_another_basket`, `quote_used`. Test orders: `sandbox_not_possible`: not enabled for this platform, or the outcome is impossible for this
         order. Rounds: `round_unknown`, `round_mismatch`: the kind, store or window is not the round's, `item_not_in_round`.
+        `slot_full`: the store has sold all places in the time slot, also if the order has a quote.
         Delivery without a quote: `no_courier`, `outside_delivery_hours`, `below_minimum_order`: a quote gives the amount and the alternatives.
         Idempotency: `idempotency_key_reused`.
         Programmes: `programme_unknown`: the resident is no member, `card_unknown`, `programme_not_running`, `store_not_in_programme`, `item_not_in_programme`,
@@ -3672,7 +3711,7 @@ components:
       type: string
       description: >-
         The buyer: `changed_mind`, `ordered_by_mistake`, `wrong_address`, `too_slow`. The accepting store:
-        `item_sold_out`, `store_closed`, `store_too_busy`. Operators: any of these and `other`.
+        `item_sold_out`, `store_closed`, `store_too_busy`, `other`. Operators: any of these.
       enum: [changed_mind, ordered_by_mistake, wrong_address, too_slow, item_sold_out, store_closed, store_too_busy, other]
     Reason:
       type: string
@@ -4082,6 +4121,7 @@ components:
         delayed: {type: boolean, description: 'True if `expectedAt` is more than two minutes after the time first shown. Otherwise absent.'}
         offerExpiresAt: {type: string, format: date-time, description: 'While the order is `offered`, the time until which the store can accept it. The last store that can serve an order may have up to ten minutes. Cancelling is free meanwhile.'}
         canChangeToPickup: {type: boolean, description: 'True while the buyer can call `changeOrderToPickup`. Otherwise absent.'}
+        canPassOn: {type: boolean, description: 'True while the store can call `passOrderOn`. Otherwise absent.'}
         postponedAt: {type: string, format: date-time, description: 'When the store last postponed the window of the round. Cancelling is then free until the bag leaves the store. Otherwise absent.'}
         changedToPickup: {type: boolean, description: 'True if the order was placed as a delivery and changed to a pickup. It then has no `delivery` and no delivery fee. Otherwise absent.'}
         readyAt: {type: string, format: date-time, description: When the order was packed.}
@@ -4158,6 +4198,12 @@ components:
         dropoffEta: {type: string, format: date-time, description: When the courier is expected at the destination.}
         handledBy: {type: string, description: "`store` if the store's own staff deliver the order. Absent for a courier."}
         courierWantedAt: {type: string, format: date-time, description: 'When the warning was raised that no courier has been found. Present only while the delivery is `pending`. Offer the buyer a pickup then.'}
+    PassOn:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        reason: {type: string, enum: [item_sold_out, store_closed, store_too_busy, other], description: Why the store cannot serve the order.}
     CancelRequest:
       type: object
       additionalProperties: false
@@ -4338,7 +4384,7 @@ components:
         code: {type: string, pattern: '^[0-9]{6}$', description: The code that the buyer shows at the store.}
         attemptsLeft: {type: integer, format: int32, minimum: 0, maximum: 5, description: 'The number of attempts left. At 0 the code is locked, and the store or an operator must reissue it.'}
         issuedAt: {type: string, format: date-time, description: When the code was issued.}
-        collectBy: {type: string, format: date-time, description: 'The deadline for collecting the order. Present once the order is ready, or accepted by an unattended store.'}
+        collectBy: {type: string, format: date-time, description: 'The deadline for collecting the order. Only time in which the store is open counts, so it moves if the store changes its hours. Present once the order is ready, or accepted by an unattended store.'}
     PickupCodeIssued:
       type: object
       required: [orderId, attemptsLeft, issuedAt]
@@ -4621,6 +4667,7 @@ components:
         lockerSecondName: {type: string, description: The locker's name in a second language.}
         window: {$ref: '#/components/schemas/TimeWindow', description: The requested time window. Absent for an order that is due as soon as possible.}
         expectedAt: {type: string, format: date-time, description: 'When the order is expected to arrive, or to be ready for pickup. Present from acceptance until the end.'}
+        delayed: {type: boolean, description: 'True if `expectedAt` is more than two minutes after the time first shown. Otherwise absent.'}
         code: {type: string, description: 'The recipient code or the pickup code, while the order is open. Absent before it is issued, for a locker, and while dispatch-service is unavailable.'}
         due: {$ref: '#/components/schemas/Money', description: The amount to pay at the hand-over. Absent if there is none.}
         dueBy: {$ref: '#/components/schemas/PaymentMethod', description: How to pay `due`.}
@@ -4890,7 +4937,7 @@ components:
         orderReference: {type: string, description: "The buyer's reference. Only in the statements of the buyer and of internal accounts."}
         day: {type: string, format: date, description: "The day of the line's first entry."}
         at: {type: string, format: date-time, description: "The time of the line's first entry."}
-        kind: {type: string, description: "What caused the first entry: `completion`, `cancellation`, `return`, `trip` (the courier's trip for an order that was not completed), `late_collection`, `prepayment` (the part of an order that was paid already but not charged), `unpaid`, `refund`, `refund_paid`, `goods_lost`, `goods_checked`, `adjustment`, `deduction`, `deduction_return`, `chargeback`, or the kind of a transfer. More may be added."}
+        kind: {type: string, description: "What caused the first entry: `completion`, `cancellation`, `return`, `payment_change` (cash was recorded as a card payment, or the reverse), `trip` (the courier's trip for an order that was not completed), `late_collection`, `prepayment` (the part of an order that was paid already but not charged), `unpaid`, `refund`, `refund_paid`, `goods_lost`, `goods_checked`, `adjustment`, `deduction`, `deduction_return`, `chargeback`, or the kind of a transfer. More may be added."}
         amounts: {type: object, additionalProperties: {type: integer, format: int64}, description: "Minor units by code; positive if owed to the party. Codes with a sum of zero are absent, and more may be added. Earnings and costs: `goods`, `refund`, `commission`, `commission_refund`, `margin`, `coupon`, `coupon_refund`, `compensation`, `delivery_fee` (the carrier's pay), `courier_pay` (the pay of a fleet's courier), `delivery_charge`, `delivery_cost`, `free_delivery`, `delivery_refund`, `provider_fee`, `chargeback`. Movements of money: `payment_held`, `payment_lost`, `refund_due`, `payout`, `cash_hand_in`, `payment_received`, `repayment_by_hand`, `deduction` (taken from a store's payment by the provider), `deduction_return`."}
         adjustmentReasons: {type: array, items: {type: string}, description: "The operator's reasons for the adjustments in `amounts`, oldest first."}
         net: {$ref: '#/components/schemas/Money', description: "The sum of `amounts`."}

@@ -1179,7 +1179,7 @@ paths:
       tags: [Offers]
       operationId: declineOffer
       summary: Decline an offer
-      description: Releases the reserved stock and sends the order to the next store. The request is idempotent.
+      description: Releases the reserved stock and sends the order to the next store. The request is idempotent. For an accepted offer, use `passOrderOn` or `cancelOrder`.
       requestBody:
         required: true
         content:
@@ -1275,6 +1275,41 @@ paths:
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/coming-orders/{orderId}/decline:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+      - {name: orderId, in: path, required: true, description: The order., schema: {type: string, format: uuid}}
+    post:
+      tags: [ComingOrders]
+      operationId: declineComingOrder
+      summary: Decline an order that is held for later
+      description: >-
+        Releases the goods, and sends the order to the next store. If there is none, the order becomes `unfulfilled`, and the buyer pays nothing. The request
+        is idempotent.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Decline'}
+            example: {reason: store_too_busy}
+      responses:
+        '204':
+          description: The store no longer holds the order.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `not_held`: the store has had its offer. Decline that, or cancel the order if it is accepted.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:not_held', title: 'The order is no longer held for later', status: 409, code: not_held}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/coming-orders:
@@ -2697,6 +2732,7 @@ components:
         offeredAt: {type: string, format: date-time, description: When the offer was made.}
         expiresAt: {type: string, format: date-time, description: The deadline for the store's response.}
         lastStore: {type: boolean, description: 'True if no other store could serve the order when the offer was made. Otherwise absent.'}
+        storeDelivers: {type: boolean, description: 'True if the store is the carrier from the start: it always delivers, or it may and no courier can. Otherwise absent.'}
         orderOutcome: {type: string, enum: [reassigned, lost], description: 'What became of the order after this offer was declined, withdrawn or expired. `reassigned`: it was offered again. `lost`: it ended without a further offer. Absent while the search continues.'}
         answeredAt: {type: string, format: date-time, description: When the offer was answered. Absent while it is open.}
         readyAt: {type: string, format: date-time, description: 'When the order is expected to be ready or, in state `ready`, when it became ready.'}
@@ -2934,6 +2970,8 @@ components:
         storeName: {type: string, description: The name of that store.}
         storeSecondName: {type: string, description: The store's name in a second language.}
         ownDelivery: {$ref: '#/components/schemas/OwnDelivery', description: 'Whether that store delivers itself. Absent if it never does.'}
+        slotCapacity: {type: integer, format: int32, description: "The most orders that the store sells for the window's time slot. Absent without a window, or if no limit applies."}
+        slotFull: {type: boolean, description: 'True if the basket cannot be served, and a store was skipped because its time slot is full. Otherwise absent.'}
         storePoint: {$ref: '#/components/schemas/GeoPoint', description: The location of the store.}
         distanceMetres: {type: integer, format: int32, description: 'Straight-line distance from the store to the destination, in metres.'}
         travelBasis: {$ref: '#/components/schemas/TravelBasis'}

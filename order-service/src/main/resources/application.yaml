@@ -25,6 +25,7 @@ yike:
       - store.offer_declined.v1
       - store.offer_expired.v1
       - store.routing_failed.v1
+      - store.hours_changed.v1
       - store.order_ready.v1
       - store.bag_restocked.v1
       - store.counter_reserved.v1
@@ -36,6 +37,8 @@ yike:
       - delivery.at_dropoff.v1
       - delivery.delivered.v1
       - delivery.returning.v1
+      - delivery.retimed.v1
+      - delivery.corrected.v1
       - delivery.returned.v1
       - delivery.cancelled.v1
       - delivery.courier_wanted.v1

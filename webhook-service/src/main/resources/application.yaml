@@ -30,6 +30,7 @@ yike:
       - order.locker_choice_wanted.v1
       - order.redirected.v1
       - order.changed_to_pickup.v1
+      - order.passed_on.v1
       - order.postponed.v1
       - order.accepted.v1
       - order.ready.v1
@@ -56,6 +57,7 @@ yike:
       - delivery.at_dropoff.v1
       - delivery.delivered.v1
       - delivery.returning.v1
+      - delivery.corrected.v1
       - delivery.returned.v1
       - delivery.cancelled.v1
       - delivery.courier_wanted.v1

@@ -61,7 +61,8 @@ class EventSchemasTest {
         String aggregate = isAnonymousDemand
                 ? "demandId"
                 : switch (type.substring(0, type.indexOf('.'))) {
-                    case "delivery" -> type.contains(".offered") ? "offerId" : "deliveryId";
+                    case "delivery" ->
+                        type.contains(".offered") ? "offerId" : type.contains(".retimed") ? "estimateId" : "deliveryId";
                     case "booking" -> type.contains(".waiting_") ? "waitingId" : "bookingId";
                     case "application" -> "applicationId";
                     case "claim" -> "claimId";

@@ -65,6 +65,7 @@ class DispatchAccessIT extends Journey {
         deliveries(walk);
         steps(walk);
         storeAsCarrier(walk);
+        corrections(walk);
         codes(walk);
         photos(walk);
         sharedPhotos(walk);
@@ -281,6 +282,48 @@ class DispatchAccessIT extends Journey {
             Carried one = returning();
             return by(one.store()).post(one.path("/return"), Map.of());
         });
+    }
+
+    private void corrections(AccessWalk walk) {
+        BiFunction<OwnersCall, Carried, OwnersCall> undo =
+                (call, one) -> call.post(one.path("/undo"), Map.of("state", "picked_up", "note", "Wrong bag"));
+        allowCarrier(walk, "undoDeliveryStep", this::pickedUp, undo);
+        allowOwnDelivery(walk, "undoDeliveryStep", this::leftTheStore, undo);
+        BiFunction<OwnersCall, Carried, OwnersCall> correct =
+                (call, one) -> call.post(one.path("/correct-payment"), Map.of("method", "cash", "note", "As counted"));
+        allowCarrier(
+                walk,
+                "correctDeliveryPayment",
+                () -> carried.computeIfAbsent("paid to a courier", _ -> paidToACourier()),
+                correct);
+        allowOwnDelivery(walk, "correctDeliveryPayment", () -> paid(leftTheStore()), correct);
+        Supplier<Carried> intact = () -> {
+            Carried one = leftTheStore();
+            one.town().store().post(one.path("/fail"), Map.of("reason", "vehicle_broken"));
+            return one;
+        };
+        BiFunction<OwnersCall, Carried, OwnersCall> send = (call, one) -> call.post(one.path("/send-again"));
+        walk.on("sendBagAgain")
+                .as(Role.STORE, () -> callAs(intact.get(), Carried::store, send))
+                .as(Role.OPERATOR, () -> callAs(intact.get(), _ -> OPERATOR, send));
+    }
+
+    private Carried paidToACourier() {
+        Town town = newTown();
+        UUID courierId = town.onShift();
+        UUID deliveryId = town.acceptedWithOwnDelivery("optional");
+        town.pickedUp(deliveryId, courierId);
+        return paid(new Carried(town, courierId, deliveryId, ""));
+    }
+
+    private static Carried paid(Carried one) {
+        String code = one.town().recipientCode(one.deliveryId());
+        one.town()
+                .operator()
+                .post(
+                        one.path("/hand-over"),
+                        Map.of("proof", "recipient_code", "recipientCode", code, "collected", Town.cash()));
+        return one;
     }
 
     /// Declares the operations that a store may call on a delivery that it carries itself.

@@ -86,7 +86,7 @@ public record OrderSettings(
     /// @param lockerDrop How long after the promised time a locker cell stays reserved.
     /// @param courier Timeout for finding a courier once the order is ready. Keep it above
     ///     `yike.dispatch.waits.no-courier`.
-    /// @param pickup How long the resident has to collect a pickup order.
+    /// @param pickup How long the resident has to collect a pickup order. Only opening hours count.
     /// @param firstReminder How long before the pickup timeout the first reminder is sent.
     /// @param lastReminder How long before the pickup timeout the last reminder is sent.
     public record Waits(

@@ -24,6 +24,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "io.yike.order.api..",
+                    "io.yike.order.corrections..",
                     "io.yike.order.invoicing..",
                     "io.yike.order.lockers..",
                     "io.yike.order.machines..",

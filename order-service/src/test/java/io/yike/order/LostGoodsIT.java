@@ -64,7 +64,21 @@ class LostGoodsIT extends MoneyJourney {
         assertThat(shares(orderId)).containsEntry(SHOP, 2280L).doesNotContainKey(fleetParty);
     }
 
+    @Test
+    void ignoresTheCheckOfAStoreThatHasPassedTheOrderOn() {
+        UUID orderId = ready(delivery());
+        restockTheWater(orderId, UUID.randomUUID());
+
+        broughtBack(orderId, "goods_damaged", "courier");
+
+        assertThat(shares(orderId)).isEqualTo(Map.of(SHOP, 2280L, fleetParty, -2280L));
+    }
+
     private void restockTheWater(UUID orderId) {
+        restockTheWater(orderId, STORE);
+    }
+
+    private void restockTheWater(UUID orderId, UUID storeId) {
         sendStoreEvent(
                 "store.bag_restocked.v1",
                 orderId,
@@ -72,7 +86,7 @@ class LostGoodsIT extends MoneyJourney {
                         "orderId",
                         orderId,
                         "storeId",
-                        STORE,
+                        storeId,
                         "saleable",
                         List.of(Map.of("line", 2, "sku", "water")),
                         "restockedAt",

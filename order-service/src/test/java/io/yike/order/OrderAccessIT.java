@@ -316,6 +316,15 @@ class OrderAccessIT extends ProgrammeJourney {
     }
 
     private void pickups(AccessWalk walk) {
+        walk.on("passOrderOn")
+                .as(
+                        Role.STORE,
+                        () -> by(store)
+                                .post(
+                                        "/v1/orders/"
+                                                + acceptedWith(platform, pickup(), STORE, Map.of("automatic", true))
+                                                + "/pass-on",
+                                        Map.of("reason", "store_too_busy")));
         walk.on("changeOrderToPickup")
                 .as(Role.PLATFORM, () -> by(platform).post(changeToPickup(accepted(delivery()))))
                 .as(Role.RESIDENT, () -> by(resident).post(changeToPickup(acceptedOf(resident, delivery()))))

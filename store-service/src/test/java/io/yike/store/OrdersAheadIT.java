@@ -97,6 +97,39 @@ class OrdersAheadIT {
     }
 
     @Test
+    void aQuoteSaysHowManyOrdersItsSlotHoldsAndWhenItIsFull() {
+        edit(Map.of("slotCapacity", 1));
+        assertThat(quote(Map.of()).path("slotCapacity").asInt()).isEqualTo(1);
+
+        hold(Map.of());
+
+        assertThat(quote(Map.of()).path("slotFull").asBoolean()).isTrue();
+    }
+
+    @Test
+    void aHeldOrderThatItsStoreDeclinesGoesToTheNextStore() {
+        UUID order = hold(Map.of());
+        UUID next = city.store("Kiosk", 400);
+        city.stock(next, "oranges", 5);
+        String decline = "/coming-orders/" + order + "/decline";
+        Map<String, Object> reason = Map.of("reason", "store_too_busy");
+        assertThat(city.pos(next).post("/v1/stores/" + next + decline, reason).status())
+                .isEqualTo(404);
+
+        assertThat(city.pos(store).post(path + decline, reason).status()).isEqualTo(204);
+
+        Awaitility.await().until(() -> city.stockOf(next, "oranges").equals("5/2/0"));
+        assertThat(city.pos(store).post(path + decline, reason).status())
+                .as("a second tap")
+                .isEqualTo(204);
+        assertThat(city.stockOf(store, "oranges")).isEqualTo("40/0/0");
+        advanceTo(start.minus(Duration.ofMinutes(10)));
+        city.awaitOffer(order, next);
+        assertThat(city.pos(next).post("/v1/stores/" + next + decline, reason).code())
+                .isEqualTo("not_held");
+    }
+
+    @Test
     void aBusyStoreIsStillOfferedItsHeldOrder() {
         UUID order = hold(Map.of());
         setState(Map.of("state", "busy"));

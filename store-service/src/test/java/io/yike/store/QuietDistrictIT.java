@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -252,6 +253,77 @@ class QuietDistrictIT {
                 .until(() -> city.pos(store).get(offer).text("/fulfilment").equals("pickup"));
         assertThat(Instant.parse(city.pos(store).get(offer).text("/promiseAt")))
                 .isCloseTo(Instant.parse(readyAt), within(Duration.ofMillis(1)));
+    }
+
+    @Test
+    void aStoreThatMayDeliverIsTheCarrierFromTheStartOnlyWhileNoCourierIsOnShift() {
+        UUID baker = city.store("Baker", 300, profile -> profile.put("ownDelivery", "optional"));
+        city.stock(baker, "bread", 5);
+        supply.updateCouriersOnShift(0);
+        UUID alone = city.place("bread", 1);
+        String offer = "/v1/offers/" + city.awaitOffer(alone, baker);
+        supply.updateCouriersOnShift(1);
+        String otherOffer = "/v1/offers/" + city.awaitOffer(city.place("bread", 1), baker);
+
+        assertThat(city.pos(baker).get(otherOffer).json().has("storeDelivers")).isFalse();
+        assertThat(city.pos(baker)
+                        .post(offer + "/accept", Map.of())
+                        .json()
+                        .path("storeDelivers")
+                        .asBoolean())
+                .isTrue();
+        assertThat(published
+                        .await("store.offer_accepted.v1", alone)
+                        .at("/data/ownDelivery")
+                        .asString())
+                .isEqualTo("always");
+    }
+
+    @Test
+    void anOrderThatIsPassedOnFreesItsGoodsAndGoesToTheNextStore() {
+        UUID automatic = city.store("Nearest", 10, profile -> profile.put("autoAccept", true));
+        city.stock(automatic, "milk", 5);
+        UUID order = city.place("milk", 2);
+        String offerId = city.awaitRouting(order, "accepted").path("offerId").asString();
+
+        city.sendEvent(
+                "order.passed_on.v1",
+                order,
+                5,
+                Map.of(
+                        "orderId",
+                        order,
+                        "storeId",
+                        automatic,
+                        "reason",
+                        "store_too_busy",
+                        "routeUntil",
+                        clock.instant().plusSeconds(600),
+                        "at",
+                        clock.instant()));
+
+        city.awaitOffer(order, store);
+        assertThat(city.stockOf(automatic, "milk")).isEqualTo("5/0/0");
+        assertThat(city.pos(automatic).get("/v1/offers/" + offerId).text("/state"))
+                .isEqualTo("declined");
+    }
+
+    @Test
+    void aPackedOrderLearnsWhenItsStoreIsClosed() {
+        UUID order = city.place("milk", 1);
+        String offer = "/v1/offers/" + city.awaitOffer(order, store);
+        city.pos(store).post(offer + "/accept", Map.of());
+        city.pos(store).post(offer + "/ready");
+        assertThat(published.await("store.order_ready.v1", order).path("data").has("closedPeriods"))
+                .isFalse();
+        Instant until = clock.instant().plus(Duration.ofHours(3)).truncatedTo(ChronoUnit.MINUTES);
+
+        city.pos(store)
+                .put("/v1/stores/" + store + "/availability", Map.of("state", "closed", "until", until.toString()));
+
+        JsonNode periods = published.await("store.hours_changed.v1", order).at("/data/closedPeriods");
+        assertThat(periods).hasSize(1);
+        assertThat(Instant.parse(periods.at("/0/end").asString())).isEqualTo(until);
     }
 
     @Test

@@ -13,6 +13,8 @@ import io.yike.kit.testing.OwnersCall;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import io.yike.store.indexing.StoreIndex;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -216,6 +218,13 @@ class StoreAccessIT {
                 city,
                 "changeItemAvailability",
                 (call, id) -> call.put("/v1/stores/" + id + "/items/milk/availability", Map.of("onSale", false)));
+        allowEditors(
+                walk,
+                city,
+                "declineComingOrder",
+                (call, id) -> call.post(
+                        "/v1/stores/" + id + "/coming-orders/" + heldAt(id, city) + "/decline",
+                        Map.of("reason", "other")));
         allowEditors(walk, city, "listComingOrders", (call, id) -> call.get("/v1/stores/" + id + "/coming-orders"));
         allowEditors(
                 walk,
@@ -368,6 +377,18 @@ class StoreAccessIT {
         Map<String, Object> profile = city.profile("Store", 0);
         profile.put("chainId", chainId);
         return profile;
+    }
+
+    private UUID heldAt(UUID storeId, StoreFixtures city) {
+        city.stock(storeId, "held", 5);
+        UUID orderId = UUID.randomUUID();
+        Instant start = clock.instant().plus(Duration.ofHours(5));
+        Map<String, Object> placed = city.placed(orderId, List.of(city.line(1, "held", 1, false)));
+        placed.putAll(Map.of("onlyStoreId", storeId, "window", Map.of("start", start, "end", start.plusSeconds(1800))));
+        city.sendEvent("order.placed.v1", orderId, 1, placed);
+        city.authorise(orderId, start.plusSeconds(1800));
+        city.awaitRouting(orderId, "scheduled");
+        return orderId;
     }
 
     private Offered offered() {

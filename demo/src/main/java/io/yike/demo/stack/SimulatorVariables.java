@@ -32,6 +32,7 @@ record SimulatorVariables(PaymentProviderPart simulators, Secrets secrets, URI g
             "recycling-pickup-cancelled");
     private static final List<String> WECHAT_ONLY_NOTIFICATION_TYPES = List.of(
             "store-offer-made",
+            "order-passed-on",
             "round-closed",
             "booking-requested",
             "booking-code-not-sent",

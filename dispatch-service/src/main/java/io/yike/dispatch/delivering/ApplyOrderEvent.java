@@ -62,7 +62,7 @@ public class ApplyOrderEvent {
     }
 
     /// Creates a delivery when a store accepts the order. The event is published again if the store removes
-    /// or weighs goods.
+    /// or weighs goods, and by the next store if the first has passed the order on.
     ///
     /// @param changedAt when the store changed the bag; null for the acceptance itself
     public EventOutcome accepted(DeliveryOrder order, Instant readyAt, @Nullable Instant changedAt) {
@@ -72,11 +72,26 @@ public class ApplyOrderEvent {
         }
         Instant now = clock.instant();
         Decision.Changed created = Delivery.created(ids.next(), order, readyAt, codes.next(), codes.next(), now);
-        if (mayBePurged || !deliveries.add(created.delivery(), created.events(), ACTOR, now)) {
-            return recordChange(order, changedAt)
-                    ? change(order.orderId(), (delivery, _) -> delivery.changeAmountDue(order.collect()))
-                    : EventOutcome.ignored("the amount due is unchanged");
+        if (!mayBePurged && deliveries.add(created.delivery(), created.events(), ACTOR, now)) {
+            return start(created, changedAt, now);
         }
+        Delivery current = deliveries.findLockedByOrder(order.orderId()).orElseThrow();
+        if (!current.order().storeId().equals(order.storeId())) {
+            if (!current.isPassedOn() || deliveries.wasReplacedAt(order.orderId(), order.storeId())) {
+                return EventOutcome.ignored("the store no longer has the order");
+            }
+            Decision.Changed next =
+                    Delivery.created(ids.next(), order.replacing(current), readyAt, codes.next(), codes.next(), now);
+            deliveries.replace(current, next.delivery(), next.events(), ACTOR, now);
+            return start(next, changedAt, now);
+        }
+        return recordChange(order, changedAt)
+                ? change(order.orderId(), (delivery, _) -> delivery.changeAmountDue(order.collect()))
+                : EventOutcome.ignored("the amount due is unchanged");
+    }
+
+    private EventOutcome start(Decision.Changed created, @Nullable Instant changedAt, Instant now) {
+        DeliveryOrder order = created.delivery().order();
         followUp.afterChange(created.delivery(), created.events(), now);
         recordChange(order, changedAt);
         if (order.ownDelivery() == OwnDelivery.ALWAYS) {
@@ -87,9 +102,7 @@ public class ApplyOrderEvent {
 
     /// Stores the changed items, and returns whether the event has the latest amount that is due at the door.
     private boolean recordChange(DeliveryOrder order, @Nullable Instant changedAt) {
-        return changedAt != null
-                && repackings.recordIfLatest(order.orderId(), order.label(), changedAt)
-                && order.collect() != null;
+        return changedAt != null && repackings.recordIfLatest(order, changedAt) && order.collect() != null;
     }
 
     /// Handles the acceptance of an order that the resident picks up.
@@ -99,7 +112,10 @@ public class ApplyOrderEvent {
     }
 
     public EventOutcome ready(UUID orderId, Instant readyAt) {
-        return change(orderId, (delivery, _) -> delivery.bagReady(readyAt));
+        Optional<Delivery> delivery = deliveries.findLockedByOrder(orderId);
+        return delivery.filter(Delivery::isPassedOn).isPresent()
+                ? EventOutcome.early("the next store's acceptance has not come yet")
+                : change(orderId, delivery, (locked, _) -> locked.bagReady(readyAt));
     }
 
     /// Handles a cancelled or returned order, which no longer needs a delivery. order-service has
@@ -145,7 +161,11 @@ public class ApplyOrderEvent {
     }
 
     private EventOutcome change(UUID orderId, BiFunction<Delivery, Instant, Decision> command) {
-        Optional<Delivery> delivery = deliveries.findLockedByOrder(orderId);
+        return change(orderId, deliveries.findLockedByOrder(orderId), command);
+    }
+
+    private EventOutcome change(
+            UUID orderId, Optional<Delivery> delivery, BiFunction<Delivery, Instant, Decision> command) {
         if (delivery.isEmpty() && retention.covers(orderId)) {
             return EventOutcome.ignored(PURGED);
         }

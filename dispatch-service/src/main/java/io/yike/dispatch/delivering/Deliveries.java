@@ -56,13 +56,14 @@ public class Deliveries {
                         pickup_longitude, dropoff_latitude, dropoff_longitude, promise_at, not_before, collect_method,
                         collect_amount, collect_currency, unreachable, weight_grams, volume_millilitres, cold, urgent,
                         tariff_amount, tariff_currency, number, items, age_restricted, own_delivery,
+                        card_possible, previous_delivery_id,
                         ready_at, ready, bag_code, bag_wrong_tries,
                         recipient_code, recipient_wrong_tries, state, attempt, sequence, created_at, changed_at)
                     VALUES (:id, :orderId, :storeId, :platformId, :residentId, :pickupLatitude,
                         :pickupLongitude, :dropoffLatitude, :dropoffLongitude, :promiseAt, :notBefore, :collectMethod,
                         :collectAmount, :collectCurrency, :unreachable, :grams, :millilitres, :cold, :urgent,
                         :tariffAmount::bigint, :tariffCurrency::text, :number::integer, :items::jsonb, :ageRestricted,
-                        :ownDelivery::text,
+                        :ownDelivery::text, :cardPossible, :previousId::uuid,
                         :readyAt, :ready, :bagCode, 0,
                         :recipientCode, 0, :state, 0, :eventCount, :createdAt, :createdAt)
                     ON CONFLICT (order_id) DO NOTHING
@@ -99,6 +100,8 @@ public class Deliveries {
                 .param(
                         "ownDelivery",
                         order.ownDelivery() == OwnDelivery.NEVER ? null : WireValues.wireValue(order.ownDelivery()))
+                .param("cardPossible", order.cardPossible())
+                .param("previousId", order.previousDeliveryId())
                 .param("grams", order.load().grams())
                 .param("millilitres", order.load().millilitres())
                 .param("cold", order.load().cold())
@@ -118,6 +121,27 @@ public class Deliveries {
             publish(delivery, 0, events, now);
         }
         return changes > 0;
+    }
+
+    /// Adds the delivery that follows an ended one of the same order, which the caller has locked.
+    void replace(Delivery ended, Delivery next, List<DeliveryEvent> events, String actor, Instant now) {
+        jdbc.sql("UPDATE delivery SET former_order_id = order_id, order_id = delivery_id WHERE delivery_id = :id")
+                .param("id", ended.id())
+                .update();
+        if (!add(next, events, actor, now)) {
+            throw new IllegalStateException(ended + " is not the latest delivery of its order");
+        }
+        // A first delivery has no locker cell and no former courier yet, so adding does not store them.
+        save(next, next, List.of(), actor, now);
+    }
+
+    /// Whether a delivery of the order that has been replaced started at this store.
+    boolean wasReplacedAt(UUID orderId, UUID storeId) {
+        return jdbc.sql("SELECT EXISTS (SELECT FROM delivery WHERE former_order_id = :orderId AND store_id = :storeId)")
+                .param("orderId", orderId)
+                .param("storeId", storeId)
+                .query(Boolean.class)
+                .single();
     }
 
     /// Saves a change with its history, and frees the courier's slot if the delivery no longer has a courier.
@@ -144,14 +168,17 @@ public class Deliveries {
                         cell_facility_second_name = :cellFacilitySecondName,
                         cell_label = :cellLabel, cell_opened_at = :cellOpenedAt, collect_amount = :collectAmount,
                         promise_at = :promiseAt, not_before = :notBefore::timestamptz,
+                        collect_method = :collectMethod, resumable = :resumable, next_delivery_id = :nextId::uuid,
+                        published_eta = CASE WHEN dropoff_eta = :dropoffEta THEN published_eta END,
                         age_checked = :ageChecked, items = CASE WHEN :ended THEN NULL ELSE items END
                     WHERE delivery_id = :id
                     RETURNING delivery_id, state, sequence
                 ), freed AS (
                     UPDATE courier_slot SET delivery_id = NULL WHERE :freesSlot AND delivery_id = :id
                 ), history AS (
-                    INSERT INTO delivery_change (delivery_id, sequence, state, at, actor, reason)
-                    SELECT delivery_id, sequence - :eventCount + event.place, state, :now, :actor, event.reason
+                    INSERT INTO delivery_change (delivery_id, sequence, state, at, actor, reason, note)
+                    SELECT delivery_id, sequence - :eventCount + event.place, state, :now, :actor, event.reason,
+                        :note::text
                     FROM changed, unnest(:reasons::text[]) WITH ORDINALITY AS event (reason, place)
                 )
                 SELECT sequence FROM changed
@@ -200,6 +227,18 @@ public class Deliveries {
                 .param("id", delivery.id())
                 .param("ageChecked", delivery.order().label().ageChecked())
                 .param("ended", delivery.state() instanceof DeliveryState.Ended)
+                .param("collectMethod", collect == null ? null : WireValues.wireValue(collect.method()))
+                .param(
+                        "resumable",
+                        delivery.state() instanceof DeliveryState.Returning returning && returning.resumable())
+                .param(
+                        "nextId",
+                        delivery.state() instanceof DeliveryState.Returned returned ? returned.nextDeliveryId() : null)
+                .param(
+                        "note",
+                        !events.isEmpty() && events.getFirst() instanceof DeliveryEvent.Corrected corrected
+                                ? corrected.note()
+                                : null)
                 .param("freesSlot", freesSlot)
                 .param("now", Row.utc(now))
                 .param("actor", actor)
@@ -267,7 +306,8 @@ public class Deliveries {
     /// @param pickupEta null to leave it as it is
     public void retime(UUID deliveryId, UUID courierId, @Nullable Instant pickupEta, Instant dropoffEta) {
         jdbc.sql("""
-                UPDATE delivery SET pickup_eta = coalesce(:pickupEta, pickup_eta), dropoff_eta = :dropoffEta
+                UPDATE delivery SET pickup_eta = coalesce(:pickupEta, pickup_eta), dropoff_eta = :dropoffEta,
+                    published_eta = coalesce(published_eta, dropoff_eta)
                 WHERE delivery_id = :id AND holder = :courierId
                 """)
                 .param("pickupEta", WireValues.timeOrNull(pickupEta), Types.TIMESTAMP_WITH_TIMEZONE)
@@ -309,12 +349,23 @@ public class Deliveries {
                 .single();
     }
 
-    /// Like [#findLocked], but finds the delivery by its order.
+    /// Like [#findLocked], but finds an order's latest delivery.
     public Optional<Delivery> findLockedByOrder(UUID orderId) {
-        return jdbc.sql("SELECT * FROM delivery WHERE order_id = :orderId FOR UPDATE")
-                .param("orderId", orderId)
-                .query(Row.to(DeliveryRows::delivery))
-                .optional();
+        while (true) {
+            List<Optional<Delivery>> rows = jdbc.sql("""
+                            SELECT * FROM delivery WHERE order_id = :orderId OR former_order_id = :orderId FOR UPDATE
+                            """)
+                    .param("orderId", orderId)
+                    .query(Row.to(row -> row.findUuid("former_order_id").isPresent()
+                            ? Optional.<Delivery>empty()
+                            : Optional.of(DeliveryRows.delivery(row))))
+                    .list();
+            Optional<Delivery> latest = rows.stream().flatMap(Optional::stream).findFirst();
+            // If the delivery was replaced while this waited for its lock, only a new query sees the next one.
+            if (latest.isPresent() || rows.isEmpty() || !existsForOrder(orderId)) {
+                return latest;
+            }
+        }
     }
 
     /// Returns one page of the matching rows, newest first.
@@ -445,7 +496,8 @@ public class Deliveries {
                         WireValues.constant(DeliveryStatus.class, row.text("state")),
                         row.instant("at"),
                         row.text("actor"),
-                        row.findText("reason").orElse(null))))
+                        row.findText("reason").orElse(null),
+                        row.findText("note").orElse(null))))
                 .list();
     }
 
@@ -473,7 +525,8 @@ public class Deliveries {
             DeliveryStatus state,
             Instant at,
             String actor,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            @Nullable String note) {}
 
     /// Selects the deliveries to list.
     ///

@@ -4,6 +4,7 @@ import io.yike.contracts.event.DeliveryAssigned;
 import io.yike.contracts.event.DeliveryAtDropoff;
 import io.yike.contracts.event.DeliveryAtPickup;
 import io.yike.contracts.event.DeliveryCancelled;
+import io.yike.contracts.event.DeliveryCorrected;
 import io.yike.contracts.event.DeliveryCourierWanted;
 import io.yike.contracts.event.DeliveryCreated;
 import io.yike.contracts.event.DeliveryDelivered;
@@ -19,6 +20,8 @@ import io.yike.dispatch.delivering.domain.Collection;
 import io.yike.dispatch.delivering.domain.CourierAssignment;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryEvent;
+import io.yike.dispatch.delivering.domain.DeliveryState;
+import io.yike.dispatch.delivering.domain.DeliveryStatus;
 import io.yike.dispatch.delivering.domain.Fault;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.wire.WireValues;
@@ -43,7 +46,13 @@ final class DeliveryEventMapper {
         boolean byStore = delivery.isHandledByStore();
         return switch (event) {
             case DeliveryEvent.Created _ ->
-                outgoing(DeliveryCreated.TYPE, id, sequence, new DeliveryCreated(id, orderId, at));
+                outgoing(
+                        DeliveryCreated.TYPE,
+                        id,
+                        sequence,
+                        new DeliveryCreated(id, orderId, at)
+                                .storeId(delivery.order().storeId())
+                                .previousDeliveryId(delivery.order().previousDeliveryId()));
             case DeliveryEvent.Assigned(CourierAssignment assignment, int attempt) ->
                 outgoing(
                         DeliveryAssigned.TYPE,
@@ -79,8 +88,9 @@ final class DeliveryEventMapper {
                         DeliveryPickedUp.TYPE,
                         id,
                         sequence,
-                        new DeliveryPickedUp(
-                                id, orderId, at, courierId, byStore ? DeliveryPickedUp.HandledBy.STORE : null));
+                        new DeliveryPickedUp(id, orderId, at, courierId)
+                                .handledBy(byStore ? DeliveryPickedUp.HandledBy.STORE : null)
+                                .dropoffEta(byStore ? assignment(delivery).dropoffEta() : null));
             case DeliveryEvent.AtDropoff(UUID courierId) ->
                 outgoing(
                         DeliveryAtDropoff.TYPE,
@@ -111,23 +121,46 @@ final class DeliveryEventMapper {
                         new DeliveryReturning(
                                         id, orderId, at, WireValues.wireValue(failure.reason()), fault(failure.fault()))
                                 .handledBy(byStore ? DeliveryReturning.HandledBy.STORE : null));
-            case DeliveryEvent.Returned(var failure) ->
+            case DeliveryEvent.Returned(var failure, var next) ->
                 outgoing(
                         DeliveryReturned.TYPE,
                         id,
                         sequence,
                         new DeliveryReturned(
                                         id, orderId, at, WireValues.wireValue(failure.reason()), fault(failure.fault()))
-                                .courierId(delivery.state()
-                                        .findAssignment()
-                                        .map(CourierAssignment::courierId)
-                                        .orElse(null))
-                                .fleetId(delivery.state()
-                                        .findAssignment()
-                                        .map(CourierAssignment::fleetId)
-                                        .orElse(null))
+                                .courierId(assignment(delivery).courierId())
+                                .fleetId(assignment(delivery).fleetId())
+                                .secondTrip(
+                                        next == null
+                                                ? null
+                                                : new DeliveryReturned.SecondTrip(
+                                                        next.deliveryId(),
+                                                        next.dropoffEta(),
+                                                        next.byOperator()
+                                                                ? DeliveryReturned.SecondTrip.Actor.OPERATOR
+                                                                : DeliveryReturned.SecondTrip.Actor.STORE))
                                 .courierPay(pay)
                                 .handledBy(byStore ? DeliveryReturned.HandledBy.STORE : null));
+            case DeliveryEvent.Corrected(var from, boolean byOperator, var _) ->
+                outgoing(
+                        DeliveryCorrected.TYPE,
+                        id,
+                        sequence,
+                        new DeliveryCorrected(
+                                        id,
+                                        orderId,
+                                        at,
+                                        assignment(delivery).courierId(),
+                                        DeliveryCorrected.From.valueOf(from.name()),
+                                        DeliveryCorrected.To.valueOf(
+                                                delivery.state().status().name()),
+                                        byOperator ? DeliveryCorrected.Actor.OPERATOR : DeliveryCorrected.Actor.CARRIER)
+                                .fleetId(assignment(delivery).fleetId())
+                                .collected(
+                                        delivery.state() instanceof DeliveryState.Delivered delivered
+                                                ? collected(delivered.collected())
+                                                : null)
+                                .handledBy(byStore ? DeliveryCorrected.HandledBy.STORE : null));
             case DeliveryEvent.Cancelled(var why) ->
                 outgoing(
                         DeliveryCancelled.TYPE,
@@ -164,7 +197,12 @@ final class DeliveryEventMapper {
             case DeliveryEvent.Unassigned unassigned -> WireValues.wireValue(unassigned.reason());
             case DeliveryEvent.Delivered delivered -> WireValues.wireValue(delivered.proof());
             case DeliveryEvent.Returning(var failure) -> WireValues.wireValue(failure.reason());
-            case DeliveryEvent.Returned(var failure) -> WireValues.wireValue(failure.reason());
+            case DeliveryEvent.Returned returned ->
+                WireValues.wireValue(returned.failure().reason());
+            case DeliveryEvent.Corrected corrected ->
+                corrected.from() == DeliveryStatus.DELIVERED
+                        ? "payment_corrected"
+                        : WireValues.wireValue(corrected.from()) + "_undone";
             case DeliveryEvent.Cancelled(var why) -> WireValues.wireValue(why);
             case DeliveryEvent.CourierWanted _ -> "courier_wanted";
             case DeliveryEvent.NoCourier _ -> "no_courier";
@@ -172,6 +210,10 @@ final class DeliveryEventMapper {
             case DeliveryEvent.IncidentResolved resolved ->
                 "incident_resolved_" + WireValues.wireValue(resolved.decision());
         };
+    }
+
+    private static CourierAssignment assignment(Delivery delivery) {
+        return delivery.state().findAssignment().orElseThrow();
     }
 
     private static io.yike.contracts.event.@Nullable Collection collected(@Nullable Collection collection) {

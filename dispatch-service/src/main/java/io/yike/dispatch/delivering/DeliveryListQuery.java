@@ -23,7 +23,7 @@ final class DeliveryListQuery {
     /// The SQL condition for the request's filters and cursor. The test of `holder` is redundant, but lets
     /// PostgreSQL use the index `delivery_held`.
     private static final String FILTER = """
-            (:orderId::uuid IS NULL OR order_id = :orderId)
+            (:orderId::uuid IS NULL OR order_id = :orderId OR former_order_id = :orderId)
             AND (:storeId::uuid IS NULL OR store_id = :storeId)
             AND (:state::text IS NULL OR (state = :state AND (
                 :state::text IN ('pending', 'delivered', 'returned', 'cancelled') OR holder IS NOT NULL)))

@@ -92,7 +92,7 @@ final class DeliveryRows {
                         WireValues.constant(Collection.Method.class, method),
                         new Money(row.number("collect_amount"), row.text("collect_currency")));
         DeliveryOrder order = new DeliveryOrder(
-                row.uuid("order_id"),
+                row.findUuid("former_order_id").orElse(row.uuid("order_id")),
                 row.uuid("store_id"),
                 row.findUuid("platform_id").orElse(null),
                 row.findUuid("resident_id").orElse(null),
@@ -114,7 +114,9 @@ final class DeliveryRows {
                         : new Money(row.number("tariff_amount"), row.text("tariff_currency")),
                 label(row),
                 WireValues.constant(
-                        OwnDelivery.class, row.findText("own_delivery").orElse("never")));
+                        OwnDelivery.class, row.findText("own_delivery").orElse("never")),
+                row.flag("card_possible"),
+                row.findUuid("previous_delivery_id").orElse(null));
         return new Delivery(
                 row.uuid("delivery_id"),
                 order,
@@ -163,7 +165,7 @@ final class DeliveryRows {
             case AT_DROPOFF ->
                 new AtDropoff(
                         assignment(row), at, row.findInstant("unreachable_from").orElse(null));
-            // The collected amount equals the amount due, because no other is accepted.
+            // The hand-over stores what was collected as the payment that is due.
             case DELIVERED ->
                 new Delivered(
                         assignment(row),
@@ -171,8 +173,13 @@ final class DeliveryRows {
                         WireValues.constant(Proof.class, row.text("proof")),
                         row.findUuid("photo_id").orElse(null),
                         collect);
-            case RETURNING -> new Returning(assignment(row), at, failure(row));
-            case RETURNED -> new Returned(assignment(row), at, failure(row));
+            case RETURNING -> new Returning(assignment(row), at, failure(row), row.flag("resumable"));
+            case RETURNED ->
+                new Returned(
+                        assignment(row),
+                        at,
+                        failure(row),
+                        row.findUuid("next_delivery_id").orElse(null));
             case CANCELLED -> new Cancelled(at, WireValues.constant(CancelReason.class, row.text("reason")));
         };
     }

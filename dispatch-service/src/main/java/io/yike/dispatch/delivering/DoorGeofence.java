@@ -6,6 +6,7 @@ import io.yike.dispatch.couriers.PerCourierThrottle;
 import io.yike.dispatch.couriers.domain.Position;
 import io.yike.dispatch.delivering.domain.CourierAssignment;
 import io.yike.dispatch.delivering.domain.Delivery;
+import io.yike.dispatch.delivering.domain.DeliveryState;
 import io.yike.dispatch.delivering.domain.DeliveryState.AtDropoff;
 import io.yike.dispatch.delivering.domain.DeliveryState.Bringing;
 import io.yike.kit.time.ReportedTime;
@@ -13,8 +14,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -47,6 +52,25 @@ public class DoorGeofence {
     /// fresh position.
     public boolean wasAtDoor(Delivery delivery, ReportedTime reportedTime) {
         return isAtDoorNow(delivery) || wasSeen(delivery, reportedTime);
+    }
+
+    /// Returns the ids of the deliveries whose courier is at the store, and has not reported arriving.
+    public Set<UUID> nearTheirStore(List<Delivery> candidates) {
+        Map<Delivery, UUID> couriers = new HashMap<>();
+        for (Delivery delivery : candidates) {
+            if (delivery.state() instanceof DeliveryState.Assigned assigned) {
+                couriers.put(delivery, assigned.assignment().courierId());
+            }
+        }
+        Map<UUID, Position> known = couriers.isEmpty() ? Map.of() : positions.of(Set.copyOf(couriers.values()));
+        Set<UUID> near = new HashSet<>();
+        couriers.forEach((delivery, courierId) -> {
+            Position position = known.get(courierId);
+            if (position != null && position.point().metresTo(delivery.order().pickup()) <= NEAR_METRES) {
+                near.add(delivery.id());
+            }
+        });
+        return near;
     }
 
     private boolean isAtDoorNow(Delivery delivery) {

@@ -63,7 +63,7 @@ class FollowUp {
         String id = delivery.id().toString();
         switch (event) {
             case DeliveryEvent.Created _ -> waitForCourier(delivery, now);
-            case DeliveryEvent.Assigned _ -> waitForPickup(delivery, now);
+            case DeliveryEvent.Assigned _, DeliveryEvent.Corrected _ -> waitForPickup(delivery, now);
             case DeliveryEvent.Unassigned _ -> {
                 deadlines.clear(PickupOverdue.KIND, id);
                 waitForCourier(delivery, now);

@@ -1,9 +1,8 @@
 package io.yike.dispatch.delivering;
 
-import io.yike.dispatch.delivering.domain.BagLabel;
+import io.yike.dispatch.delivering.domain.DeliveryOrder;
 import io.yike.kit.jdbc.Row;
 import java.time.Instant;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -18,13 +17,14 @@ class Repackings {
     }
 
     /// Records a change with its items, and returns whether it is the latest one.
-    boolean recordIfLatest(UUID orderId, BagLabel label, Instant changedAt) {
+    boolean recordIfLatest(DeliveryOrder order, Instant changedAt) {
         return jdbc.sql("""
                 UPDATE delivery SET repacked_at = :at, items = CASE WHEN items IS NOT NULL THEN :items::jsonb END
-                WHERE order_id = :orderId AND (repacked_at IS NULL OR repacked_at < :at)
+                WHERE order_id = :orderId AND store_id = :storeId AND (repacked_at IS NULL OR repacked_at < :at)
                 """)
-                        .param("orderId", orderId)
-                        .param("items", DeliveryRows.items(label))
+                        .param("orderId", order.orderId())
+                        .param("storeId", order.storeId())
+                        .param("items", DeliveryRows.items(order.label()))
                         .param("at", Row.utc(changedAt))
                         .update()
                 == 1;

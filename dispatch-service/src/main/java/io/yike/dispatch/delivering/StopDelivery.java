@@ -47,7 +47,8 @@ public class StopDelivery implements DeadlineHandler {
         Instant now = clock.instant();
         Delivery before = deliveries.findLockedByOrder(orderId).orElse(null);
         if (before == null) {
-            if (!deliveries.isPickupOrder(orderId)) {
+            // A later stop could hit the next store's delivery, so the caller repeats a pass-on itself.
+            if (reason != CancelReason.PASSED_ON && !deliveries.isPickupOrder(orderId)) {
                 deadlines.set(KIND, orderId.toString(), now.plus(RETRY));
             }
             return Optional.empty();

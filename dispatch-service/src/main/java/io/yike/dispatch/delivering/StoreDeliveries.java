@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 public class StoreDeliveries {
 
     /// Bags that a store picks up within this time count as one trip.
-    private static final Duration SAME_TRIP = Duration.ofMinutes(2);
+    public static final Duration SAME_TRIP = Duration.ofMinutes(2);
 
     private final Deliveries deliveries;
     private final ChangeDelivery changeDelivery;
@@ -39,12 +39,24 @@ public class StoreDeliveries {
         this.settings = settings;
     }
 
-    /// Assigns the delivery to its store, in the caller's transaction.
+    /// Assigns the delivery to its store, in the caller's transaction. A courier who is overdue is unassigned.
     ///
     /// @param locked the delivery as it was read under its lock
     public Decision takeOver(Delivery locked, String actor, Instant now) {
+        boolean isCourierOverdue = locked.order().cell() == null
+                && locked.findCourierOverdueAt(settings.waits().courierWanted())
+                        .filter(at -> !now.isBefore(at))
+                        .isPresent();
+        return isCourierOverdue
+                        && changeDelivery.change(locked, actor, now, delivery -> delivery.pickupOverdue(now))
+                                instanceof Decision.Changed unassigned
+                ? assign(unassigned.delivery(), true, actor, now)
+                : assign(locked, isCourierOverdue, actor, now);
+    }
+
+    private Decision assign(Delivery locked, boolean isCourierOverdue, String actor, Instant now) {
         DirectTrips.Times times = trips.estimate(locked, locked.order().pickup(), now);
-        Decision decision = locked.takeOver(times.pickupEta(), times.dropoffEta(), now);
+        Decision decision = locked.takeOver(times.pickupEta(), times.dropoffEta(), isCourierOverdue, now);
         if (decision instanceof Decision.Changed) {
             offers.withdrawFor(locked.id(), now);
             placeholders.claimSlot(locked.placeholderId(), locked.order().storeId(), locked.id(), now);

@@ -6,12 +6,14 @@ import io.yike.dispatch.delivering.domain.Collection;
 import io.yike.dispatch.delivering.domain.CourierAssignment;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryEvent;
+import io.yike.dispatch.delivering.domain.DeliveryState;
 import io.yike.dispatch.delivering.domain.Fault;
 import io.yike.dispatch.earnings.Earning.Kind;
 import io.yike.kit.id.Ids;
 import io.yike.payments.Money;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -44,6 +46,14 @@ public class BookEarnings implements EarningsBook {
                 add(delivery, delivered.assignment(), Kind.CASH_COLLECTED, collected.amount(), now);
             }
             return earned;
+        }
+        if (event instanceof DeliveryEvent.Corrected && delivery.state() instanceof DeliveryState.Delivered delivered) {
+            Collection collected = Objects.requireNonNull(delivered.collected());
+            if (collected.method() == Collection.Method.CASH) {
+                add(delivery, delivered.assignment(), Kind.CASH_COLLECTED, collected.amount(), delivered.at());
+            } else {
+                earnings.removeCash(delivery.id());
+            }
         }
         if (event instanceof DeliveryEvent.Returned returned
                 && returned.failure().fault() != Fault.COURIER) {

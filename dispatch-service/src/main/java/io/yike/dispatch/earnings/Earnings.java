@@ -40,6 +40,13 @@ public class Earnings {
                 .update();
     }
 
+    /// Removes the cash of a delivery that was paid by card after all. The delivery's history keeps both reports.
+    void removeCash(UUID deliveryId) {
+        jdbc.sql("DELETE FROM earning WHERE delivery_id = :deliveryId AND kind = 'cash_collected'")
+                .param("deliveryId", deliveryId)
+                .update();
+    }
+
     /// Returns each courier's earnings in their current shift, in minor units. Couriers without earnings are omitted.
     ///
     /// @param zone the time zone of the ledger's days

@@ -56,7 +56,8 @@ public class PersonalData {
         Map<String, Object> record = new LinkedHashMap<>();
         record.put("deliveries", section("""
                 SELECT jsonb_build_object(
-                    'deliveryId', delivery_id, 'orderId', order_id, 'storeId', store_id, 'courierId', courier_id,
+                    'deliveryId', delivery_id, 'orderId', coalesce(former_order_id, order_id),
+                    'storeId', store_id, 'courierId', courier_id,
                     'state', state, 'reason', reason, 'atFault', fault, 'promisedAt', promise_at, 'calledAt', called_at,
                     'to', jsonb_build_object('lat', dropoff_latitude, 'lng', dropoff_longitude),
                     'locker', cell_facility_name || ', ' || cell_label,
@@ -129,6 +130,7 @@ public class PersonalData {
                 // A placeholder has its delivery's id, and its last position is the recipient's door.
                 "DELETE FROM courier_position WHERE courier_id = ANY (:deliveries)",
                 "UPDATE incident SET note = NULL WHERE delivery_id = ANY (:deliveries)",
+                "UPDATE delivery_change SET note = NULL WHERE delivery_id = ANY (:deliveries) AND note IS NOT NULL",
                 """
                 UPDATE delivery
                 SET dropoff_latitude = round(dropoff_latitude::numeric, 2),

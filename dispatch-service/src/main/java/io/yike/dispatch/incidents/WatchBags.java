@@ -26,14 +26,20 @@ class WatchBags implements DeliveryListener {
         switch (event) {
             case DeliveryEvent.Assigned _ ->
                 deadlines.set(CourierSilence.KIND, id, now.plus(settings.waits().silentBeforePickup()));
-            case DeliveryEvent.PickedUp _ -> {
-                Instant due = delivery.order().promiseAt();
-                watch(id, now, due.isAfter(now) ? due : now);
-            }
+            case DeliveryEvent.PickedUp _ -> watchUntilPromise(delivery, now);
             case DeliveryEvent.Returning _ -> watch(id, now, now);
             case DeliveryEvent.IncidentResolved _ -> {
                 if (delivery.state().hasBag()) {
                     watch(id, now, now);
+                }
+            }
+            case DeliveryEvent.Corrected _ -> {
+                if (delivery.state().hasBag()) {
+                    watchUntilPromise(delivery, now);
+                } else if (!delivery.state().isFinal()) {
+                    deadlines.set(
+                            CourierSilence.KIND, id, now.plus(settings.waits().silentBeforePickup()));
+                    deadlines.clear(BagOverdue.KIND, id);
                 }
             }
             case DeliveryEvent.Delivered _, DeliveryEvent.Returned _ -> {
@@ -48,6 +54,11 @@ class WatchBags implements DeliveryListener {
                     DeliveryEvent.CourierWanted _,
                     DeliveryEvent.IncidentRaised _ -> {}
         }
+    }
+
+    private void watchUntilPromise(Delivery delivery, Instant now) {
+        Instant due = delivery.order().promiseAt();
+        watch(delivery.id().toString(), now, due.isAfter(now) ? due : now);
     }
 
     /// Sets the deadlines that detect a courier who stopped reporting and an overdue bag.

@@ -57,15 +57,23 @@ public class ReadTrip {
         if (stops.isEmpty()) {
             return List.of();
         }
+        return timed(
+                stops,
+                Optional.ofNullable(positions.of(List.of(courierId)).get(courierId))
+                        .map(Position::point)
+                        .orElse(stops.getFirst().place()),
+                clock.instant());
+    }
+
+    /// Returns the arrival times of a carrier who leaves `start` at that time.
+    List<TimedStop> timed(List<TripStop> stops, Coordinate start, Instant leavesAt) {
         List<Coordinate> from = new ArrayList<>();
-        from.add(Optional.ofNullable(positions.of(List.of(courierId)).get(courierId))
-                .map(Position::point)
-                .orElse(stops.getFirst().place()));
+        from.add(start);
         stops.stream().limit(stops.size() - 1L).map(TripStop::place).forEach(from::add);
         List<TravelTime> times =
                 travelTimes.pairs(from, stops.stream().map(TripStop::place).toList(), Mode.RIDING);
         List<TimedStop> timed = new ArrayList<>();
-        Instant departedAt = clock.instant();
+        Instant departedAt = leavesAt;
         for (int i = 0; i < stops.size(); i++) {
             Instant arrival = departedAt.plus(times.get(i).duration());
             timed.add(new TimedStop(stops.get(i), arrival));

@@ -109,7 +109,9 @@ class PrefetchTravelTimesTest {
                 0,
                 null,
                 BagLabel.NONE,
-                OwnDelivery.NEVER);
+                OwnDelivery.NEVER,
+                false,
+                null);
         return new Delivery(
                 new UUID(2, number),
                 order,

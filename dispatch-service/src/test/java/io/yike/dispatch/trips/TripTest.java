@@ -82,7 +82,7 @@ class TripTest {
         Delivery back = delivery(
                 1,
                 NEAR,
-                new DeliveryState.Returning(until(0, 5), NOW, DeliveryFailure.of(ReturnReason.CANNOT_PAY)),
+                new DeliveryState.Returning(until(0, 5), NOW, DeliveryFailure.of(ReturnReason.CANNOT_PAY), true),
                 true,
                 0);
         Delivery inHand = delivery(2, FAR, new DeliveryState.PickedUp(until(-7, 22), NOW), true, -9);
@@ -166,7 +166,9 @@ class TripTest {
                 0,
                 null,
                 BagLabel.NONE,
-                OwnDelivery.NEVER);
+                OwnDelivery.NEVER,
+                false,
+                null);
         return new Delivery(
                 new UUID(2, number),
                 order,

@@ -48,8 +48,10 @@ public final class PaidAtDoor implements PaymentProvider {
         return new ProviderStatus.NotFound();
     }
 
-    private MovementResult movement(String reference, String authorisationId) {
-        return authorisationId.equals(authorisationId(reference))
+    /// The payer may choose cash and then pay by card, or the reverse, so the authorisation of either way counts.
+    private static MovementResult movement(String reference, String authorisationId) {
+        return authorisationId.equals(cash().authorisationId(reference))
+                        || authorisationId.equals(card().authorisationId(reference))
                 ? new MovementResult.Done()
                 : new MovementResult.Refused("authorization_not_found");
     }

@@ -39,6 +39,13 @@ class PaidAtDoorTest {
     }
 
     @Test
+    void takesACardForAnOrderThatWasToBePaidInCashAndTheReverse() {
+        assertThat(PaidAtDoor.card().capture("order-1", "cash:order-1", AMOUNT)).isEqualTo(new MovementResult.Done());
+        assertThat(PaidAtDoor.cash().capture("order-1", "card_at_door:order-1", AMOUNT))
+                .isEqualTo(new MovementResult.Done());
+    }
+
+    @Test
     void rejectsZeroAndNegativeAmounts() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PaidAtDoor.cash().authorise("order-1", Money.zero("CNY"), ""));

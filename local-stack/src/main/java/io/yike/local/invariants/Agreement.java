@@ -54,11 +54,14 @@ public final class Agreement {
                 .forEach(entry -> agreement.acceptedBy.put(entry.getKey(), entry.getValue()));
         orders.rows(
                         """
-                        select orders.id, status, fulfilment, store_id, buyer_role, buyer_id, resident_id,
+                        select orders.id, status, fulfilment, store_id,
+                               -- A programme's office is stored as the buyer, and may not see the delivery.
+                               buyer_role = 'platform' and agreement ->> 'programme' is null, buyer_id, resident_id,
                                exists (select from deadline where deadline.id = orders.id::text)
                                or exists (select from payment where payment.order_id = orders.id
                                              and payment.until > now() - interval '30 seconds'),
-                               agreement #>> '{amendments,changedToPickupAt}' is not null
+                               agreement #>> '{amendments,changedToPickupAt}' is not null,
+                               agreement #>> '{amendments,passedOnBy}' is not null
                           from orders
                          where agreement ->> 'testRun' is null and orders.id""" + from,
                         row -> Map.entry(
@@ -67,10 +70,11 @@ public final class Agreement {
                                         row.text(2),
                                         row.text(3).equals("delivery"),
                                         row.textOrNull(4),
-                                        row.text(5).equals("platform") ? row.text(6) : null,
+                                        row.flag(5) ? row.text(6) : null,
                                         row.textOrNull(7),
                                         row.flag(8),
-                                        row.flag(9))))
+                                        row.flag(9),
+                                        row.flag(10))))
                 .forEach(entry -> agreement.orders.put(entry.getKey(), entry.getValue()));
         return agreement;
     }
@@ -137,7 +141,8 @@ public final class Agreement {
             case "cancelled" -> STOPPED.contains(delivery.state());
             case "returned" ->
                 delivery.state().equals("returned") || delivery.state().equals("cancelled");
-            default -> false;
+            // Its store has passed it on.
+            default -> order.passedOn() && delivery.state().equals("cancelled");
         };
         return fits ? null : "its delivery " + delivery.state();
     }
@@ -169,7 +174,10 @@ public final class Agreement {
         }
         boolean same = Objects.equals(order.platform(), delivery.platform())
                 && Objects.equals(order.resident(), delivery.resident());
-        return same ? null : "its delivery is shown to others";
+        return same
+                ? null
+                : "its delivery is shown to the platform %s and the resident %s instead of %s and %s"
+                        .formatted(delivery.platform(), delivery.resident(), order.platform(), order.resident());
     }
 
     private interface Judge {
@@ -186,7 +194,8 @@ public final class Agreement {
             @Nullable String platform,
             @Nullable String resident,
             boolean awaited,
-            boolean changedToPickup) {}
+            boolean changedToPickup,
+            boolean passedOn) {}
 
     private record DeliveryRow(
             String state,

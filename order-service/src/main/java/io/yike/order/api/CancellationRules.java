@@ -15,7 +15,8 @@ import io.yike.order.wire.Wire;
 import org.jspecify.annotations.Nullable;
 
 /// Decides who may cancel an order for which reason, and who is at fault. The buyer is at fault for a buyer's reason,
-/// and the store for a store's reason. Only an operator can name another party.
+/// and the store for a store's reason. A store that withdraws its own counter order is at fault too, so the customer
+/// pays nothing. Only an operator can name another party.
 final class CancellationRules {
 
     private CancellationRules() {}
@@ -51,12 +52,13 @@ final class CancellationRules {
             case CHANGED_MIND, ORDERED_BY_MISTAKE, WRONG_ADDRESS, TOO_SLOW -> true;
             case ITEM_SOLD_OUT, STORE_CLOSED, STORE_TOO_BUSY, OTHER, ROUND_TOO_SMALL, ROUND_CANCELLED -> false;
         };
-        boolean possible = reason != CancelReason.OTHER
-                && (buyersReason ? OrderAccess.isBuyer(order, caller) : isAcceptingStore(order, caller));
-        if (!possible) {
+        boolean isCounter = order.takenAt() != null && caller.is(Role.STORE, order.takenAt());
+        if (!isCounter && !(buyersReason ? OrderAccess.isBuyer(order, caller) : isAcceptingStore(order, caller))) {
             throw Wire.refused("reason_not_possible", "The caller cannot use this cancellation reason", "reason");
         }
-        return faultOf(order, reason);
+        boolean isCustomersChange = (reason == CancelReason.CHANGED_MIND || reason == CancelReason.TOO_SLOW)
+                && order.delivery().isInTransit();
+        return !buyersReason || (isCounter && !isCustomersChange) ? Fault.STORE : order.buyersFault();
     }
 
     private static Fault faultOf(Order order, CancelReason reason) {

@@ -85,11 +85,12 @@ final class OrderForms {
                         testRun(request.getSandbox()),
                         null,
                         null,
-                        new QuotedTerms(price.storeId(), null, null),
+                        new QuotedTerms(price.storeId(), null, null, price.slot()),
                         onlyStoreId == null
                                 ? null
                                 : new NamedStore(onlyStoreId, null, false, List.of(), stores.roundId()),
                         request.getAgeConfirmed(),
+                        null,
                         null,
                         null),
                 price.deliveryFee(),

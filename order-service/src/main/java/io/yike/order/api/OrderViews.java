@@ -38,6 +38,7 @@ import io.yike.order.ordering.domain.NamedStore;
 import io.yike.order.ordering.domain.Offer;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState.Offered;
+import io.yike.order.ordering.domain.PassingOn;
 import io.yike.order.ordering.domain.ProgrammeOrders;
 import io.yike.order.ordering.domain.TestRun;
 import io.yike.order.payments.Payments;
@@ -160,7 +161,8 @@ class OrderViews {
                         case AS_STORE -> {
                             // A store sees no recipient and no address, and sees the
                             // payment only if it collects the money itself.
-                            view.discount(Wire.moneyOrNull(ProgrammeOrders.subsidy(order)));
+                            view.discount(Wire.moneyOrNull(ProgrammeOrders.subsidy(order)))
+                                    .canPassOn(PassingOn.isPossible(order, clock.instant()) ? Boolean.TRUE : null);
                             Payment payment = paymentsByOrderId.get(order.id());
                             if (payment != null) {
                                 view.payment(PaymentViews.view(payment, RefundTotals.NONE));
@@ -242,7 +244,7 @@ class OrderViews {
                         .delayed(arrival.delayed() ? Boolean.TRUE : null));
         if (order.isChangedToPickup()) {
             view.changedToPickup(true);
-        } else if (order.delivery() instanceof Delivery.Begun begun) {
+        } else if (order.delivery() instanceof Delivery.Begun begun && !begun.isReplaced(begun.id())) {
             view.delivery(progress(begun));
         }
         return view;

@@ -18,6 +18,7 @@ import io.yike.order.ordering.Decisions;
 import io.yike.order.ordering.OrderAccess;
 import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.domain.Actor;
+import io.yike.order.ordering.domain.Collecting;
 import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderRefusal;
@@ -79,7 +80,7 @@ class PickupController implements PickupApi {
         var code = openCode(order);
         var view = new PickupCodeJson(orderId, code.digits(), code.triesLeft(), WireValues.time(code.issuedAt()));
         order.findCollectableAt()
-                .map(ready -> order.collectBy(ready, settings.waits().pickup()))
+                .map(ready -> Collecting.deadline(order, ready, settings.waits().pickup()))
                 .map(WireValues::time)
                 .ifPresent(view::collectBy);
         return ResponseEntity.ok(view);

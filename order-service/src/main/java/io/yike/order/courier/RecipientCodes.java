@@ -41,13 +41,14 @@ public class RecipientCodes {
     ///
     /// @throws io.yike.kit.http.ServiceUnavailable if dispatch-service does not respond
     public Optional<String> find(Order order) {
-        if (!(order.delivery() instanceof Delivery.Begun delivery)) {
+        if (!(order.delivery() instanceof Delivery.Begun delivery)
+                || order.state().status().isFinal()) {
             return Optional.empty();
         }
         return switch (delivery.phase()) {
-            case PENDING, ASSIGNED, AT_PICKUP, PICKED_UP, AT_DROPOFF ->
+            case PENDING, ASSIGNED, AT_PICKUP, PICKED_UP, AT_DROPOFF, RETURNING ->
                 order.isTest() ? Optional.of(OF_TEST_ORDERS) : request(delivery.id());
-            case DELIVERED, RETURNING, RETURNED, CANCELLED -> Optional.empty();
+            case DELIVERED, RETURNED, CANCELLED -> Optional.empty();
         };
     }
 

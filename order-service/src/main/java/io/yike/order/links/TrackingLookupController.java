@@ -21,6 +21,7 @@ import io.yike.order.lockers.LockerDrop;
 import io.yike.order.lockers.LockerDrops;
 import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.domain.Acceptance;
+import io.yike.order.ordering.domain.Collecting;
 import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.ExpectedArrival;
 import io.yike.order.ordering.domain.LockerCell;
@@ -87,7 +88,7 @@ class TrackingLookupController implements TrackingLinksApi {
         TrackedOrderJson view = view(order);
         if (order.fulfilment() == Fulfilment.PICKUP) {
             addPickup(view, order);
-        } else if (order.delivery() instanceof Delivery.Begun delivery) {
+        } else if (order.delivery() instanceof Delivery.Begun delivery && !delivery.isReplaced(delivery.id())) {
             addDelivery(view, order, delivery);
         }
         return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(view);
@@ -119,7 +120,9 @@ class TrackingLookupController implements TrackingLinksApi {
                         .unattended(acceptance.unattended()));
         if (order.state() instanceof OrderState.UnderWay underWay) {
             Acceptance acceptance = underWay.acceptance();
-            ExpectedArrival.of(order).ifPresent(arrival -> view.expectedAt(WireValues.time(arrival.at())));
+            ExpectedArrival.of(order)
+                    .ifPresent(arrival -> view.expectedAt(WireValues.time(arrival.at()))
+                            .delayed(arrival.delayed() ? Boolean.TRUE : null));
             view.ageRestricted(acceptance.ageRestricted());
             if (order.payBy().isAtTheDoor() && order.total().isPositive()) {
                 view.due(Wire.money(order.total()))
@@ -135,8 +138,8 @@ class TrackingLookupController implements TrackingLinksApi {
         }
         pickupCodes.find(order.id()).map(PickupCode::digits).ifPresent(view::code);
         order.findCollectableAt()
-                .map(ready ->
-                        WireValues.time(order.collectBy(ready, settings.waits().pickup())))
+                .map(ready -> WireValues.time(
+                        Collecting.deadline(order, ready, settings.waits().pickup())))
                 .ifPresent(view::collectBy);
         // A round may be handed out at another place than its store.
         if (order.agreement().roundId() == null) {

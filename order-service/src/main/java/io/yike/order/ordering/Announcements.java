@@ -16,6 +16,7 @@ import io.yike.contracts.event.OrderChangedToPickup;
 import io.yike.contracts.event.OrderCompleted;
 import io.yike.contracts.event.OrderLockerChoiceWanted;
 import io.yike.contracts.event.OrderOffered;
+import io.yike.contracts.event.OrderPassedOn;
 import io.yike.contracts.event.OrderPlaced;
 import io.yike.contracts.event.OrderPostponed;
 import io.yike.contracts.event.OrderReady;
@@ -118,6 +119,15 @@ final class Announcements {
                         OrderChangedToPickup.TYPE,
                         new OrderChangedToPickup(id, changed.storeId(), money(order.total()), changed.at()));
             case OrderEvent.Postponed postponed -> new Payload(OrderPostponed.TYPE, postponed(order, postponed));
+            case OrderEvent.PassedOn passed ->
+                new Payload(
+                        OrderPassedOn.TYPE,
+                        new OrderPassedOn(
+                                id,
+                                passed.storeId(),
+                                WireValues.wireValue(passed.reason()),
+                                passed.routeUntil(),
+                                passed.at()));
             case OrderEvent.LockerChoiceWanted wanted ->
                 new Payload(
                         OrderLockerChoiceWanted.TYPE,
@@ -148,6 +158,8 @@ final class Announcements {
                     OrderEvent.OfferExpired _,
                     OrderEvent.PickupReminded _,
                     OrderEvent.PickupCodeReissued _,
+                    OrderEvent.PaidOtherwise _,
+                    OrderEvent.HoursChanged _,
                     OrderEvent.Delivering _ -> null;
         };
     }
@@ -247,6 +259,7 @@ final class Announcements {
                                 : null)
                 .window(windowOrNull(order.window()))
                 .load(load == null ? null : new BagLoad(load.grams(), load.millilitres(), load.cold(), load.urgent()))
+                .cardAtDoor(isCollectedAtDoor ? order.agreement().cardAtDoor() : null)
                 .number(acceptance.number())
                 .ageRestricted(acceptance.ageRestricted())
                 .unattended(acceptance.unattended())

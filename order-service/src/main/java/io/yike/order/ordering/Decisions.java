@@ -37,6 +37,7 @@ public final class Decisions {
             case COURIER_ASSIGNED -> "A courier or the store has taken the delivery";
             case NOT_ACCEPTED_YET -> "No store has accepted the order yet";
             case NOT_READY -> "The store has not packed the order yet";
+            case CANNOT_PASS_ON -> "The order can only be cancelled";
             case TERMS_CHANGED -> "The amount exceeds the agreed maximum";
         };
         return new ProblemException(Problem.conflict(WireValues.wireValue(refusal), title));

@@ -20,4 +20,10 @@ public interface DeliveryStops {
     ///
     /// @throws io.yike.kit.http.ServiceUnavailable if dispatch-service does not respond
     DeliveryStop stopIfUnassigned(UUID orderId);
+
+    /// Stops the delivery of an order that is about to go to another store, unless its bag has left. A delivery that
+    /// does not exist yet is not stopped later.
+    ///
+    /// @throws io.yike.kit.http.ServiceUnavailable if dispatch-service does not respond
+    DeliveryStop stopForNextStore(UUID orderId);
 }

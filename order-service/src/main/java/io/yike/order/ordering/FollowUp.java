@@ -4,6 +4,7 @@ import io.yike.kit.deadline.Deadlines;
 import io.yike.order.OrderSettings;
 import io.yike.order.erasure.RecheckErasure;
 import io.yike.order.ordering.domain.Acceptance;
+import io.yike.order.ordering.domain.Collecting;
 import io.yike.order.ordering.domain.DeliveryStep;
 import io.yike.order.ordering.domain.Ending;
 import io.yike.order.ordering.domain.Order;
@@ -87,6 +88,16 @@ class FollowUp {
                     setHandOverDeadlines(order, ready.readyAt());
                 }
             }
+            case OrderEvent.HoursChanged _ -> {
+                if (order.state() instanceof OrderState.Ready ready && order.fulfilment() == Fulfilment.PICKUP) {
+                    setHandOverDeadlines(order, ready.readyAt());
+                }
+            }
+            case OrderEvent.PassedOn passed -> {
+                clearDeadlinesOf(before, order);
+                set(order, OrderDeadline.ROUTING, passed.routeUntil().plus(waits.routingGrace()));
+            }
+            case OrderEvent.PaidOtherwise _ -> settlePayment.changeMethod(order.id(), order.payBy());
             case OrderEvent.Postponed postponed ->
                 moveDeadlines(order, postponed.window().end());
             case OrderEvent.Accepted accepted -> {
@@ -103,9 +114,10 @@ class FollowUp {
                 setHandOverDeadlines(order, ready.readyAt());
             }
             case OrderEvent.Delivering delivering -> {
-                if (delivering.step().detail() instanceof DeliveryStep.Detail.Unassigned
+                if ((delivering.step().detail() instanceof DeliveryStep.Detail.Unassigned
+                                || delivering.step().detail() instanceof DeliveryStep.Detail.SentAgain)
                         && order.fulfilment() == Fulfilment.DELIVERY
-                        && order.state() instanceof OrderState.Ready(var _, Instant readyAt)) {
+                        && order.state() instanceof OrderState.Ready(var _, Instant readyAt, var _)) {
                     // The bag of a later window may not be due yet.
                     Instant waitsFrom = readyAt.isAfter(delivering.at()) ? readyAt : delivering.at();
                     set(order, OrderDeadline.COURIER, waitsFrom.plus(waits.courier()));
@@ -154,7 +166,7 @@ class FollowUp {
         switch (order.fulfilment()) {
             case DELIVERY -> set(order, OrderDeadline.COURIER, readyAt.plus(waits.courier()));
             case PICKUP -> {
-                Instant collectBy = order.collectBy(readyAt, waits.pickup());
+                Instant collectBy = Collecting.deadline(order, readyAt, waits.pickup());
                 set(order, OrderDeadline.PICKUP, collectBy);
                 set(order, OrderDeadline.PICKUP_FIRST_REMINDER, collectBy.minus(waits.firstReminder()));
                 set(order, OrderDeadline.PICKUP_LAST_REMINDER, collectBy.minus(waits.lastReminder()));

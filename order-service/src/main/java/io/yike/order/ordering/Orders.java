@@ -65,7 +65,7 @@ public class Orders {
     private static final String AMEND = """
             update orders
             set fulfilment = :fulfilment, delivery_fee = :deliveryFee, window_start = :windowStart,
-                window_end = :windowEnd, agreement = :agreement::jsonb
+                window_end = :windowEnd, agreement = :agreement::jsonb, pay_by = :payBy
             where id = :orderId
             """;
 

@@ -25,7 +25,10 @@ import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.PricedBy;
 import io.yike.order.quoting.domain.Quote;
+import io.yike.order.quoting.domain.QuotedStore;
+import io.yike.order.quoting.domain.SlotLimit;
 import io.yike.order.quoting.domain.StorePriceLimit;
+import io.yike.order.quoting.domain.Window;
 import io.yike.payments.Money;
 import io.yike.payments.paidfirst.CheckoutOffer;
 import io.yike.payments.paidfirst.PaidFirst;
@@ -60,6 +63,7 @@ public class PlaceOrder {
     private final SandboxSettings sandbox;
     private final Duration routing;
     private final StorePriceLimit storePriceLimit;
+    private final SoldSlots slots;
 
     PlaceOrder(
             Orders orders,
@@ -74,7 +78,9 @@ public class PlaceOrder {
             Ids ids,
             Clock clock,
             SandboxSettings sandbox,
-            OrderSettings settings) {
+            OrderSettings settings,
+            SoldSlots slots) {
+        this.slots = slots;
         this.orders = orders;
         this.quotes = quotes;
         this.beginPayment = beginPayment;
@@ -149,6 +155,12 @@ public class PlaceOrder {
         if (total.isPositive() && draft.basket().fulfilment() == Fulfilment.DELIVERY && isTurnedOff(draft.payBy())) {
             return new PlacingRefusal(Rule.PAYMENT_METHOD_NOT_OFFERED, "payment.method");
         }
+        QuotedTerms quoted = quotedTerms(draft, quote.orElse(null));
+        SlotLimit slot = quoted.slot();
+        Window window = draft.basket().window();
+        if (slot != null && window != null && draft.agreement().testRun() == null && !slots.lockIfFree(slot, window)) {
+            return new PlacingRefusal(Rule.SLOT_FULL, "window");
+        }
         options.forEach(option -> option.reserve(now));
         CancellationRates rates = quote.map(held -> terms.keptRates(held.cancellation(), platformId))
                 .orElseGet(() -> terms.currentRates(platformId));
@@ -156,7 +168,12 @@ public class PlaceOrder {
         Agreement agreement = draft.agreement()
                 .with(rates, new SettlementTerms(tariff, terms.currentCommission()))
                 .with(payeeRules.namedStore(draft, quote))
-                .with(quotedTerms(draft, quote.orElse(null)));
+                .with(quoted);
+        if (draft.payBy() == PaymentMethod.CASH
+                && draft.basket().fulfilment() == Fulfilment.DELIVERY
+                && terms.takesCardAtDoor()) {
+            agreement = agreement.withCardAtDoor();
+        }
         return store(draft, options, fee, agreement, total.isZero() ? PaymentMethod.NOTHING : draft.payBy(), now);
     }
 
@@ -185,9 +202,14 @@ public class PlaceOrder {
             // An order under a programme has the prices of its quote, less the subsidy.
             boolean isStoreHeldToPrices =
                     draft.agreement().programme() != null || draft.basket().allowsPricesOf(quote.basket(), pricedBy);
-            return new QuotedTerms(isStoreHeldToPrices ? quoted.storeId() : null, quoted.promise(), limit);
+            return new QuotedTerms(
+                    isStoreHeldToPrices ? quoted.storeId() : null,
+                    quoted.promise(),
+                    limit,
+                    quote.findStore().map(QuotedStore::slot).orElse(null));
         }
-        return new QuotedTerms(draft.agreement().quotedTerms().storeId(), null, limit);
+        QuotedTerms priced = draft.agreement().quotedTerms();
+        return new QuotedTerms(priced.storeId(), null, limit, priced.slot());
     }
 
     private PlacingResult store(

@@ -42,6 +42,8 @@ public record PlacingRefusal(Rule rule, String field) implements PlacingResult {
         QUOTE_NOT_SERVICEABLE,
         QUOTE_FOR_ANOTHER_BASKET,
         QUOTE_USED,
+        /// The store has sold all places in the time slot.
+        SLOT_FULL,
         /// The order is not a delivery, names no resident, or is a test order.
         TAKE_BACK_NOT_POSSIBLE,
         /// The platform may not place test orders, or the requested test cannot be simulated for this order.
@@ -74,6 +76,7 @@ public record PlacingRefusal(Rule rule, String field) implements PlacingResult {
             case QUOTE_EXPIRED -> "The quote has expired";
             case QUOTE_NOT_SERVICEABLE -> "The quoted basket is not serviceable";
             case QUOTE_FOR_ANOTHER_BASKET -> "The quote does not match the order";
+            case SLOT_FULL -> "The time slot is sold out; choose another";
             case QUOTE_USED -> "The quote has been used";
             case TAKE_BACK_NOT_POSSIBLE -> "A take-back requires a real delivery order that names its resident";
             case SANDBOX_NOT_POSSIBLE -> "This cannot be a test order";

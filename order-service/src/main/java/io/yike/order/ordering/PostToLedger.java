@@ -67,6 +67,8 @@ public class PostToLedger {
         for (OrderEvent event : events) {
             if (event instanceof OrderEvent.Delivering delivering) {
                 completingTrip = delivering(order, delivering.step(), delivering.at());
+            } else if (event instanceof OrderEvent.PaidOtherwise paid) {
+                paymentCorrected(order, paid.step());
             } else if (event instanceof OrderEvent.Completed completed) {
                 completed(order, completed.collected(), completingTrip, completed.at());
             } else if (event instanceof OrderEvent.Cancelled cancelled) {
@@ -116,8 +118,38 @@ public class PostToLedger {
             } else {
                 returned(order, returned, at);
             }
+        } else if (step.detail() instanceof Detail.SentAgain again && !step.byStore()) {
+            sentAgain(order, step, again);
         }
         return null;
+    }
+
+    /// Posts a courier's trip whose bag goes out again. The buyer pays for one trip only, so the party that grants them
+    /// a second one pays for the first. A store that carried the bag itself is paid once, for its last trip.
+    private void sentAgain(Order order, DeliveryStep step, Detail.SentAgain again) {
+        Detail.Returned returned = again.returned();
+        Fault fault = returned.fault();
+        if (fault != Fault.COURIER) {
+            boolean paid = returned.fleetId() == null || fault != Fault.CARRIER;
+            Trip trip = trip(
+                    order,
+                    Objects.requireNonNull(returned.courierId()),
+                    returned.fleetId(),
+                    returned.courierPay(),
+                    zero(order),
+                    paid);
+            boolean isStoresCost = fault == Fault.STORE || (fault.isBuyerSide() && !again.byOperator());
+            settleOrder.tripRepeated(
+                    order.id(), step.deliveryId(), trip, isStoresCost ? store(order) : Parties.CITY, step.at());
+        }
+    }
+
+    /// Posts a correction of the way of paying. A store that delivers holds the money either way.
+    private void paymentCorrected(Order order, DeliveryStep step) {
+        if (step.detail() instanceof Detail.PaymentCorrected paid && !step.byStore()) {
+            Trip trip = new Trip(paid.courierId(), paid.fleetId(), zero(order), zero(order), paid.collected());
+            settleOrder.paymentCorrected(order.id(), trip, paid.paidBy() == PaymentMethod.CASH, step.at());
+        }
     }
 
     /// Posts the trip of a returned bag. If the event, from an earlier release, names no courier, the delivery's

@@ -65,7 +65,7 @@ final class TimelineEntries {
             case OrderEvent.LockerChoiceWanted _ -> entry("order.locker_choice_wanted", event);
             case OrderEvent.Redirected redirected ->
                 entry("order.redirected", event).with("reason", redirected.reason());
-            // Released clients reject a new type of entry, so the next two have only a reason of their own.
+            // Released clients reject a new type of entry, so the next ones have only a reason of their own.
             case OrderEvent.ChangedToPickup changed ->
                 entry("order.redirected", event)
                         .with("reason", Detail.Cancelled.CHANGED_TO_PICKUP)
@@ -74,6 +74,16 @@ final class TimelineEntries {
                 entry("order.redirected", event)
                         .with("reason", "round_postponed")
                         .with("promiseAt", postponed.window().end());
+            case OrderEvent.HoursChanged _ -> entry("order.redirected", event).with("reason", "store_hours_changed");
+            case OrderEvent.PaidOtherwise(var _, var _, DeliveryStep step) ->
+                entry("order.redirected", event)
+                        .with("reason", "paid_otherwise")
+                        .with("deliveryId", step.deliveryId());
+            case OrderEvent.PassedOn passed ->
+                entry("order.offer_declined", event)
+                        .with("reason", passed.reason())
+                        .with("fault", Fault.STORE)
+                        .with("storeId", passed.storeId());
             case OrderEvent.Refunded(var _, var _, Refund refund) ->
                 entry("payment.refunded", event)
                         .with("reason", refund.reason())
@@ -107,7 +117,7 @@ final class TimelineEntries {
                 entry("delivery.unassigned", event).with("courierId", courierId).with("reason", reason);
             case Detail.AtPickup(UUID courierId) ->
                 entry("delivery.at_pickup", event).with("courierId", courierId);
-            case Detail.PickedUp(UUID courierId) ->
+            case Detail.PickedUp(UUID courierId, var _) ->
                 entry("delivery.picked_up", event).with("courierId", courierId);
             case Detail.AtDropoff(UUID courierId) ->
                 entry("delivery.at_dropoff", event).with("courierId", courierId);
@@ -119,6 +129,16 @@ final class TimelineEntries {
                 entry("delivery.returning", event).with("reason", reason).with("fault", fault);
             case Detail.Returned(String reason, Fault fault, var _, var _, var _) ->
                 entry("delivery.returned", event).with("reason", reason).with("fault", fault);
+            case Detail.SentAgain again ->
+                entry("delivery.returned", event)
+                        .with("reason", "sent_again")
+                        .with("fault", again.returned().fault())
+                        .with("promiseAt", again.dropoffEta());
+            case Detail.Undone undone ->
+                entry("delivery.incident_resolved", event)
+                        .with("reason", WireValues.wireValue(undone.from()) + "_undone");
+            case Detail.PaymentCorrected _ ->
+                entry("delivery.incident_resolved", event).with("reason", "payment_corrected");
             case Detail.Cancelled(String reason) ->
                 entry("delivery.cancelled", event).with("reason", reason);
             case Detail.CourierWanted _ -> entry("delivery.courier_wanted", event);

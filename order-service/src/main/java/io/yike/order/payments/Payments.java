@@ -114,6 +114,13 @@ public class Payments implements io.yike.payments.steps.Payments<Payment> {
         return dueSteps.lease(now, lease, limit);
     }
 
+    void changeMethod(UUID orderId, PaymentMethod method) {
+        jdbc.sql("update payment set method = :method where order_id = :id")
+                .param("method", WireValues.wireValue(method))
+                .param("id", orderId)
+                .update();
+    }
+
     /// Starts a due step right after the commit. If this wake-up is lost, polling finds the step.
     private void wakeAfterCommit(Payment payment) {
         if (payment.findStep().isPresent()) {

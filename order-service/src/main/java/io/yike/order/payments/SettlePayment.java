@@ -3,6 +3,7 @@ package io.yike.order.payments;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.order.OrderSettings;
 import io.yike.order.payments.domain.Payment;
+import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.payments.Money;
 import io.yike.payments.PaymentState;
 import java.time.Instant;
@@ -44,5 +45,10 @@ public class SettlePayment {
     /// Records money that was collected for an order that was already cancelled.
     public void collect(UUID orderId, Money amount, Instant now) {
         payments.save(payments.lock(orderId).collect(amount), now);
+    }
+
+    /// Records that the payment at the door is made in another way.
+    public void changeMethod(UUID orderId, PaymentMethod method) {
+        payments.changeMethod(orderId, method);
     }
 }

@@ -38,6 +38,8 @@ class IssuePickupCode implements OrderListener {
         }
         if (event instanceof OrderEvent.Accepted || event instanceof OrderEvent.ChangedToPickup) {
             issue(order.id(), event.at());
+        } else if (event instanceof OrderEvent.PassedOn) {
+            codes.delete(order.id());
         } else if (event.endsOrder()) {
             codes.release(order.id());
         }

@@ -37,9 +37,7 @@ public class PickupCodes {
     /// Replaces the order's code. Returns false, and leaves the order without a code, if another open order of the
     /// store has these digits.
     boolean replace(UUID orderId, PickupCode code) {
-        jdbc.sql("delete from pickup_code where order_id = :orderId")
-                .param("orderId", orderId)
-                .update();
+        delete(orderId);
         return jdbc.sql("""
                 insert into pickup_code (order_id, digits, wrong_tries, issued_at, open_at_store)
                 values (:orderId, :digits, 0, :issuedAt, (select store_id from orders where id = :orderId))
@@ -50,6 +48,12 @@ public class PickupCodes {
                         .param("issuedAt", WireValues.timeOrNull(code.issuedAt()))
                         .update()
                 == 1;
+    }
+
+    void delete(UUID orderId) {
+        jdbc.sql("delete from pickup_code where order_id = :orderId")
+                .param("orderId", orderId)
+                .update();
     }
 
     void saveWrongTries(UUID orderId, PickupCode code) {

@@ -9,6 +9,7 @@ import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.PricedBy;
 import io.yike.order.quoting.domain.Quote;
 import io.yike.order.quoting.domain.RequestedBasket;
+import io.yike.order.quoting.domain.SlotLimit;
 import io.yike.payments.Money;
 import java.time.Clock;
 import java.util.Map;
@@ -58,15 +59,18 @@ public class PriceOrder {
         /// @param deliveryFee the fee that applies if the order has no quote
         /// @param metres the distance that this fee is based on
         /// @param storeId the store that is held to these prices, if no quote names one; null for none
+        /// @param slot the limit of the time slot, if no quote has it; null for none
         record Known(
                 Basket basket,
                 Money deliveryFee,
                 long metres,
                 @Nullable UUID storeId,
-                boolean ageRestricted) implements Price {
+                boolean ageRestricted,
+                @Nullable SlotLimit slot)
+                implements Price {
 
             Known(Basket basket, Money deliveryFee, long metres) {
-                this(basket, deliveryFee, metres, null, false);
+                this(basket, deliveryFee, metres, null, false, null);
             }
         }
 
@@ -120,7 +124,9 @@ public class PriceOrder {
 
     private Price withoutQuote(RequestedBasket requested, Buyer buyer, boolean test) {
         Serviceability.Answer answer = serviceability.check(requested, buyer, test);
-        BasketRefusal refusal = carrierRefusal(answer);
+        BasketRefusal refusal = !test && answer instanceof Serviceability.Answer.NotReachable none && none.slotFull()
+                ? new BasketRefusal(BasketRefusal.Rule.SLOT_FULL, "window")
+                : carrierRefusal(answer);
         if (refusal == null) {
             refusal = minimumRefusal(requested, buyer, answer);
         }
@@ -141,7 +147,8 @@ public class PriceOrder {
                                         known.deliveryFee(),
                                         known.metres(),
                                         store.boundStoreId(),
-                                        store.ageRestricted())
+                                        store.ageRestricted(),
+                                        store.slot())
                                 : price)
                         .orElseGet(Price.Unavailable::new);
             case Serviceability.Answer.NotReachable _ ->

@@ -134,7 +134,8 @@ public class QuoteBasket {
                                 reachable.storeName(),
                                 reachable.storeSecondName(),
                                 requested.stores(),
-                                reachable.ageRestricted() ? Boolean.TRUE : null));
+                                reachable.ageRestricted() ? Boolean.TRUE : null,
+                                reachable.slot()));
     }
 
     private Quote quote(Basket basket, Buyer buyer, Quote.Answer answer, Instant now) {

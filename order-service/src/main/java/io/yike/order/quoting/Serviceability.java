@@ -5,6 +5,7 @@ import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.Listing;
 import io.yike.order.quoting.domain.Missing;
 import io.yike.order.quoting.domain.RequestedBasket;
+import io.yike.order.quoting.domain.SlotLimit;
 import io.yike.order.quoting.domain.Window;
 import io.yike.payments.Money;
 import java.util.List;
@@ -38,6 +39,7 @@ public interface Serviceability {
         /// @param prices the store's unit prices, for the items that it priced
         /// @param missing what the store lacks, from the lines that allow substitution
         /// @param storeId the store that would get the first offer; null if store-service was not called
+        /// @param slot null if no limit applies to the window
         record Reachable(
                 long metres,
                 @Nullable Long roadMetres,
@@ -48,7 +50,8 @@ public interface Serviceability {
                 @Nullable String storeName,
                 @Nullable String storeSecondName,
                 Map<String, Listing> listings,
-                boolean ageRestricted)
+                boolean ageRestricted,
+                @Nullable SlotLimit slot)
                 implements Answer {
 
             public Reachable {
@@ -73,7 +76,8 @@ public interface Serviceability {
         /// No store can serve the basket.
         ///
         /// @param notCarried the SKUs that no store in reach sells
-        record NotReachable(String reason, List<String> notCarried) implements Answer {
+        /// @param slotFull whether a store was skipped because its time slot is sold out
+        record NotReachable(String reason, List<String> notCarried, boolean slotFull) implements Answer {
 
             public NotReachable {
                 notCarried = List.copyOf(notCarried);

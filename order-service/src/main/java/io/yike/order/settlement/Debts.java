@@ -74,11 +74,13 @@ public class Debts {
         return jdbc
                 .sql("""
                         with unpaid as materialized (
-                            select id::text as reference, 'store:' || store_id as store, 'resident:' || buyer_id as party
+                            select id::text as reference, 'store:' || store_id as store, 'resident:' || resident_id as party
                             from orders
                             where store_id = any(:storeIds::uuid[]) and store_id is not null and status <> 'completed'
                                 and ended_at is not null
-                                and buyer_role = 'resident' and pay_by in ('cash', 'card_at_door')),
+                                and pay_by in ('cash', 'card_at_door')
+                                -- A member's order is stored with the programme's office as its buyer.
+                                and (buyer_role = 'resident' or (agreement ->> 'programme' is not null and taken_at is null))),
                         debtor as (select distinct party from unpaid),
                         """ + OPEN + """
                         select store, sum(greatest(0, least(open_debt.amount, share.amount)))::bigint as amount

@@ -27,6 +27,7 @@ public class SettleOrder {
     static final String PREPAYMENT = "prepayment";
     static final String GOODS_LOST = "goods_lost";
     static final String GOODS_CHECKED = "goods_checked";
+    static final String PAYMENT_CHANGE = "payment_change";
     private static final String LATE_COLLECTION = "late_collection";
 
     private final Ledger ledger;
@@ -50,9 +51,22 @@ public class SettleOrder {
     public void tripEnded(UUID orderId, Trip trip, String bearer, Instant at) {
         Map<String, List<Entry>> journals = ledger.entries(orderId.toString());
         if (!journals.containsKey(TRIP)
-                && all(journals).stream().noneMatch(entry -> entry.code().equals(Codes.DELIVERY_FEE))) {
+                && journals.entrySet().stream()
+                        .filter(journal -> !journal.getKey().startsWith(TRIP))
+                        .flatMap(journal -> journal.getValue().stream())
+                        .noneMatch(entry -> entry.code().equals(Codes.DELIVERY_FEE))) {
             post(orderId, TRIP, Shares.ofTrip(trip, bearer), at);
         }
+    }
+
+    /// Posts a trip after which the bag went out again. An order can have several.
+    public void tripRepeated(UUID orderId, UUID deliveryId, Trip trip, String bearer, Instant at) {
+        post(orderId, kind(TRIP, deliveryId), Shares.ofTrip(trip, bearer), at);
+    }
+
+    /// Posts that a courier took the trip's cash by card after all, or the reverse.
+    public void paymentCorrected(UUID orderId, Trip trip, boolean isCash, Instant at) {
+        post(orderId, kind(PAYMENT_CHANGE, ids.next()), Shares.ofPaymentCorrection(trip, isCash), at);
     }
 
     /// Posts money that was collected at the door although it was no longer due. What exceeds the debt becomes

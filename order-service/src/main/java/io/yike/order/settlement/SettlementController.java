@@ -107,13 +107,13 @@ class SettlementController implements SettlementsApi {
         if (posted.equals(CheckoutJournals.PROVIDER_FEE) || posted.startsWith(CheckoutJournals.DEDUCTION)) {
             return StatementEntryJson.KindEnum.COMPLETION;
         }
-        if (posted.equals(SettleOrder.TRIP)) {
+        if (posted.startsWith(SettleOrder.TRIP)) {
             return StatementEntryJson.KindEnum.RETURN;
         }
         if (posted.equals(SettleOrder.GOODS_LOST) || posted.equals(SettleOrder.GOODS_CHECKED)) {
             return StatementEntryJson.KindEnum.RETURN;
         }
-        if (posted.equals(SettleOrder.PREPAYMENT)) {
+        if (posted.equals(SettleOrder.PREPAYMENT) || posted.startsWith(SettleOrder.PAYMENT_CHANGE)) {
             return StatementEntryJson.KindEnum.LATE_COLLECTION;
         }
         return posted.startsWith(SettleOrder.REFUND)

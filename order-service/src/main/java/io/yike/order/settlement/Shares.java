@@ -72,6 +72,16 @@ public final class Shares {
         return shares.list();
     }
 
+    /// Returns the entries that move a trip's cash from the card terminals to its carrier, or back.
+    static List<Entry> ofPaymentCorrection(Trip trip, boolean isCash) {
+        Money cash = isCash ? trip.cash() : trip.cash().negated();
+        Money none = Money.zero(cash.currency());
+        Shares shares = new Shares(cash);
+        shares.move(trip.carrier(), Parties.CARD_TERMINAL, Codes.PAYMENT_HELD, cash.amount());
+        shares.pay(new Trip(trip.courierId(), trip.fleetId(), none, none, cash));
+        return shares.list();
+    }
+
     /// Returns the entries that turn money which the holder will never pay into the buyer's debt.
     public static List<Entry> ofUnpaid(Money amount, String holder, String debtor) {
         Shares shares = new Shares(amount);

@@ -110,6 +110,9 @@ final class MoneyRules {
                  where net < own_loss and agreement -> 'settlement' is not null
                    and not (share.kind = 'platform' and exists (select from resale where order_id = orders.id))
                    and not (share.kind = 'store' and coalesce(detail #>> '{ending,fault}', '') = 'STORE')
+                   and not (share.kind = 'store' and exists (
+                       select from timeline_entry
+                        where order_id = orders.id and entry @> '{"reason": "sent_again", "actorKind": "store"}'))
                    and not exists (
                        select from refund
                         where order_id = orders.id
@@ -122,11 +125,11 @@ final class MoneyRules {
     /// releases, which have no tariff and were booked differently.
     static Invariant courierPay(Database dispatch, Database orders) throws SQLException {
         Map<String, Long> shownPayByOrder = amounts(dispatch, """
-                select delivery.order_id, coalesce(sum(earning.amount), 0)
+                select coalesce(former_order_id, delivery.order_id), coalesce(sum(earning.amount), 0)
                   from delivery
                   left join earning on earning.delivery_id = delivery.delivery_id and earning.kind <> 'cash_collected'
                  where delivery.tariff_amount is not null and delivery.state in ('delivered', 'returned')
-                 group by delivery.order_id""");
+                 group by 1""");
         Map<String, Long> ledgerPayByOrder = amounts(orders, """
                 select reference, sum(amount)
                   from ledger_entry join ledger_journal journal on journal.id = journal_id

@@ -167,8 +167,10 @@ final class OrderRules {
                         "select count(*) from timeline_entry where type = 'order.accepted'",
                         """
                         select 'order ' || order_id || ' was accepted ' || count(*) || ' times'
-                          from timeline_entry where type = 'order.accepted'
-                         group by order_id having count(*) > 1"""),
+                          from timeline_entry where type = 'order.accepted' group by order_id
+                        having count(*) > 1 + (
+                               select coalesce(jsonb_array_length(nullif(agreement #> '{amendments,passedOnBy}', 'null')), 0)
+                                 from orders where orders.id = timeline_entry.order_id)"""),
                 new Rule(
                         3,
                         Harm.CONTRADICTED,

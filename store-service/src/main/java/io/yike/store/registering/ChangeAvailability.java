@@ -6,6 +6,7 @@ import io.yike.store.registering.domain.Store;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -48,21 +49,30 @@ public class ChangeAvailability {
         } else {
             deadlines.set(REOPEN, storeId.toString(), until);
         }
+        if (state == Availability.State.CLOSED || store.availability().stateAt(now) == Availability.State.CLOSED) {
+            recheck(stores.packedOrders(storeId));
+        }
         if (state.withdrawsOffers()) {
             // Withdraw each offer in its own transaction: this one has locked the store, and a routing must be locked
             // before its store.
             stores.openOffers(storeId).forEach(offerId -> deadlines.set(WITHDRAW, offerId.toString(), now));
             if (until != null) {
-                recheckHeldOrders(storeId);
+                recheck(stores.heldOrders(storeId));
             }
         }
         return changed;
     }
 
-    /// Has each order that the locked store holds checked against its new hours or pause, in its own transaction.
-    void recheckHeldOrders(UUID storeId) {
+    /// Has each order that the locked store holds or has packed checked against its new hours.
+    void recheckOrders(UUID storeId) {
+        recheck(stores.heldOrders(storeId));
+        recheck(stores.packedOrders(storeId));
+    }
+
+    /// Each order is checked in a transaction of its own.
+    private void recheck(List<UUID> orderIds) {
         Instant now = clock.instant();
-        stores.heldOrders(storeId).forEach(orderId -> deadlines.set(RECHECK, orderId.toString(), now));
+        orderIds.forEach(orderId -> deadlines.set(RECHECK, orderId.toString(), now));
     }
 
     /// Records a heartbeat. The state stays as it is, so that a machine does not undo an operator's pause.

@@ -196,7 +196,7 @@ public class RegisterStore {
         stores.save(saved);
         if (!profile.hours().equals(store.profile().hours())
                 || !profile.zone().equals(store.profile().zone())) {
-            availability.recheckHeldOrders(store.id());
+            availability.recheckOrders(store.id());
         }
         return saved;
     }

@@ -153,6 +153,16 @@ public class Stores {
                 .list();
     }
 
+    /// Returns the ids of the orders whose packed bag is in the store.
+    List<UUID> packedOrders(UUID storeId) {
+        return jdbc.sql("""
+                        SELECT DISTINCT order_id FROM reservation JOIN routing USING (order_id)
+                        WHERE reservation.store_id = :store AND routing.state = 'ready'""")
+                .param("store", storeId)
+                .query(Row.to(row -> row.uuid("order_id")))
+                .list();
+    }
+
     /// Lists stores, newest first.
     ///
     /// @param scope null for all stores

@@ -12,6 +12,7 @@ import io.yike.store.inventory.ReserveStock;
 import io.yike.store.inventory.ReserveStock.Reservation;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.ranking.IndexedStore;
+import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.registering.ChangeAvailability;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.Stores;
@@ -22,6 +23,7 @@ import io.yike.store.routing.RoutingEvents.PendingEvent;
 import io.yike.store.routing.Routings.LockedOffer;
 import io.yike.store.routing.domain.AnswerOutcome;
 import io.yike.store.routing.domain.AnswerRefusal;
+import io.yike.store.routing.domain.ClosedPeriod;
 import io.yike.store.routing.domain.DeclineReason;
 import io.yike.store.routing.domain.ItemSnapshot;
 import io.yike.store.routing.domain.LineChange;
@@ -30,6 +32,7 @@ import io.yike.store.routing.domain.OfferedLine;
 import io.yike.store.routing.domain.PackedLine;
 import io.yike.store.routing.domain.Packing;
 import io.yike.store.routing.domain.Packing.Replacement;
+import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState.Accepted;
 import io.yike.store.routing.domain.RoutingState.Offering;
@@ -239,11 +242,22 @@ public class AnswerOffer {
                 routings.save(
                         locked.routing().to(new Ready(ready.storeId(), ready.id())),
                         ready,
-                        List.of(RoutingEvents.orderReady(ready)),
+                        List.of(RoutingEvents.orderReady(ready, closedPeriods(locked, now))),
                         now);
                 yield locked.applied(ready);
             }
         };
+    }
+
+    /// Returns the times in which the bag cannot be collected. The index may lack a change of hours that has just been
+    /// saved, and that found no packed order to update, so the store is read again.
+    private List<ClosedPeriod> closedPeriods(LockedOffer locked, Instant now) {
+        RoutedOrder order = locked.routing().order();
+        UUID storeId = locked.offer().storeId();
+        return ClosedPeriod.listFor(
+                order,
+                order.fulfilment() == Fulfilment.PICKUP ? stores.find(storeId).orElseThrow() : store(storeId),
+                now);
     }
 
     private AnswerOutcome accept(

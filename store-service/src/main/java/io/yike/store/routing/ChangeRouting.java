@@ -3,8 +3,10 @@ package io.yike.store.routing;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.retention.DetailRetention;
 import io.yike.store.ranking.RankingRequest.Window;
+import io.yike.store.registering.ChangeAvailability;
 import io.yike.store.registering.Stores;
 import io.yike.store.routing.domain.Routing;
+import io.yike.store.routing.domain.RoutingState;
 import io.yike.store.routing.domain.RoutingState.Scheduled;
 import java.time.Clock;
 import java.time.Instant;
@@ -70,6 +72,9 @@ public class ChangeRouting {
             var _ = stores.lock(scheduled.storeId());
             Instant due = rounds.isConfirmed(roundId) ? clock.instant() : window.end();
             deadlines.set(RoutingDeadlines.WINDOW, orderId.toString(), due);
+        } else if (routing.state() instanceof RoutingState.Ready) {
+            // The store's closed periods count from the new window.
+            deadlines.set(ChangeAvailability.RECHECK, orderId.toString(), clock.instant());
         }
         return true;
     }

@@ -28,7 +28,8 @@ final class OfferRows {
             offer.id, offer.order_id, offer.store_id AS offer_store, offer.attempt, offer.state AS offer_state,
             offer.automatic, offer.lines AS offer_lines, offer.accepted_lines, offer.reason AS offer_reason,
             offer.travel_seconds, offer.courier_seconds, offer.offered_at, offer.expires_at, offer.answered_at,
-            offer.ready_at, offer.promise_at, offer.age_restricted, offer.number_day, offer.number, offer.last_store
+            offer.ready_at, offer.promise_at, offer.age_restricted, offer.number_day, offer.number, offer.last_store,
+            offer.store_delivers
             """;
 
     private final JsonMapper json;
@@ -83,7 +84,8 @@ final class OfferRows {
                 row.instant("promise_at"),
                 row.flag("age_restricted"),
                 number(row),
-                row.flag("last_store"));
+                row.flag("last_store"),
+                row.flag("store_delivers"));
     }
 
     private static @Nullable OrderNumber number(Row row) throws SQLException {

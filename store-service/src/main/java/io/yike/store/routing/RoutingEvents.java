@@ -12,6 +12,7 @@ import io.yike.contracts.event.Money;
 import io.yike.contracts.event.Point;
 import io.yike.contracts.event.ReservedLine;
 import io.yike.contracts.event.StoreCounterReserved;
+import io.yike.contracts.event.StoreHoursChanged;
 import io.yike.contracts.event.StoreLine;
 import io.yike.contracts.event.StoreOfferAccepted;
 import io.yike.contracts.event.StoreOfferDeclined;
@@ -27,6 +28,7 @@ import io.yike.store.ranking.UnmetReason;
 import io.yike.store.ranking.Weight;
 import io.yike.store.registering.domain.OwnDelivery;
 import io.yike.store.registering.domain.Store;
+import io.yike.store.routing.domain.ClosedPeriod;
 import io.yike.store.routing.domain.DeclineReason;
 import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.OfferedLine;
@@ -98,7 +100,8 @@ final class RoutingEvents {
                         .ageRestricted(offer.ageRestricted() ? Boolean.TRUE : null)
                         .load(load(offer))
                         .unattended(store.profile().unattended() ? Boolean.TRUE : null)
-                        .ownDelivery(constantOrNull(StoreOfferAccepted.OwnDelivery.class, ownDelivery(order, store)))
+                        .ownDelivery(
+                                constantOrNull(StoreOfferAccepted.OwnDelivery.class, ownDelivery(offer, order, store)))
                         .storeSecondName(store.profile().names().secondName())
                         .changedAt(changedAt));
     }
@@ -120,10 +123,28 @@ final class RoutingEvents {
                 StoreRoutingFailed.TYPE, new StoreRoutingFailed(orderId, wireValue(reason), candidates(candidates)));
     }
 
-    static PendingEvent orderReady(Offer offer) {
+    static PendingEvent orderReady(Offer offer, List<ClosedPeriod> closed) {
         return new PendingEvent(
                 StoreOrderReady.TYPE,
-                new StoreOrderReady(offer.orderId(), offer.storeId(), Objects.requireNonNull(offer.readyAt())));
+                new StoreOrderReady(offer.orderId(), offer.storeId(), Objects.requireNonNull(offer.readyAt()))
+                        .closedPeriods(
+                                closed.isEmpty()
+                                        ? null
+                                        : closed.stream()
+                                                .map(period ->
+                                                        new StoreOrderReady.ClosedPeriod(period.start(), period.end()))
+                                                .toList()));
+    }
+
+    static PendingEvent hoursChanged(UUID orderId, List<ClosedPeriod> closed, Instant now) {
+        return new PendingEvent(
+                StoreHoursChanged.TYPE,
+                new StoreHoursChanged(
+                        orderId,
+                        now,
+                        closed.stream()
+                                .map(period -> new StoreHoursChanged.ClosedPeriod(period.start(), period.end()))
+                                .toList()));
     }
 
     /// Creates the event that reports a counter order's stock as reserved.
@@ -144,13 +165,15 @@ final class RoutingEvents {
                         .ageRestricted(offer.ageRestricted() ? Boolean.TRUE : null)
                         .storeName(store.profile().name())
                         .storeSecondName(store.profile().names().secondName())
-                        .ownDelivery(constantOrNull(StoreCounterReserved.OwnDelivery.class, ownDelivery(order, store)))
+                        .ownDelivery(constantOrNull(
+                                StoreCounterReserved.OwnDelivery.class, ownDelivery(offer, order, store)))
                         .load(load(offer)));
     }
 
-    /// Returns the store's choice as it is published, or null if it does not deliver the order.
-    private static @Nullable String ownDelivery(RoutedOrder order, Store store) {
-        OwnDelivery ownDelivery = store.profile().ownDelivery();
+    /// Returns who delivers as it is published, or null if only couriers do.
+    private static @Nullable String ownDelivery(Offer offer, RoutedOrder order, Store store) {
+        OwnDelivery ownDelivery =
+                offer.storeDelivers() ? OwnDelivery.ALWAYS : store.profile().ownDelivery();
         return order.fulfilment() == Fulfilment.PICKUP || order.toLocker() || ownDelivery == OwnDelivery.NEVER
                 ? null
                 : wireValue(ownDelivery);

@@ -60,10 +60,11 @@ public class Routings {
     private static final String INSERT_OFFER = """
             INSERT INTO offer (id, order_id, store_id, attempt, state, automatic, lines, accepted_lines, reason,
                                travel_seconds, courier_seconds, offered_at, expires_at, answered_at, ready_at,
-                               promise_at, age_restricted, number_day, number, round_id, last_store)
+                               promise_at, age_restricted, number_day, number, round_id, last_store, store_delivers)
             VALUES (:id, :order, :store, :attempt, :state, :automatic, CAST(:lines AS jsonb),
                     CAST(:packed AS jsonb), :reason, :travel, :courier, :offeredAt, :expiresAt, :answeredAt,
-                    :readyAt, :promiseAt, :ageRestricted, CAST(:numberDay AS date), :number, :round, :lastStore)""";
+                    :readyAt, :promiseAt, :ageRestricted, CAST(:numberDay AS date), :number, :round, :lastStore,
+                    :storeDelivers)""";
 
     /// A CTE that shadows the `offer` table with the store's active offers. Without it, PostgreSQL may scan this
     /// store's whole history when other stores have many active offers.
@@ -231,6 +232,7 @@ public class Routings {
                 .param("store", newOffer.storeId())
                 .param("round", routing.order().roundId())
                 .param("lastStore", newOffer.lastStore())
+                .param("storeDelivers", newOffer.storeDelivers())
                 .param("attempt", newOffer.attempt())
                 .param("state", wireValue(newOffer.state()))
                 .param("automatic", newOffer.automatic())

@@ -23,6 +23,7 @@ import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState.Accepted;
 import io.yike.store.routing.domain.RoutingState.AwaitingPayment;
 import io.yike.store.routing.domain.RoutingState.Seeking;
+import io.yike.store.supply.SupplyFeed;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -58,6 +59,7 @@ public class StartRouting {
     private final StoreSettings settings;
     private final DetailRetention retention;
     private final Clock clock;
+    private final SupplyFeed supply;
 
     StartRouting(
             Routings routings,
@@ -74,7 +76,9 @@ public class StartRouting {
             Ids ids,
             StoreSettings settings,
             DetailRetention retention,
-            Clock clock) {
+            Clock clock,
+            SupplyFeed supply) {
+        this.supply = supply;
         this.routings = routings;
         this.numbers = numbers;
         this.stores = stores;
@@ -158,6 +162,7 @@ public class StartRouting {
         }
         Map<String, Item> shelf = stock.reserveRegardless(
                 order.id(), storeId, picks.stock(), picks.describeUnknownItems(carriedItems), now);
+        boolean storeDelivers = order.isDeliveredBy(store, supply, now);
         int courierSeconds = 0;
         int travelSeconds = 0;
         if (order.destination() != null && order.fulfilment() == RankingRequest.Fulfilment.DELIVERY) {
@@ -171,7 +176,7 @@ public class StartRouting {
                             settings.longestPromise(),
                             Map.of()),
                     IndexedStore.empty(store));
-            courierSeconds = Objects.requireNonNull(estimate.courierSeconds());
+            courierSeconds = storeDelivers ? 0 : Objects.requireNonNull(estimate.courierSeconds());
             travelSeconds = Objects.requireNonNull(estimate.travelSeconds());
         }
         Offer offer = new Offer(
@@ -193,7 +198,8 @@ public class StartRouting {
                 now,
                 licences.anyAgeRestricted(carriedItems, picks.stock()),
                 null,
-                false);
+                false,
+                storeDelivers);
         Offer accepted = offer.accepted(
                 offer.asOffered(), store.profile().preparation(), true, order.window(), numbers.next(store, now), now);
         routings.offer(

@@ -25,6 +25,7 @@ import io.yike.payments.Money;
 import io.yike.store.ranking.Candidate;
 import io.yike.store.ranking.ItemName;
 import io.yike.store.ranking.Need;
+import io.yike.store.ranking.PassedOverReason;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Terms;
 import io.yike.store.ranking.RankingRequest.Window;
@@ -84,6 +85,7 @@ class ServiceabilityController implements ServiceabilityApi {
                     case NotServiceable(List<Candidate> candidates, var reason) ->
                         new ServiceabilityJson()
                                 .serviceable(false)
+                                .slotFull(isSlotFull(question, candidates) ? Boolean.TRUE : null)
                                 .reason(UnmetReasonJson.fromValue(wireValue(reason)))
                                 .notCarried(
                                         reason == UnmetReason.ITEM_NOT_CARRIED
@@ -110,9 +112,8 @@ class ServiceabilityController implements ServiceabilityApi {
             @Nullable Window window) {
         UUID onlyStoreId = question.getOnlyStoreId();
         if (onlyStoreId != null) {
-            boolean isForRound = terms(question).includeKept() && !Boolean.TRUE.equals(question.getInProgramme());
             return checkServiceability.checkStore(
-                    onlyStoreId, fulfilment, needs, destination, window, terms(question), isForRound);
+                    onlyStoreId, fulfilment, needs, destination, window, terms(question), isForRound(question));
         }
         Set<UUID> declined = Set.copyOf(Objects.requireNonNullElse(question.getExceptStoreIds(), List.of()));
         return checkServiceability.check(
@@ -123,6 +124,21 @@ class ServiceabilityController implements ServiceabilityApi {
                 declined,
                 terms(question),
                 Boolean.TRUE.equals(question.getTest()));
+    }
+
+    private static boolean isForRound(ServiceabilityQuestionJson question) {
+        return question.getOnlyStoreId() != null
+                && terms(question).includeKept()
+                && !Boolean.TRUE.equals(question.getInProgramme());
+    }
+
+    private static boolean isSlotFull(ServiceabilityQuestionJson question, List<Candidate> candidates) {
+        return needsSlot(question)
+                && candidates.stream().anyMatch(candidate -> candidate.passedOver() == PassedOverReason.LOAD_CAP);
+    }
+
+    private static boolean needsSlot(ServiceabilityQuestionJson question) {
+        return question.getWindow() != null && question.getStoreId() == null && !isForRound(question);
     }
 
     /// A buyer who names an unattended store is assumed to pay in advance; routing checks the real payment method.
@@ -170,6 +186,10 @@ class ServiceabilityController implements ServiceabilityApi {
         OwnDelivery ownDelivery = result.indexedStore().store().profile().ownDelivery();
         return new ServiceabilityJson()
                 .serviceable(true)
+                .slotCapacity(
+                        needsSlot(question)
+                                ? result.indexedStore().store().profile().slotLimit(question.getOnlyStoreId() != null)
+                                : null)
                 .ownDelivery(
                         ownDelivery == OwnDelivery.NEVER ? null : OwnDeliveryJson.fromValue(wireValue(ownDelivery)))
                 .notCarried(null)

@@ -33,11 +33,13 @@ public class KnownParties {
             .column("sequence", "bigint", row -> row.delivery.sequence())
             .column("courier_id", "uuid", row -> row.delivery.courierId())
             .column("fleet_id", "uuid", row -> row.delivery.fleetId())
+            .column("store_id", "uuid", row -> row.delivery.storeId())
             .time("changed_at", Saved::at)
             .writtenBy("""
                     saved_delivery as (
-                        insert into known_delivery (delivery_id, order_id, sequence, courier_id, fleet_id, changed_at)
-                        select distinct on (delivery_id) delivery_id, order_id, sequence, courier_id, fleet_id, changed_at
+                        insert into known_delivery
+                            (delivery_id, order_id, sequence, courier_id, fleet_id, store_id, changed_at)
+                        select distinct on (delivery_id) delivery_id, order_id, sequence, courier_id, fleet_id, store_id, changed_at
                         from changed_delivery order by delivery_id, number desc
                         on conflict (delivery_id) do update set
                             sequence = excluded.sequence, courier_id = excluded.courier_id,
@@ -126,7 +128,8 @@ public class KnownParties {
                         with wanted as (
                             select * from unnest((select :orderIds::uuid[]), (select :deliveryIds::uuid[]))
                                 as wanted (order_id, delivery_id) order by delivery_id)
-                        select known.*, wanted.delivery_id, delivery.sequence, delivery.courier_id, delivery.fleet_id
+                        select known.*, wanted.delivery_id, delivery.sequence, delivery.courier_id, delivery.fleet_id,
+                            delivery.store_id as delivery_store_id
                         from wanted
                         cross join lateral (select * from known_order where order_id = wanted.order_id limit 1) known
                         left join lateral (
@@ -150,7 +153,8 @@ public class KnownParties {
                             order.orderId(),
                             row.findNumber("sequence").orElse(0L),
                             row.findUuid("courier_id").orElse(null),
-                            row.findUuid("fleet_id").orElse(null)));
+                            row.findUuid("fleet_id").orElse(null),
+                            row.findUuid("delivery_store_id").orElse(null)));
         }
         return order;
     }

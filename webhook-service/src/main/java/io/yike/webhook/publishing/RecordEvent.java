@@ -139,6 +139,9 @@ public class RecordEvent {
 
     /// Returns the delivery with the courier at the time of the event. An unassigned courier still receives that event.
     private static KnownDelivery withCurrentCourier(EventType type, PublicEvent event, KnownDelivery delivery) {
+        if (type == EventType.DELIVERY_CREATED) {
+            return delivery.from(findId(event, "storeId"));
+        }
         return type == EventType.DELIVERY_ASSIGNED
                 ? delivery.assignedTo(requiredId(event, "courierId"), findId(event, "fleetId"))
                 : delivery;

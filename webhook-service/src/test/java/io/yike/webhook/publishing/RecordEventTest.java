@@ -346,7 +346,7 @@ class RecordEventTest {
                     .map(order -> new DeliveryWithOrder(
                             order,
                             deliveries.getOrDefault(
-                                    deliveryId, new KnownDelivery(deliveryId, orderId, 0, null, null))));
+                                    deliveryId, new KnownDelivery(deliveryId, orderId, 0, null, null, null))));
         }
 
         @Override

@@ -151,7 +151,8 @@ class DeliveriesController implements DeliveriesApi {
                                         DeliveryStateJson.fromValue(WireValues.wireValue(change.state())),
                                         WireValues.time(change.at()),
                                         change.actor())
-                                .reason(change.reason()))
+                                .reason(change.reason())
+                                .note(access.isOperator() ? change.note() : null))
                         .toList()));
     }
 

@@ -1,14 +1,18 @@
 package io.yike.dispatch.delivering.adapter;
 
 import io.yike.contracts.dispatch.model.DeliveryJson;
+import io.yike.dispatch.DispatchSettings;
 import io.yike.dispatch.couriers.Couriers;
 import io.yike.dispatch.delivering.DeliveryAccess;
+import io.yike.dispatch.delivering.DoorGeofence;
 import io.yike.dispatch.delivering.domain.CourierAssignment;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.wire.DeliveryWire;
+import io.yike.kit.wire.WireValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -18,8 +22,12 @@ class DeliveryViews {
 
     private final DeliveryAccess access;
     private final Couriers couriers;
+    private final DispatchSettings settings;
+    private final DoorGeofence geofence;
 
-    DeliveryViews(DeliveryAccess access, Couriers couriers) {
+    DeliveryViews(DeliveryAccess access, Couriers couriers, DispatchSettings settings, DoorGeofence geofence) {
+        this.geofence = geofence;
+        this.settings = settings;
         this.access = access;
         this.couriers = couriers;
     }
@@ -33,8 +41,15 @@ class DeliveryViews {
                 .flatMap(delivery -> visibleCourierId(delivery).stream())
                 .toList();
         Map<UUID, String> names = visibleCourierIds.isEmpty() ? Map.of() : couriers.names(visibleCourierIds);
+        Set<UUID> nearStore = geofence.nearTheirStore(deliveries.stream()
+                .filter(delivery -> visibleCourierId(delivery).isPresent())
+                .toList());
         return deliveries.stream()
                 .map(delivery -> DeliveryWire.of(delivery, access.seesDropoff(delivery))
+                        .courierOverdueAt(WireValues.timeOrNull(
+                                delivery.findCourierOverdueAt(settings.waits().courierWanted())
+                                        .orElse(null)))
+                        .courierNearby(nearStore.contains(delivery.id()) ? Boolean.TRUE : null)
                         .courierName(visibleCourierId(delivery).map(names::get).orElse(null)))
                 .toList();
     }

@@ -131,6 +131,7 @@ class OrderMessages {
         var window = accepted.window();
         var ownDelivery = accepted.ownDelivery();
         var tariff = accepted.deliveryTariff();
+        Collection collect = collection(accepted.collect());
         return new DeliveryOrder(
                 accepted.orderId(),
                 accepted.storeId(),
@@ -140,14 +141,17 @@ class OrderMessages {
                 place(Objects.requireNonNull(accepted.destination(), "a delivery must have a destination")),
                 accepted.promiseAt(),
                 window == null ? null : window.start(),
-                collection(accepted.collect()),
+                collect,
                 Unreachable.valueOf(accepted.unreachable().name()),
                 load(accepted.load()),
                 null,
                 0,
                 tariff == null ? null : new Money(tariff.amount(), tariff.currency()),
                 label(accepted),
-                ownDelivery == null ? OwnDelivery.NEVER : OwnDelivery.valueOf(ownDelivery.name()));
+                ownDelivery == null ? OwnDelivery.NEVER : OwnDelivery.valueOf(ownDelivery.name()),
+                Boolean.TRUE.equals(accepted.cardAtDoor())
+                        || (collect != null && collect.method() == Collection.Method.CARD_AT_DOOR),
+                null);
     }
 
     private static BagLabel label(OrderAccepted accepted) {

@@ -21,6 +21,8 @@ final class Refusals {
         return new ProblemException(
                 switch (refusal) {
                     case DELIVERY_STATE -> Problem.conflict(code, "The delivery's state does not allow this action");
+                    case CORRECTION_TOO_LATE -> Problem.conflict(code, "Only an operator can correct this step now");
+                    case CANNOT_SEND_AGAIN -> Problem.conflict(code, "The goods are damaged, or the order has ended");
                     case CODE_LOCKED -> Problem.conflict(code, "The code is locked");
                     case NOT_ARRIVED -> Problem.conflict(code, "The courier has not arrived at the drop-off");
                     case TOO_EARLY -> Problem.conflict(code, "It is too early for this action");

@@ -40,12 +40,16 @@ public record AtTheDoor(Delivery delivery) {
         };
     }
 
-    /// Completes the delivery: the recipient has the bag, or it was left at the door.
+    /// Completes the delivery: the recipient has the bag, or it was left at the door. After the courier has turned
+    /// back, only the recipient's code completes it.
     ///
     /// @param isCourierAtDoor whether a position shows the courier at the door; a photo alone could be of any door
     public Decision handOver(HandOver handOver, boolean isCourierAtDoor, Instant now) {
         return switch (delivery.state()) {
             case Bringing bringing -> handOver(bringing.assignment(), handOver, isCourierAtDoor, now);
+            case Returning returning
+            when returning.resumable() && handOver.proof() == Proof.RECIPIENT_CODE ->
+                handOver(returning.assignment(), handOver, isCourierAtDoor, now);
             case Delivered delivered when isSame(handOver, delivered) -> new Ignored("delivered already");
             case Pending _, Fetching _, Returning _, Ended _ -> delivery.notPossible();
         };
@@ -125,15 +129,20 @@ public record AtTheDoor(Delivery delivery) {
         if (due == null) {
             return collected == null ? Optional.empty() : Optional.of(DeliveryRefusal.NOTHING_TO_COLLECT);
         }
-        return due.equals(collected) ? Optional.empty() : Optional.of(DeliveryRefusal.MUST_BE_COLLECTED);
+        return collected != null
+                        && due.amount().equals(collected.amount())
+                        && delivery.order().accepts(collected.method())
+                ? Optional.empty()
+                : Optional.of(DeliveryRefusal.MUST_BE_COLLECTED);
     }
 
     private Changed delivered(CourierAssignment assignment, HandOver handOver, Instant now) {
         Delivered delivered =
                 new Delivered(assignment, now, handOver.proof(), handOver.photoId(), handOver.collected());
-        Delivery checked = Boolean.TRUE.equals(handOver.ageChecked())
-                ? delivery.with(delivery.order().withAgeChecked())
-                : delivery;
+        Collection collected = handOver.collected();
+        DeliveryOrder paid =
+                collected == null ? delivery.order() : delivery.order().withAmountDue(collected);
+        Delivery checked = delivery.with(Boolean.TRUE.equals(handOver.ageChecked()) ? paid.withAgeChecked() : paid);
         return new Changed(
                 checked.with(delivered),
                 List.of(new DeliveryEvent.Delivered(assignment, handOver.proof(), handOver.collected())));

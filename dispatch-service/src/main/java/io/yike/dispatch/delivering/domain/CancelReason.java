@@ -6,5 +6,7 @@ public enum CancelReason {
     ORDER_RETURNED,
     /// The buyer collects the order instead.
     CHANGED_TO_PICKUP,
+    /// The store passed the order on. The next store gets a delivery of its own.
+    PASSED_ON,
     NO_COURIER
 }

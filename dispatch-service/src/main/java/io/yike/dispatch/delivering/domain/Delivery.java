@@ -15,8 +15,10 @@ import io.yike.dispatch.delivering.domain.DeliveryState.PickedUp;
 import io.yike.dispatch.delivering.domain.DeliveryState.Returning;
 import io.yike.dispatch.delivering.domain.DeliveryState.UnderWay;
 import io.yike.travel.Coordinate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,6 +57,27 @@ public record Delivery(
         return new Changed(delivery, List.of(new DeliveryEvent.Created()));
     }
 
+    /// Creates the delivery that takes this returned one's bag out again. The recipient keeps their code, and a courier
+    /// who failed is not asked first.
+    public Changed secondTrip(SecondTrip trip, String newBagCode, Instant now) {
+        UUID failedCourier = state instanceof DeliveryState.Returned returned
+                        && returned.failure().fault() == Fault.COURIER
+                        && !isHandledByStore()
+                ? returned.assignment().courierId()
+                : null;
+        return new Changed(
+                new Delivery(
+                        trip.deliveryId(),
+                        order.replacing(this).forSecondTrip(trip.dropoffEta()),
+                        new Bag(now, true),
+                        HandOverCode.of(newBagCode),
+                        HandOverCode.of(recipientCode.digits()),
+                        new Pending(now, failedCourier),
+                        0,
+                        now),
+                List.of(new DeliveryEvent.Created()));
+    }
+
     /// Records that the store marked the bag as ready. The state does not change.
     public Decision bagReady(Instant at) {
         if (state.isFinal()) {
@@ -86,18 +109,34 @@ public record Delivery(
     }
 
     /// Assigns the delivery to its store, unless a courier accepted first.
-    public Decision takeOver(Instant pickupEta, Instant dropoffEta, Instant now) {
+    ///
+    /// @param isCourierOverdue whether the bag has waited so long that any store may deliver it
+    public Decision takeOver(Instant pickupEta, Instant dropoffEta, boolean isCourierOverdue, Instant now) {
         if (isAssignedTo(placeholderId())) {
             return new Ignored("taken over already");
         }
-        return order.allowsOwnDelivery()
+        return order.allowsOwnDelivery() || isCourierOverdue
                 ? assign(new CourierAssignment(placeholderId(), null, pickupEta, dropoffEta), now)
                 : notPossible();
     }
 
+    /// Returns when a packed bag has waited too long for a courier to be found, or for its courier to arrive; empty if
+    /// it waits for neither.
+    public Optional<Instant> findCourierOverdueAt(Duration wait) {
+        Instant expected = switch (state) {
+            case Pending pending -> wasLeftByStore() ? pending.at() : bag.readyAt();
+            case Assigned assigned
+            when !isHandledByStore() -> assigned.assignment().pickupEta();
+            case UnderWay _, Ended _ -> null;
+        };
+        return expected == null || !bag.ready()
+                ? Optional.empty()
+                : Optional.of((expected.isAfter(bag.readyAt()) ? expected : bag.readyAt()).plus(wait));
+    }
+
     /// Passes the delivery from its store to couriers if it now goes to a locker cell and the bag has not left.
     public Decision releaseIfForLocker(Instant now) {
-        return isHandledByStore() && state instanceof Fetching && !order.allowsOwnDelivery()
+        return isHandledByStore() && state instanceof Fetching && order.cell() != null
                 ? withdraw(placeholderId(), now)
                 : new Ignored("the carrier stays");
     }
@@ -239,6 +278,10 @@ public record Delivery(
                         List.of());
             case Pending _, Fetching _, PickedUp _ ->
                 new Changed(with(order.redirected(sequence, place, cell)), List.of());
+            // The delivery that may follow takes this destination.
+            case Returning _
+            when returnTrip().canSendAgain() -> new Changed(with(order.redirected(sequence, place, cell)), List.of());
+            case Cancelled _ when isPassedOn() -> new Changed(with(order.redirected(sequence, place, cell)), List.of());
             case Returning _, Ended _ -> new Ignored("the delivery is returning or has ended");
         };
     }
@@ -272,8 +315,17 @@ public record Delivery(
             case Pending _, Fetching _ ->
                 new Changed(with(new Cancelled(now, reason)), List.of(new DeliveryEvent.Cancelled(reason)));
             case Bringing _, Returning _ -> new Ignored("the courier has the bag");
+            // No delivery may follow any more. Consumers already know that this one has ended.
+            case Cancelled cancelled
+            when isPassedOn() && reason != CancelReason.PASSED_ON ->
+                new Changed(with(new Cancelled(cancelled.at(), reason)), List.of());
             case Ended _ -> new Ignored("the delivery has ended");
         };
+    }
+
+    /// Whether the store has passed the order on, so that the next acceptance starts another delivery.
+    public boolean isPassedOn() {
+        return state instanceof Cancelled cancelled && cancelled.reason() == CancelReason.PASSED_ON;
     }
 
     /// Sets the amount due at the door after the store removed or weighed goods.
@@ -283,8 +335,8 @@ public record Delivery(
             return new Ignored("accepted already");
         }
         return switch (state) {
-            case Pending _, Fetching _, Bringing _ -> new Changed(with(order.withAmountDue(due)), List.of());
-            case Returning _, Ended _ -> new Ignored("nothing is collected any more");
+            case Pending _, UnderWay _ -> new Changed(with(order.withAmountDue(due)), List.of());
+            case Ended _ -> new Ignored("nothing is collected any more");
         };
     }
 
@@ -315,6 +367,8 @@ public record Delivery(
     public Decision reissueRecipientCode(String code) {
         return switch (state) {
             case Pending _, Fetching _, Bringing _ -> new Changed(withRecipientCode(HandOverCode.of(code)), List.of());
+            case Returning returning
+            when returning.resumable() -> new Changed(withRecipientCode(HandOverCode.of(code)), List.of());
             case Returning _, Ended _ -> notPossible();
         };
     }
@@ -327,6 +381,11 @@ public record Delivery(
     /// Returns the commands for a bag that is not handed over.
     public ReturnTrip returnTrip() {
         return new ReturnTrip(this);
+    }
+
+    /// Returns the commands that correct a step or a payment.
+    public Corrections corrections() {
+        return new Corrections(this);
     }
 
     NotPossible notPossible() {

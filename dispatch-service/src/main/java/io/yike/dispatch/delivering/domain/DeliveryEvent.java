@@ -25,7 +25,24 @@ public sealed interface DeliveryEvent {
 
     record Returning(DeliveryFailure failure) implements DeliveryEvent {}
 
-    record Returned(DeliveryFailure failure) implements DeliveryEvent {}
+    /// The bag is back at the store, or lost.
+    ///
+    /// @param secondTrip null if the return ends the order
+    record Returned(DeliveryFailure failure, @Nullable SecondTrip secondTrip) implements DeliveryEvent {
+
+        public Returned(DeliveryFailure failure) {
+            this(failure, null);
+        }
+    }
+
+    /// A recorded step or payment was corrected.
+    ///
+    /// @param from the state before; equal to the current one if the payment was corrected
+    /// @param note the reason that was given, which is stored but not published
+    record Corrected(
+            DeliveryStatus from,
+            boolean byOperator,
+            @Nullable String note) implements DeliveryEvent {}
 
     record Cancelled(CancelReason reason) implements DeliveryEvent {}
 

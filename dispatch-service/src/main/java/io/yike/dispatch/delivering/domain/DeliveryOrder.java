@@ -5,6 +5,7 @@ import io.yike.travel.Coordinate;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The order data of a delivery: what to deliver, from where, to where and by when.
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param collect the payment that the courier collects at the door
 /// @param tariff what the seller owes the carrier; null for orders of earlier releases
 /// @param ownDelivery the store's setting when it accepted the order
+/// @param cardPossible whether the recipient may pay by card at the door, whichever way they chose
+/// @param previousDeliveryId the order's delivery that this one replaces; null for its first
 public record DeliveryOrder(
         UUID orderId,
         UUID storeId,
@@ -35,7 +38,9 @@ public record DeliveryOrder(
         long redirection,
         @Nullable Money tariff,
         BagLabel label,
-        OwnDelivery ownDelivery) {
+        OwnDelivery ownDelivery,
+        boolean cardPossible,
+        @Nullable UUID previousDeliveryId) {
 
     /// Whether it is a counter order of a customer with neither a platform nor an account.
     public boolean isAnonymousCounterOrder() {
@@ -45,6 +50,11 @@ public record DeliveryOrder(
     /// Whether the store may deliver the order itself. An order for a locker cell always goes to couriers.
     public boolean allowsOwnDelivery() {
         return ownDelivery != OwnDelivery.NEVER && cell == null;
+    }
+
+    /// Whether a payment at the door can be made in this way. Cash always can, because it needs no terminal.
+    public boolean accepts(Collection.Method method) {
+        return method == Collection.Method.CASH || cardPossible || (collect != null && collect.method() == method);
     }
 
     /// Whether the buyer allows leaving the bag at the door. That never applies to a delivery to a locker cell.
@@ -76,87 +86,87 @@ public record DeliveryOrder(
         return redirected(redirection, dropoff, opened);
     }
 
-    /// Returns a copy with another amount due at the door.
+    /// Returns a copy with another payment at the door.
     public DeliveryOrder withAmountDue(Collection due) {
-        return new DeliveryOrder(
-                orderId,
-                storeId,
-                platformId,
-                residentId,
-                pickup,
-                dropoff,
-                promiseAt,
-                notBefore,
-                due,
-                unreachable,
-                load,
-                cell,
-                redirection,
-                tariff,
-                label,
-                ownDelivery);
+        return copy(next -> next.collect = due);
     }
 
     DeliveryOrder postponed(Instant windowStart, Instant nextPromiseAt) {
-        return new DeliveryOrder(
-                orderId,
-                storeId,
-                platformId,
-                residentId,
-                pickup,
-                dropoff,
-                nextPromiseAt,
-                windowStart,
-                collect,
-                unreachable,
-                load,
-                cell,
-                redirection,
-                tariff,
-                label,
-                ownDelivery);
+        return copy(next -> {
+            next.notBefore = windowStart;
+            next.promiseAt = nextPromiseAt;
+        });
     }
 
     DeliveryOrder withAgeChecked() {
-        return new DeliveryOrder(
-                orderId,
-                storeId,
-                platformId,
-                residentId,
-                pickup,
-                dropoff,
-                promiseAt,
-                notBefore,
-                collect,
-                unreachable,
-                load,
-                cell,
-                redirection,
-                tariff,
-                label.withAgeChecked(),
-                ownDelivery);
+        return copy(next -> next.label = label.withAgeChecked());
     }
 
     /// Returns a copy with another destination.
     ///
     /// @param to the locker cell there; null for a door
     public DeliveryOrder redirected(long sequence, Coordinate place, @Nullable LockerCell to) {
+        return copy(next -> {
+            next.redirection = sequence;
+            next.dropoff = place;
+            next.cell = to;
+        });
+    }
+
+    /// Returns a copy for the delivery that replaces an ended one, whose destination it keeps.
+    public DeliveryOrder replacing(Delivery ended) {
+        DeliveryOrder before = ended.order();
+        return redirected(before.redirection, before.dropoff, before.cell)
+                .copy(next -> next.previousDeliveryId = ended.id());
+    }
+
+    /// Returns a copy for a second trip, which any store may make itself.
+    public DeliveryOrder forSecondTrip(Instant nextPromiseAt) {
+        return copy(next -> {
+            next.promiseAt = nextPromiseAt;
+            next.ownDelivery = ownDelivery == OwnDelivery.NEVER ? OwnDelivery.OPTIONAL : ownDelivery;
+        });
+    }
+
+    private DeliveryOrder copy(Consumer<Copy> change) {
+        Copy next = new Copy();
+        change.accept(next);
         return new DeliveryOrder(
                 orderId,
                 storeId,
                 platformId,
                 residentId,
                 pickup,
-                place,
-                promiseAt,
-                notBefore,
-                collect,
+                next.dropoff,
+                next.promiseAt,
+                next.notBefore,
+                next.collect,
                 unreachable,
                 load,
-                to,
-                sequence,
+                next.cell,
+                next.redirection,
                 tariff,
-                label,
-                ownDelivery);
+                next.label,
+                next.ownDelivery,
+                cardPossible,
+                next.previousDeliveryId);
+    }
+
+    /// The components that a copy may replace.
+    private final class Copy {
+        Coordinate dropoff = dropoff();
+        Instant promiseAt = promiseAt();
+
+        @Nullable Instant notBefore = notBefore();
+
+        @Nullable Collection collect = collect();
+
+        @Nullable LockerCell cell = cell();
+
+        long redirection = redirection();
+        BagLabel label = label();
+        OwnDelivery ownDelivery = ownDelivery();
+
+        @Nullable UUID previousDeliveryId = previousDeliveryId();
     }
 }

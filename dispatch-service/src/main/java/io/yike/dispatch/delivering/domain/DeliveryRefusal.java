@@ -28,9 +28,13 @@ public enum DeliveryRefusal {
     PHOTO_OR_CALL_REQUIRED,
     /// No position shows the courier at the door; an operator decides.
     NOT_SEEN_AT_DOOR,
-    /// The amount due at the door must be collected in full and by the order's payment method.
+    /// The amount due at the door must be collected in full, and by card only where the city allows that.
     MUST_BE_COLLECTED,
     NOTHING_TO_COLLECT,
     /// The bag is age-restricted, and the courier reports that the age was not checked.
-    AGE_NOT_CHECKED
+    AGE_NOT_CHECKED,
+    /// The carrier's time for a correction is over, or another party recorded the step. An operator can correct it.
+    CORRECTION_TOO_LATE,
+    /// The goods are damaged or the order has ended, so the bag cannot go out again.
+    CANNOT_SEND_AGAIN
 }

@@ -49,7 +49,10 @@ public sealed interface DeliveryState {
             @Nullable Instant unreachableFrom) implements Bringing {}
 
     /// The courier takes the bag back to the store.
-    record Returning(CourierAssignment assignment, Instant at, DeliveryFailure failure) implements UnderWay {}
+    ///
+    /// @param resumable whether the order is still open, so that the bag may reach its recipient after all
+    record Returning(CourierAssignment assignment, Instant at, DeliveryFailure failure, boolean resumable)
+            implements UnderWay {}
 
     /// The bag was handed over.
     record Delivered(
@@ -61,7 +64,13 @@ public sealed interface DeliveryState {
             implements Ended {}
 
     /// The bag is back at the store, or was declared lost.
-    record Returned(CourierAssignment assignment, Instant at, DeliveryFailure failure) implements Ended {}
+    ///
+    /// @param nextDeliveryId the delivery with which the bag goes out again; null if the return ends the order
+    record Returned(
+            CourierAssignment assignment,
+            Instant at,
+            DeliveryFailure failure,
+            @Nullable UUID nextDeliveryId) implements Ended {}
 
     /// The delivery ended before a courier had the bag.
     record Cancelled(Instant at, CancelReason reason) implements Ended {}

@@ -22,8 +22,8 @@ public record ReturnTrip(Delivery delivery) {
     /// shows when it receives the bag.
     public Decision fail(DeliveryFailure failure, String newBagCode, Instant now) {
         return switch (delivery.state()) {
-            case Bringing bringing -> fail(bringing.assignment(), failure, newBagCode, now);
-            case Returning(var _, var _, DeliveryFailure recordedFailure)
+            case Bringing bringing -> fail(bringing.assignment(), failure, true, newBagCode, now);
+            case Returning(var _, var _, DeliveryFailure recordedFailure, var _)
             when isSame(recordedFailure, withEffectiveFault(failure)) -> new Ignored("on its way back already");
             case Pending _, Fetching _, Returning _, Ended _ -> delivery.notPossible();
         };
@@ -33,13 +33,15 @@ public record ReturnTrip(Delivery delivery) {
         return one.reason() == other.reason() && one.fault() == other.fault();
     }
 
-    private Decision fail(CourierAssignment assignment, DeliveryFailure failure, String newBagCode, Instant now) {
+    private Decision fail(
+            CourierAssignment assignment, DeliveryFailure failure, boolean resumable, String newBagCode, Instant now) {
         if (delivery.order().isLeftAtDoorInstead(failure.reason())) {
             return new NotPossible(delivery, DeliveryRefusal.LEAVE_AT_DOOR_CHOSEN);
         }
         DeliveryFailure effective = withEffectiveFault(failure);
         return new Changed(
-                delivery.with(new Returning(assignment, now, effective)).withBagCode(HandOverCode.of(newBagCode)),
+                delivery.with(new Returning(assignment, now, effective, resumable))
+                        .withBagCode(HandOverCode.of(newBagCode)),
                 List.of(new DeliveryEvent.Returning(effective)));
     }
 
@@ -63,8 +65,11 @@ public record ReturnTrip(Delivery delivery) {
                 fail(
                         bringing.assignment(),
                         DeliveryFailure.of(ReturnReason.CALLED_BACK).withFault(fault),
+                        false,
                         newBagCode,
                         now);
+            case Returning(var assignment, var at, var failure, boolean resumable)
+            when resumable -> new Changed(delivery.with(new Returning(assignment, at, failure, false)), List.of());
             case Pending _, Fetching _, Returning _, Ended _ -> delivery.cancel(reason, now);
         };
     }
@@ -93,6 +98,28 @@ public record ReturnTrip(Delivery delivery) {
         };
     }
 
+    /// Records that the store has the bag again, and that it goes out with a new delivery.
+    public Decision sendAgain(SecondTrip trip, Instant now) {
+        return switch (delivery.state()) {
+            case Returning returning
+            when canSendAgain() ->
+                new Changed(
+                        delivery.with(
+                                new Returned(returning.assignment(), now, returning.failure(), trip.deliveryId())),
+                        List.of(new DeliveryEvent.Returned(returning.failure(), trip)));
+            case Returned returned when returned.nextDeliveryId() != null -> new Ignored("sent again already");
+            case Returning _, Returned _ -> new NotPossible(delivery, DeliveryRefusal.CANNOT_SEND_AGAIN);
+            case Pending _, Fetching _, Bringing _, Delivered _, Cancelled _ -> delivery.notPossible();
+        };
+    }
+
+    /// Whether the bag is returning intact, and its order is still open.
+    public boolean canSendAgain() {
+        return delivery.state() instanceof Returning returning
+                && returning.resumable()
+                && returning.failure().reason() != ReturnReason.GOODS_DAMAGED;
+    }
+
     /// Writes the bag off as lost, on an operator's decision.
     public Decision declareLost(Instant now) {
         return switch (delivery.state()) {
@@ -105,6 +132,7 @@ public record ReturnTrip(Delivery delivery) {
 
     private Changed returned(CourierAssignment assignment, DeliveryFailure failure, Instant now) {
         return new Changed(
-                delivery.with(new Returned(assignment, now, failure)), List.of(new DeliveryEvent.Returned(failure)));
+                delivery.with(new Returned(assignment, now, failure, null)),
+                List.of(new DeliveryEvent.Returned(failure)));
     }
 }

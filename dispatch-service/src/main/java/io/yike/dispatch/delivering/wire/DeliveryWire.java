@@ -51,7 +51,14 @@ public final class DeliveryWire {
                 .handledBy(handler(delivery))
                 .anonymousCounterOrder(order.isAnonymousCounterOrder() ? Boolean.TRUE : null)
                 .ageRestricted(order.label().ageRestricted() ? Boolean.TRUE : null)
-                .ageChecked(order.label().ageChecked() ? Boolean.TRUE : null);
+                .ageChecked(order.label().ageChecked() ? Boolean.TRUE : null)
+                .previousDeliveryId(order.previousDeliveryId())
+                .cardPossible(
+                        (order.collect() != null && order.accepts(Collection.Method.CARD_AT_DOOR))
+                                ? Boolean.TRUE
+                                : null)
+                .correctableUntil(WireValues.timeOrNull(
+                        delivery.corrections().findCarriersDeadline().orElse(null)));
         if (!(delivery.state() instanceof DeliveryState.Ended)) {
             json.items(order.label().items().stream()
                     .map(item -> new BagItemJson(item.sku(), item.quantity())
@@ -85,8 +92,13 @@ public final class DeliveryWire {
                     json.collected(collection(collected));
                 }
             }
-            case DeliveryState.Returning returning -> addFailure(json, returning.failure());
-            case DeliveryState.Returned returned -> addFailure(json, returned.failure());
+            case DeliveryState.Returning returning ->
+                addFailure(
+                        json.resumable(returning.resumable() ? Boolean.TRUE : null)
+                                .canSendAgain(delivery.returnTrip().canSendAgain() ? Boolean.TRUE : null),
+                        returning.failure());
+            case DeliveryState.Returned returned ->
+                addFailure(json.nextDeliveryId(returned.nextDeliveryId()), returned.failure());
             case DeliveryState.Cancelled cancelled -> json.reason(WireValues.wireValue(cancelled.reason()));
             case DeliveryState.AtDropoff atDropoff ->
                 json.unreachableFrom(WireValues.timeOrNull(atDropoff.unreachableFrom()));

@@ -331,6 +331,17 @@ class DeliveryTest {
         TRIGGERS.put("declared lost", delivery -> delivery.returnTrip().declareLost(NOW));
         TRIGGERS.put("order cancelled or returned", delivery -> delivery.cancel(CancelReason.ORDER_CANCELLED, NOW));
         TRIGGERS.put("no courier 20 min after ready", delivery -> delivery.noCourier(NOW));
+        TRIGGERS.put(
+                "the bag goes out again, as a new delivery",
+                delivery -> delivery.returnTrip().sendAgain(new SecondTrip(OTHER, LATER, false), NOW));
+        TRIGGERS.put(
+                "the last step is undone",
+                delivery -> new Corrections(delivery)
+                        .undo(
+                                delivery.state().status(),
+                                new Corrections.Steps(NOW, false),
+                                "444444",
+                                new Corrections.Request(false, null, NOW)));
     }
 
     /// A buyer who cancels a late order pays nothing, so the bag must not be delivered anyway.
@@ -441,7 +452,9 @@ class DeliveryTest {
                 0,
                 null,
                 BagLabel.NONE,
-                OwnDelivery.NEVER);
+                OwnDelivery.NEVER,
+                false,
+                null);
     }
 
     private static Collection due(Money amount) {

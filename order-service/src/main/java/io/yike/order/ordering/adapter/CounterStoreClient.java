@@ -116,7 +116,8 @@ class CounterStoreClient implements CounterStores {
                 Boolean.TRUE.equals(body.getAgeRestricted()),
                 false,
                 ownDelivery(body.getOwnDelivery()),
-                null));
+                null,
+                false));
     }
 
     private static @Nullable OwnDelivery ownDelivery(@Nullable OwnDeliveryJson setting) {

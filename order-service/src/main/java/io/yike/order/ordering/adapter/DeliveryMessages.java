@@ -7,6 +7,7 @@ import io.yike.contracts.event.DeliveryAssigned;
 import io.yike.contracts.event.DeliveryAtDropoff;
 import io.yike.contracts.event.DeliveryAtPickup;
 import io.yike.contracts.event.DeliveryCancelled;
+import io.yike.contracts.event.DeliveryCorrected;
 import io.yike.contracts.event.DeliveryCourierWanted;
 import io.yike.contracts.event.DeliveryCreated;
 import io.yike.contracts.event.DeliveryDelivered;
@@ -14,6 +15,7 @@ import io.yike.contracts.event.DeliveryIncidentRaised;
 import io.yike.contracts.event.DeliveryIncidentResolved;
 import io.yike.contracts.event.DeliveryNoCourier;
 import io.yike.contracts.event.DeliveryPickedUp;
+import io.yike.contracts.event.DeliveryRetimed;
 import io.yike.contracts.event.DeliveryReturned;
 import io.yike.contracts.event.DeliveryReturning;
 import io.yike.contracts.event.DeliveryUnassigned;
@@ -21,9 +23,12 @@ import io.yike.kit.event.EventHandler;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.ChangeOrder;
 import io.yike.order.ordering.Decisions;
+import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.DeliveryStep;
 import io.yike.order.ordering.domain.DeliveryStep.Detail;
+import io.yike.order.ordering.domain.DeliverySteps;
 import io.yike.order.ordering.domain.Fault;
+import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.wire.EventValues;
 import io.yike.payments.Money;
 import java.time.Instant;
@@ -114,7 +119,7 @@ class DeliveryMessages {
                         report.orderId(),
                         report.deliveryId(),
                         report.at(),
-                        new Detail.PickedUp(report.courierId()),
+                        new Detail.PickedUp(report.courierId(), report.dropoffEta()),
                         report.handledBy()));
     }
 
@@ -144,7 +149,12 @@ class DeliveryMessages {
                                 report.courierId(),
                                 report.fleetId(),
                                 money(report.collected()),
-                                pay(report.courierPay())),
+                                pay(report.courierPay()),
+                                report.collected() == null
+                                        ? null
+                                        : as(
+                                                PaymentMethod.class,
+                                                report.collected().method())),
                         report.handledBy()));
     }
 
@@ -167,16 +177,60 @@ class DeliveryMessages {
                 DeliveryReturned.TYPE,
                 DeliveryReturned.class,
                 report -> new DeliveryReport(
-                        report.orderId(),
-                        report.deliveryId(),
-                        report.at(),
-                        new Detail.Returned(
-                                report.reason(),
-                                as(Fault.class, report.fault()),
-                                report.courierId(),
-                                report.fleetId(),
-                                pay(report.courierPay())),
-                        report.handledBy()));
+                        report.orderId(), report.deliveryId(), report.at(), returned(report), report.handledBy()));
+    }
+
+    private static Detail returned(DeliveryReturned report) {
+        var returned = new Detail.Returned(
+                report.reason(),
+                as(Fault.class, report.fault()),
+                report.courierId(),
+                report.fleetId(),
+                pay(report.courierPay()));
+        DeliveryReturned.SecondTrip next = report.secondTrip();
+        return next == null
+                ? returned
+                : new Detail.SentAgain(
+                        returned,
+                        next.deliveryId(),
+                        next.dropoffEta(),
+                        next.actor() == DeliveryReturned.SecondTrip.Actor.OPERATOR);
+    }
+
+    @Bean
+    EventHandler<DeliveryCorrected> onDeliveryCorrected() {
+        return handler(
+                DeliveryCorrected.TYPE,
+                DeliveryCorrected.class,
+                report -> new DeliveryReport(
+                        report.orderId(), report.deliveryId(), report.at(), corrected(report), report.handledBy()));
+    }
+
+    private static Detail corrected(DeliveryCorrected report) {
+        boolean byOperator = report.actor() == DeliveryCorrected.Actor.OPERATOR;
+        Collection paid = report.collected();
+        return paid == null
+                ? new Detail.Undone(
+                        report.courierId(),
+                        as(Delivery.Phase.class, report.from()),
+                        as(Delivery.Phase.class, report.to()),
+                        byOperator)
+                : new Detail.PaymentCorrected(
+                        report.courierId(),
+                        report.fleetId(),
+                        as(PaymentMethod.class, paid.method()),
+                        EventValues.money(paid.amount()),
+                        byOperator);
+    }
+
+    @Bean
+    EventHandler<DeliveryRetimed> onDeliveryRetimed() {
+        return EventHandler.of(DeliveryRetimed.TYPE, DeliveryRetimed.class, DeliveryRetimed::orderId, event -> {
+            DeliveryRetimed retimed = event.data();
+            return Decisions.outcome(changeOrder.change(
+                    retimed.orderId(),
+                    order -> DeliverySteps.retime(order, retimed.deliveryId(), retimed.dropoffEta(), retimed.at())));
+        });
     }
 
     @Bean

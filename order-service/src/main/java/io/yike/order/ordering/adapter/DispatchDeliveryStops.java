@@ -69,14 +69,23 @@ class DispatchDeliveryStops implements DeliveryStops {
         } catch (HttpClientErrorException.NotFound earlierRelease) {
             // dispatch-service is still on an earlier release without this route. The order's final event
             // then stops the delivery.
-            return new DeliveryStop.Stopped();
+            return new DeliveryStop.Stopped(null);
         }
     }
 
     @Override
     public DeliveryStop stopIfUnassigned(UUID orderId) {
+        return stopForChange(orderId, DeliveryStep.Detail.Cancelled.CHANGED_TO_PICKUP);
+    }
+
+    @Override
+    public DeliveryStop stopForNextStore(UUID orderId) {
+        return stopForChange(orderId, DeliveryStep.Detail.Cancelled.PASSED_ON);
+    }
+
+    private DeliveryStop stopForChange(UUID orderId, String reason) {
         try {
-            return send(orderId, new Request(DeliveryStep.Detail.Cancelled.CHANGED_TO_PICKUP, null));
+            return send(orderId, new Request(reason, null));
         } catch (HttpClientErrorException.BadRequest | HttpClientErrorException.NotFound earlierRelease) {
             throw new ServiceUnavailable("dispatch-service", earlierRelease);
         }
@@ -92,7 +101,7 @@ class DispatchDeliveryStops implements DeliveryStops {
 
     private static DeliveryStop outcome(Response response) {
         return switch (response.outcome()) {
-            case "stopped" -> new DeliveryStop.Stopped();
+            case "stopped" -> new DeliveryStop.Stopped(response.deliveryId());
             case "returning" ->
                 new DeliveryStop.Returning(
                         Objects.requireNonNull(response.deliveryId()),

@@ -6,6 +6,7 @@ import static io.yike.order.wire.EventValues.money;
 
 import io.yike.contracts.event.ReservedLine;
 import io.yike.contracts.event.StoreCounterReserved;
+import io.yike.contracts.event.StoreHoursChanged;
 import io.yike.contracts.event.StoreLine;
 import io.yike.contracts.event.StoreOfferAccepted;
 import io.yike.contracts.event.StoreOfferDeclined;
@@ -24,6 +25,8 @@ import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.BagLoad;
 import io.yike.order.ordering.domain.CancelReason;
+import io.yike.order.ordering.domain.ClosedTimes;
+import io.yike.order.ordering.domain.Collecting;
 import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.FilledLine;
@@ -33,6 +36,7 @@ import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.OwnDelivery;
 import io.yike.order.ordering.domain.StoreAnswer;
 import io.yike.order.quoting.domain.Listing;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -127,8 +131,35 @@ class StoreMessages {
                 StoreOrderReady.TYPE,
                 StoreOrderReady.class,
                 StoreOrderReady::orderId,
-                (order, event) ->
-                        order.makeReady(event.data().storeId(), event.data().readyAt(), event.time()));
+                (order, event) -> order.makeReady(
+                        event.data().storeId(),
+                        event.data().readyAt(),
+                        closed(event.data().closedPeriods()),
+                        event.time()));
+    }
+
+    @Bean
+    EventHandler<StoreHoursChanged> onHoursChanged() {
+        return handler(
+                StoreHoursChanged.TYPE,
+                StoreHoursChanged.class,
+                StoreHoursChanged::orderId,
+                (order, event) -> Collecting.changeHours(
+                        order,
+                        event.data().closedPeriods().stream()
+                                .map(period -> new ClosedTimes.Period(period.start(), period.end()))
+                                .toList(),
+                        event.data().at()));
+    }
+
+    private static @Nullable ClosedTimes closed(@Nullable List<StoreOrderReady.ClosedPeriod> periods) {
+        return periods == null
+                ? null
+                : new ClosedTimes(
+                        periods.stream()
+                                .map(period -> new ClosedTimes.Period(period.start(), period.end()))
+                                .toList(),
+                        null);
     }
 
     @Bean
@@ -178,7 +209,8 @@ class StoreMessages {
                 Boolean.TRUE.equals(accepted.ageRestricted()),
                 Boolean.TRUE.equals(accepted.unattended()),
                 ownDelivery(accepted.ownDelivery()),
-                accepted.storeSecondName());
+                accepted.storeSecondName(),
+                accepted.automatic());
     }
 
     private static StoreAnswer answer(Event<StoreCounterReserved> event) {
@@ -198,7 +230,8 @@ class StoreMessages {
                 Boolean.TRUE.equals(reserved.ageRestricted()),
                 false,
                 ownDelivery(reserved.ownDelivery()),
-                reserved.storeSecondName());
+                reserved.storeSecondName(),
+                false);
     }
 
     private static @Nullable OwnDelivery ownDelivery(@Nullable Enum<?> mode) {

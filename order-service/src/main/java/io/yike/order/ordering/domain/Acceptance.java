@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param unattended true at a vending machine or a micro-market, and otherwise null
 /// @param dispensingUntil the end of the time for dispensing; null until the code is entered there
 /// @param ownDelivery null if only couriers deliver
+/// @param automatic true if no person accepted the order, and otherwise null
 public record Acceptance(
         UUID storeId,
         @Nullable String storeName,
@@ -41,7 +42,8 @@ public record Acceptance(
         @Nullable Boolean ageRestricted,
         @Nullable Boolean unattended,
         @Nullable Instant dispensingUntil,
-        @Nullable OwnDelivery ownDelivery) {
+        @Nullable OwnDelivery ownDelivery,
+        @Nullable Boolean automatic) {
 
     public Acceptance {
         lines = List.copyOf(lines);
@@ -83,7 +85,8 @@ public record Acceptance(
                 ageRestricted,
                 unattended,
                 until,
-                ownDelivery);
+                ownDelivery,
+                automatic);
     }
 
     /// Returns a copy with new times, which replace every earlier promise.
@@ -107,7 +110,8 @@ public record Acceptance(
                 ageRestricted,
                 unattended,
                 dispensingUntil,
-                ownDelivery);
+                ownDelivery,
+                automatic);
     }
 
     /// Returns the earlier of the offer's and the acceptance's promise, so that a store cannot postpone it by

@@ -20,6 +20,9 @@ public record Actor(Kind kind, @Nullable String id) {
 
     public static final Actor SYSTEM = new Actor(Kind.SYSTEM, null);
 
+    /// An operator whom another service does not name.
+    static final Actor OPERATOR = new Actor(Kind.OPERATOR, null);
+
     /// The actor of an automatic decision that an operator would otherwise make.
     public static final Actor RULE = new Actor(Kind.OPERATOR, "rule");
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ageConfirmed whether the buyer confirmed being of legal age; null if the client did not ask
 /// @param programme null if the order is under no programme
 /// @param amendments null if the terms have not changed since
+/// @param cardAtDoor true if a buyer who chose cash may pay by card instead, and otherwise null
 public record Agreement(
         @Nullable Money discount,
         @Nullable Money totalAtMost,
@@ -28,9 +29,11 @@ public record Agreement(
         @Nullable NamedStore namedStore,
         @Nullable Boolean ageConfirmed,
         @Nullable ProgrammeTerms programme,
-        @Nullable Amendments amendments) {
+        @Nullable Amendments amendments,
+        @Nullable Boolean cardAtDoor) {
 
-    public static final Agreement EMPTY = new Agreement(null, null, null, null, null, null, null, null, null, null);
+    public static final Agreement EMPTY =
+            new Agreement(null, null, null, null, null, null, null, null, null, null, null);
 
     public Agreement with(TestRun run) {
         return copy(next -> next.testRun = run);
@@ -56,6 +59,10 @@ public record Agreement(
             next.programme = terms;
             next.discount = subsidy;
         });
+    }
+
+    public Agreement withCardAtDoor() {
+        return copy(next -> next.cardAtDoor = true);
     }
 
     Agreement with(Amendments changes) {
@@ -104,7 +111,8 @@ public record Agreement(
                 next.namedStore,
                 ageConfirmed,
                 next.programme,
-                next.amendments);
+                next.amendments,
+                next.cardAtDoor);
     }
 
     /// The components that a copy may replace.
@@ -124,5 +132,7 @@ public record Agreement(
         @Nullable ProgrammeTerms programme = programme();
 
         @Nullable Amendments amendments = amendments();
+
+        @Nullable Boolean cardAtDoor = cardAtDoor();
     }
 }

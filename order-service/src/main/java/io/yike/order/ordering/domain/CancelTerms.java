@@ -67,16 +67,16 @@ public record CancelTerms(int percentOfGoods, long atMost, Duration laterAtMost)
         return goods.percent(percentOfGoods).min(new Money(atMost, goods.currency()));
     }
 
-    /// Returns the party that failed to hand the order over or to find a courier, postponed the promise, or missed it.
-    /// The promise is kept
-    /// if the courier reached the door in time, or if the store packed a pickup order in time.
+    /// Returns the party that failed to hand the order over or to find a courier, closed its doors, postponed the
+    /// promise, or missed it. The promise is kept if the courier reached the door in time, or if the store packed a
+    /// pickup order in time.
     private Optional<Fault> findOtherPartyAtFault(Order order, boolean inTransit, Instant now) {
         Delivery delivery = order.delivery();
         Fault failedBy = delivery.failedBy();
-        if (failedBy != null) {
+        if (failedBy != null && !order.isChangedToPickup()) {
             return failedBy.isBuyerSide() ? Optional.empty() : Optional.of(failedBy);
         }
-        if (order.postponedAt() != null && !inTransit) {
+        if ((order.postponedAt() != null && !inTransit) || Collecting.isKeptWaiting(order, now)) {
             return Optional.of(Fault.STORE);
         }
         if (delivery.courierWantedAt() != null && order.fulfilment() == Fulfilment.DELIVERY && !inTransit) {

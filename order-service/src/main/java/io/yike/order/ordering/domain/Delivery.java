@@ -3,7 +3,10 @@ package io.yike.order.ordering.domain;
 import io.yike.order.ordering.domain.DeliveryStep.Detail;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The progress of an order's delivery. It is independent of the preparation, so a courier may be assigned before or
@@ -20,9 +23,11 @@ public sealed interface Delivery {
     /// @param pickupEta when the courier is expected at the store
     /// @param dropoffEta when the courier is expected at the door
     /// @param atDropoffAt when the courier first reached the door
-    /// @param failedBy the party at fault for returning the bag; null unless it is being returned
+    /// @param failedBy the party at fault for returning the bag, until a carrier takes it out again
     /// @param byStore true if the store's own staff deliver, and otherwise null
     /// @param courierWantedAt when the lack of a courier was reported; null if it was not, or one was found since
+    /// @param timedAt when `dropoffEta` was last set; an older estimate changes nothing
+    /// @param replaced the order's deliveries that ended while the order went on; null for none
     record Begun(
             UUID id,
             long sequence,
@@ -34,81 +39,135 @@ public sealed interface Delivery {
             @Nullable Instant atDropoffAt,
             @Nullable Fault failedBy,
             @Nullable Boolean byStore,
-            @Nullable Instant courierWantedAt)
+            @Nullable Instant courierWantedAt,
+            @Nullable Instant timedAt,
+            @Nullable List<UUID> replaced)
             implements Delivery {
 
-        private static Begun pending(UUID id, long sequence) {
-            return new Begun(id, sequence, Phase.PENDING, null, null, null, null, null, null, null, null);
+        private static Begun pending(UUID id, @Nullable List<UUID> replaced) {
+            return new Begun(id, 0, Phase.PENDING, null, null, null, null, null, null, null, null, null, replaced);
         }
 
-        private Begun atDropoff(Instant at) {
+        private List<UUID> replacedWithThis() {
+            return Stream.concat(replaced == null ? Stream.empty() : replaced.stream(), Stream.of(id))
+                    .toList();
+        }
+
+        private Begun copy(Consumer<Copy> change) {
+            Copy next = new Copy();
+            change.accept(next);
             return new Begun(
                     id,
-                    sequence,
-                    phase,
-                    courierId,
-                    fleetId,
-                    pickupEta,
-                    dropoffEta,
-                    atDropoffAt == null ? at : atDropoffAt,
-                    failedBy,
-                    byStore,
-                    courierWantedAt);
+                    next.sequence,
+                    next.phase,
+                    next.courierId,
+                    next.fleetId,
+                    next.pickupEta,
+                    next.dropoffEta,
+                    next.atDropoffAt,
+                    next.failedBy,
+                    next.byStore,
+                    next.courierWantedAt,
+                    next.timedAt,
+                    next.replaced);
         }
 
-        private Begun withCourier(@Nullable UUID courier, @Nullable UUID fleet) {
-            return new Begun(
-                    id,
-                    sequence,
-                    phase,
-                    courier == null ? courierId : courier,
-                    fleet == null ? fleetId : fleet,
-                    pickupEta,
-                    dropoffEta,
-                    atDropoffAt,
-                    failedBy,
-                    byStore,
-                    courierWantedAt);
-        }
+        /// The components that a copy may replace.
+        private final class Copy {
+            long sequence = sequence();
+            Phase phase = phase();
 
-        private Begun withPhase(Phase next, long newSequence) {
-            return new Begun(
-                    id,
-                    newSequence,
-                    next,
-                    courierId,
-                    fleetId,
-                    pickupEta,
-                    dropoffEta,
-                    atDropoffAt,
-                    failedBy,
-                    byStore,
-                    next == Phase.PENDING ? courierWantedAt : null);
-        }
+            @Nullable UUID courierId = courierId();
 
-        private Begun failed(Fault fault) {
-            return new Begun(
-                    id,
-                    sequence,
-                    phase,
-                    courierId,
-                    fleetId,
-                    pickupEta,
-                    dropoffEta,
-                    atDropoffAt,
-                    fault,
-                    byStore,
-                    courierWantedAt);
-        }
+            @Nullable UUID fleetId = fleetId();
 
-        private Begun handledByStore() {
-            return new Begun(
-                    id, sequence, phase, courierId, fleetId, pickupEta, dropoffEta, atDropoffAt, failedBy, true, null);
-        }
+            @Nullable Instant pickupEta = pickupEta();
 
-        private Begun courierWanted(Instant at) {
-            return new Begun(
-                    id, sequence, phase, courierId, fleetId, pickupEta, dropoffEta, atDropoffAt, failedBy, byStore, at);
+            @Nullable Instant dropoffEta = dropoffEta();
+
+            @Nullable Instant atDropoffAt = atDropoffAt();
+
+            @Nullable Fault failedBy = failedBy();
+
+            @Nullable Boolean byStore = byStore();
+
+            @Nullable Instant courierWantedAt = courierWantedAt();
+
+            @Nullable Instant timedAt = timedAt();
+
+            @Nullable List<UUID> replaced = replaced();
+
+            void expect(@Nullable Instant eta, Instant at) {
+                if (timedAt == null || !at.isBefore(timedAt)) {
+                    dropoffEta = eta;
+                    timedAt = at;
+                }
+            }
+
+            void carriedBy(@Nullable UUID courier, @Nullable UUID fleet) {
+                courierId = courier;
+                fleetId = fleet;
+                failedBy = null;
+                byStore = null;
+            }
+
+            void reach(Phase next, UUID courier) {
+                phase = next;
+                courierId = courier;
+                failedBy = null;
+            }
+
+            void apply(DeliveryStep step) {
+                sequence = step.sequence();
+                switch (step.detail()) {
+                    case Detail.Assigned assigned -> {
+                        phase = Phase.ASSIGNED;
+                        carriedBy(assigned.courierId(), assigned.fleetId());
+                        pickupEta = assigned.pickupEta();
+                        expect(assigned.dropoffEta(), step.at());
+                    }
+                    // dispatch-service warns only about a pending delivery, so an earlier event may still be on its
+                    // way.
+                    case Detail.Unassigned _, Detail.CourierWanted _ -> {
+                        phase = Phase.PENDING;
+                        carriedBy(null, null);
+                        pickupEta = null;
+                        expect(null, step.at());
+                        courierWantedAt = step.detail() instanceof Detail.CourierWanted ? step.at() : null;
+                    }
+                    case Detail.AtPickup reached -> reach(Phase.AT_PICKUP, reached.courierId());
+                    case Detail.PickedUp picked -> {
+                        reach(Phase.PICKED_UP, picked.courierId());
+                        if (picked.dropoffEta() != null) {
+                            expect(picked.dropoffEta(), step.at());
+                        }
+                    }
+                    case Detail.AtDropoff reached -> {
+                        reach(Phase.AT_DROPOFF, reached.courierId());
+                        atDropoffAt = atDropoffAt == null ? step.at() : atDropoffAt;
+                    }
+                    case Detail.Delivered delivered -> {
+                        reach(Phase.DELIVERED, delivered.courierId());
+                        fleetId = delivered.fleetId() == null ? fleetId : delivered.fleetId();
+                    }
+                    case Detail.Returning returning -> {
+                        phase = Phase.RETURNING;
+                        failedBy = returning.fault();
+                    }
+                    case Detail.Undone undone -> {
+                        reach(undone.to(), undone.courierId());
+                        atDropoffAt = undone.from() == Phase.AT_DROPOFF ? null : atDropoffAt;
+                    }
+                    case Detail.Returned _, Detail.SentAgain _ -> phase = Phase.RETURNED;
+                    case Detail.Cancelled _, Detail.NoCourier _ -> phase = Phase.CANCELLED;
+                    case Detail.Created _,
+                            Detail.PaymentCorrected _,
+                            Detail.IncidentRaised _,
+                            Detail.IncidentResolved _ -> {}
+                }
+                courierWantedAt = phase == Phase.PENDING ? courierWantedAt : null;
+                byStore = step.byStore() ? Boolean.TRUE : byStore;
+            }
         }
     }
 
@@ -140,96 +199,84 @@ public sealed interface Delivery {
         }
     }
 
-    /// Whether this step, or a later one of the same delivery, was already applied.
+    /// Whether this step, or a later one, was already applied.
     default boolean hasApplied(DeliveryStep step) {
+        return isReplaced(step.deliveryId())
+                || (this instanceof Begun begun
+                        && begun.id().equals(step.deliveryId())
+                        && begun.sequence() >= step.sequence());
+    }
+
+    /// Whether that delivery has ended while the order went on.
+    default boolean isReplaced(UUID deliveryId) {
         return this instanceof Begun begun
-                && begun.id().equals(step.deliveryId())
-                && begun.sequence() >= step.sequence();
+                && begun.replaced() != null
+                && begun.replaced().contains(deliveryId);
+    }
+
+    /// Whether that delivery follows the current one, whose end has not been processed yet.
+    default boolean precedes(UUID deliveryId) {
+        return this instanceof Begun begun
+                && !begun.id().equals(deliveryId)
+                && !isReplaced(deliveryId)
+                && !isReplaced(begun.id());
+    }
+
+    private Begun orPending(UUID deliveryId) {
+        return switch (this) {
+            case Begun begun -> begun.id().equals(deliveryId) ? begun : Begun.pending(deliveryId, begun.replaced());
+            case NotBegun() -> Begun.pending(deliveryId, null);
+        };
     }
 
     /// Returns the delivery after this step. A step with another delivery id starts a new delivery.
     default Begun after(DeliveryStep step) {
-        Begun before = this instanceof Begun begun && begun.id().equals(step.deliveryId())
-                ? begun
-                : Begun.pending(step.deliveryId(), 0);
-        long newSequence = step.sequence();
-        Begun next = switch (step.detail()) {
-            case Detail.Created _ -> before.withPhase(Phase.PENDING, newSequence);
-            case Detail.Assigned assigned ->
-                new Begun(
-                        before.id(),
-                        newSequence,
-                        Phase.ASSIGNED,
-                        assigned.courierId(),
-                        assigned.fleetId(),
-                        assigned.pickupEta(),
-                        assigned.dropoffEta(),
-                        null,
-                        null,
-                        null,
-                        null);
-            case Detail.Unassigned _ -> Begun.pending(before.id(), newSequence);
-            case Detail.AtPickup reached ->
-                before.withPhase(Phase.AT_PICKUP, newSequence).withCourier(reached.courierId(), null);
-            case Detail.PickedUp picked ->
-                before.withPhase(Phase.PICKED_UP, newSequence).withCourier(picked.courierId(), null);
-            case Detail.AtDropoff reached ->
-                before.withPhase(Phase.AT_DROPOFF, newSequence)
-                        .withCourier(reached.courierId(), null)
-                        .atDropoff(step.at());
-            case Detail.Delivered delivered ->
-                before.withPhase(Phase.DELIVERED, newSequence).withCourier(delivered.courierId(), delivered.fleetId());
-            case Detail.Returning returning ->
-                before.withPhase(Phase.RETURNING, newSequence).failed(returning.fault());
-            case Detail.Returned _ -> before.withPhase(Phase.RETURNED, newSequence);
-            case Detail.Cancelled _, Detail.NoCourier _ -> before.withPhase(Phase.CANCELLED, newSequence);
-            // dispatch-service warns only about a pending delivery, so an earlier event may still be on its way.
-            case Detail.CourierWanted _ ->
-                Begun.pending(before.id(), newSequence).courierWanted(step.at());
-            case Detail.IncidentRaised _, Detail.IncidentResolved _ -> before.withPhase(before.phase(), newSequence);
-        };
-        return step.byStore() ? next.handledByStore() : next;
+        Begun before = orPending(step.deliveryId());
+        if (!(step.detail() instanceof Detail.SentAgain again)) {
+            return before.copy(next -> next.apply(step));
+        }
+        // A buyer who was not at home has had their bag on time. Any other buyer may now cancel for free.
+        boolean byBuyer = again.returned().fault().isBuyerSide();
+        return Begun.pending(again.nextDeliveryId(), before.replacedWithThis()).copy(next -> {
+            next.expect(again.dropoffEta(), step.at());
+            next.failedBy = byBuyer ? again.returned().fault() : Fault.NOBODY;
+            next.atDropoffAt = byBuyer ? before.atDropoffAt() : null;
+        });
     }
 
     /// Returns the delivery after dispatch-service has reported that the bag is returning. The sequence is
     /// kept, so events that are still to arrive apply as usual.
     default Begun after(DeliveryStop.Returning stop) {
-        Begun before = this instanceof Begun begun && begun.id().equals(stop.deliveryId())
-                ? begun
-                : Begun.pending(stop.deliveryId(), 0);
-        return new Begun(
-                before.id(),
-                before.sequence(),
-                Phase.RETURNING,
-                stop.courierId(),
-                stop.fleetId(),
-                before.pickupEta(),
-                before.dropoffEta(),
-                before.atDropoffAt(),
-                stop.fault(),
-                stop.courierId().equals(before.courierId()) ? before.byStore() : null,
-                null);
+        return orPending(stop.deliveryId()).copy(next -> {
+            Boolean byStore = stop.courierId().equals(next.courierId) ? next.byStore : null;
+            next.carriedBy(stop.courierId(), stop.fleetId());
+            next.phase = Phase.RETURNING;
+            next.failedBy = stop.fault();
+            next.byStore = byStore;
+            next.courierWantedAt = null;
+        });
+    }
+
+    /// Returns the delivery with a new estimate of the hand-over, unless a later one is known.
+    default Begun retimed(UUID deliveryId, Instant dropoffEta, Instant at) {
+        return orPending(deliveryId).copy(next -> next.expect(dropoffEta, at));
+    }
+
+    /// Returns the delivery that dispatch-service has cancelled, because the store passed the order on.
+    default Begun passedOn(UUID deliveryId) {
+        return Begun.pending(deliveryId, orPending(deliveryId).replacedWithThis())
+                .copy(next -> next.phase = Phase.CANCELLED);
     }
 
     /// Returns the delivery after its window has moved. The search for a courier starts again when the bag is due.
     default Delivery postponed(Duration by) {
-        if (!(this instanceof Begun begun)) {
-            return this;
-        }
-        Instant pickupEta = begun.pickupEta();
-        Instant dropoffEta = begun.dropoffEta();
-        return new Begun(
-                begun.id(),
-                begun.sequence(),
-                begun.phase(),
-                begun.courierId(),
-                begun.fleetId(),
-                pickupEta == null ? null : pickupEta.plus(by),
-                dropoffEta == null ? null : dropoffEta.plus(by),
-                begun.atDropoffAt(),
-                begun.failedBy(),
-                begun.byStore(),
-                null);
+        return !(this instanceof Begun begun)
+                ? this
+                : begun.copy(next -> {
+                    next.pickupEta = next.pickupEta == null ? null : next.pickupEta.plus(by);
+                    next.dropoffEta = next.dropoffEta == null ? null : next.dropoffEta.plus(by);
+                    next.courierWantedAt = null;
+                });
     }
 
     /// Returns the party that caused a delivery step.
@@ -248,7 +295,10 @@ public sealed interface Delivery {
             case Detail.Delivered delivered -> Actor.courier(delivered.courierId());
             case Detail.Returning _, Detail.Returned _ ->
                 Actor.courier(this instanceof Begun begun ? begun.courierId() : null);
-            case Detail.IncidentResolved _ -> new Actor(Actor.Kind.OPERATOR, null);
+            case Detail.SentAgain again -> again.byOperator() ? Actor.OPERATOR : new Actor(Actor.Kind.STORE, null);
+            case Detail.Undone undone -> undone.byOperator() ? Actor.OPERATOR : Actor.courier(undone.courierId());
+            case Detail.PaymentCorrected paid -> paid.byOperator() ? Actor.OPERATOR : Actor.courier(paid.courierId());
+            case Detail.IncidentResolved _ -> Actor.OPERATOR;
         };
     }
 

@@ -1,5 +1,6 @@
 package io.yike.order.ordering.domain;
 
+import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.payments.Money;
 import java.time.Instant;
 import java.util.UUID;
@@ -30,7 +31,15 @@ public record DeliveryStep(UUID deliveryId, long sequence, Instant at, Detail de
 
         record AtPickup(UUID courierId) implements Detail {}
 
-        record PickedUp(UUID courierId) implements Detail {}
+        /// The carrier has the bag.
+        ///
+        /// @param dropoffEta null if the time stays
+        record PickedUp(UUID courierId, @Nullable Instant dropoffEta) implements Detail {
+
+            public PickedUp(UUID courierId) {
+                this(courierId, null);
+            }
+        }
 
         record AtDropoff(UUID courierId) implements Detail {}
 
@@ -38,11 +47,19 @@ public record DeliveryStep(UUID deliveryId, long sequence, Instant at, Detail de
         ///
         /// @param collected what the recipient paid at the door; null if nothing was due there
         /// @param courierPay what the courier earned; null in events of earlier releases
+        /// @param paidBy how the recipient paid; null if nothing was due
         record Delivered(
                 UUID courierId,
                 @Nullable UUID fleetId,
                 @Nullable Money collected,
-                @Nullable Money courierPay) implements Detail {
+                @Nullable Money courierPay,
+                @Nullable PaymentMethod paidBy)
+                implements Detail {
+
+            public Delivered(
+                    UUID courierId, @Nullable UUID fleetId, @Nullable Money collected, @Nullable Money courierPay) {
+                this(courierId, fleetId, collected, courierPay, null);
+            }
 
             public Delivered(UUID courierId, @Nullable UUID fleetId, @Nullable Money collected) {
                 this(courierId, fleetId, collected, null);
@@ -67,7 +84,24 @@ public record DeliveryStep(UUID deliveryId, long sequence, Instant at, Detail de
             }
         }
 
+        /// The bag is back at the store, and goes out again with another delivery.
+        ///
+        /// @param byOperator false if the store decided so
+        record SentAgain(Returned returned, UUID nextDeliveryId, Instant dropoffEta, boolean byOperator)
+                implements Detail {}
+
+        /// A step was recorded by mistake, and has been taken back.
+        record Undone(UUID courierId, Delivery.Phase from, Delivery.Phase to, boolean byOperator) implements Detail {}
+
+        /// The recipient paid in another way than was recorded at the hand-over.
+        record PaymentCorrected(
+                UUID courierId, @Nullable UUID fleetId, PaymentMethod paidBy, Money collected, boolean byOperator)
+                implements Detail {}
+
         record Cancelled(String reason) implements Detail {
+
+            /// The reason if the store passes the order on.
+            public static final String PASSED_ON = "passed_on";
 
             /// The reason if the buyer collects the order instead.
             public static final String CHANGED_TO_PICKUP = "changed_to_pickup";

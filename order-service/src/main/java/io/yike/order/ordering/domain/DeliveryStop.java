@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface DeliveryStop {
 
     /// The bag has not left the store, and no courier will pick it up.
-    record Stopped() implements DeliveryStop {}
+    ///
+    /// @param deliveryId null if the delivery does not exist yet
+    record Stopped(@Nullable UUID deliveryId) implements DeliveryStop {}
 
     /// The courier is taking the bag back to the store.
     record Returning(

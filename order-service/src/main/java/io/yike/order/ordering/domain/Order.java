@@ -3,7 +3,6 @@ package io.yike.order.ordering.domain;
 import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.quoting.domain.BasketLine;
 import io.yike.order.quoting.domain.Buyer;
-import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.Window;
@@ -252,7 +251,10 @@ public record Order(
                 StoreAnswers.repacked(this, current.acceptance(), answer, OrderState.Accepted::new);
             case OrderState.Ready current ->
                 StoreAnswers.repacked(
-                        this, current.acceptance(), answer, bag -> new OrderState.Ready(bag, current.readyAt()));
+                        this,
+                        current.acceptance(),
+                        answer,
+                        bag -> new OrderState.Ready(bag, current.readyAt(), current.closed()));
             case OrderState.Taken _, OrderState.Ended _ -> ignored();
         };
     }
@@ -308,13 +310,18 @@ public record Order(
 
     /// Handles the store's report that the order is packed.
     public Decision makeReady(UUID storeId, Instant readyAt, Instant now) {
+        return makeReady(storeId, readyAt, null, now);
+    }
+
+    /// Like [#makeReady(UUID, Instant, Instant)], for a store that will close.
+    public Decision makeReady(UUID storeId, Instant readyAt, @Nullable ClosedTimes closed, Instant now) {
         return switch (state) {
             case OrderState.Waiting _ -> new Decision.Early("not accepted yet");
             case OrderState.Accepted accepted
             when accepted.acceptance().storeId().equals(storeId) -> {
                 Instant from = readyFrom(accepted.acceptance(), readyAt);
                 yield transition(
-                        new OrderState.Ready(accepted.acceptance(), from),
+                        new OrderState.Ready(accepted.acceptance(), from, closed),
                         now,
                         new OrderEvent.Ready(readyAt, Actor.store(storeId), storeId, from));
             }
@@ -349,39 +356,9 @@ public record Order(
         };
     }
 
-    /// Returns the pickup deadline: `pickup` after packing or after the change to a pickup, but not before the end of
-    /// the window.
-    public Instant collectBy(Instant readyAt, Duration pickup) {
-        Instant changedAt = agreement.changes().changedToPickupAt();
-        Instant deadline = (changedAt != null && changedAt.isAfter(readyAt) ? changedAt : readyAt).plus(pickup);
-        return window != null && window.end().isAfter(deadline) ? window.end() : deadline;
-    }
-
-    /// Handles a pickup order that was not collected in time. An unattended store is paid only for an order
-    /// that it completed with the code.
+    /// Handles a pickup order that was not collected in time.
     public Decision timeOutPickup(Instant at) {
-        if (state instanceof OrderState.Accepted && isAtUnattendedStore()) {
-            // The goods have not moved, so the order is cancelled and not returned.
-            return findDispensingEnd(at).isPresent()
-                    ? new Decision.Ignored("the store is dispensing")
-                    : cancelled("not_collected", Fault.NOBODY, zero(), Actor.SYSTEM, at);
-        }
-        return state instanceof OrderState.Ready ready && fulfilment == Fulfilment.PICKUP
-                ? returned(ready.acceptance(), "not_collected", faultForNotCollecting(ready), at)
-                : ignored();
-    }
-
-    /// A buyer need not come again for a bag that was packed after its window, and later than the tolerated delay.
-    private Fault faultForNotCollecting(OrderState.Ready ready) {
-        if (isAtUnattendedStore()) {
-            return Fault.NOBODY;
-        }
-        CancellationRates rates = agreement.cancellation();
-        boolean wasPackedLate = rates != null
-                && !isTest()
-                && ready.readyAt().isAfter(ready.acceptance().promiseAt().plus(rates.laterAtMost()))
-                && (window == null || ready.readyAt().isAfter(window.end()));
-        return wasPackedLate ? Fault.STORE : Fault.RESIDENT;
+        return Collecting.timeOut(this, at);
     }
 
     /// Handles a code that was entered at an unattended store, which may hand out the goods until `until`.
@@ -468,7 +445,7 @@ public record Order(
 
     Decision.Changed changedToPickup(Acceptance acceptance, Actor actor, Instant at) {
         Agreement amended = agreement.with(agreement.changes().changedToPickup(at, deliveryFee));
-        return withTerms(Fulfilment.PICKUP, zero(), window, amended)
+        return withTerms(Fulfilment.PICKUP, zero(), window, amended, payBy)
                 .transition(state, at, new OrderEvent.ChangedToPickup(at, actor, acceptance.storeId()));
     }
 
@@ -546,7 +523,12 @@ public record Order(
         return with(newer, state, sequence, updatedAt);
     }
 
-    Order withTerms(Fulfilment nextFulfilment, Money nextFee, @Nullable Window nextWindow, Agreement nextAgreement) {
+    Order withTerms(
+            Fulfilment nextFulfilment,
+            Money nextFee,
+            @Nullable Window nextWindow,
+            Agreement nextAgreement,
+            PaymentMethod nextPayBy) {
         return new Order(
                 id,
                 kind,
@@ -556,7 +538,7 @@ public record Order(
                 lines,
                 goodsTotal,
                 nextFee,
-                payBy,
+                nextPayBy,
                 destination,
                 nextWindow,
                 unreachable,

@@ -25,7 +25,10 @@ public sealed interface OrderEvent {
 
     /// Whether this event changes terms that the order was placed with.
     default boolean amendsTerms() {
-        return this instanceof ChangedToPickup || this instanceof Postponed;
+        return this instanceof ChangedToPickup
+                || this instanceof Postponed
+                || this instanceof PassedOn
+                || this instanceof PaidOtherwise;
     }
 
     record Placed(Instant at, Actor actor) implements OrderEvent {}
@@ -103,6 +106,18 @@ public sealed interface OrderEvent {
 
     /// The store has moved the order to a later window.
     record Postponed(Instant at, Actor actor, Window window) implements OrderEvent {}
+
+    /// The store has given up an order that it accepted automatically, and the next store is sought.
+    record PassedOn(Instant at, Actor actor, UUID storeId, CancelReason reason, Instant routeUntil)
+            implements OrderEvent {}
+
+    /// The buyer paid at the door in another way than the order said. The order now has that way.
+    ///
+    /// @param step the hand-over, or its later correction
+    record PaidOtherwise(Instant at, Actor actor, DeliveryStep step) implements OrderEvent {}
+
+    /// The store has changed its hours while the bag waits there.
+    record HoursChanged(Instant at, Actor actor) implements OrderEvent {}
 
     /// The locker is full, and the buyer is asked to choose another.
     ///

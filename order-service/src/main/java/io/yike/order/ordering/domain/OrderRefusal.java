@@ -17,5 +17,7 @@ public enum OrderRefusal {
     /// The store has not packed the order yet.
     NOT_READY,
     /// The cancellation fee exceeds the maximum that the caller agreed to.
-    TERMS_CHANGED
+    TERMS_CHANGED,
+    /// A person accepted the order, it is packed or has left, or only this store can serve it.
+    CANNOT_PASS_ON
 }

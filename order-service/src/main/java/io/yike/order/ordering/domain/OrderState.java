@@ -72,7 +72,17 @@ public sealed interface OrderState {
     record Accepted(Acceptance acceptance) implements UnderWay {}
 
     /// The order is packed and waiting for the courier or the resident.
-    record Ready(Acceptance acceptance, Instant readyAt) implements UnderWay {}
+    ///
+    /// @param closed null if the store stays open
+    record Ready(
+            Acceptance acceptance,
+            Instant readyAt,
+            @Nullable ClosedTimes closed) implements UnderWay {
+
+        ClosedTimes closedTimes() {
+            return closed == null ? ClosedTimes.NONE : closed;
+        }
+    }
 
     /// The order was handed over to the recipient.
     ///

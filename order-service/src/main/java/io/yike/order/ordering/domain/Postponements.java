@@ -23,15 +23,17 @@ public final class Postponements {
             case OrderState.Offered(Offer offer, var earlier, var _, var _) ->
                 new OrderState.Offered(offer, earlier, next.end(), null);
             case OrderState.Accepted(Acceptance bag) -> new OrderState.Accepted(later(bag, by, next));
-            case OrderState.Ready(Acceptance bag, Instant readyAt) ->
+            case OrderState.Ready(Acceptance bag, Instant readyAt, var closed) ->
                 new OrderState.Ready(
-                        later(bag, by, next), order.fulfilment() == Fulfilment.DELIVERY ? readyAt.plus(by) : readyAt);
+                        later(bag, by, next),
+                        order.fulfilment() == Fulfilment.DELIVERY ? readyAt.plus(by) : readyAt,
+                        closed);
         };
         if (moved instanceof OrderState.Ended) {
             return order.ignored();
         }
         Agreement amended = order.agreement().with(order.agreement().changes().postponed(at, by));
-        return order.withTerms(order.fulfilment(), order.deliveryFee(), next, amended)
+        return order.withTerms(order.fulfilment(), order.deliveryFee(), next, amended, order.payBy())
                 .with(order.delivery().postponed(by))
                 .transition(moved, at, new OrderEvent.Postponed(at, store, next));
     }

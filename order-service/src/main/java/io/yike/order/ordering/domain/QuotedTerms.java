@@ -1,5 +1,6 @@
 package io.yike.order.ordering.domain;
 
+import io.yike.order.quoting.domain.SlotLimit;
 import io.yike.order.quoting.domain.StorePriceLimit;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,16 +12,23 @@ import org.jspecify.annotations.Nullable;
 /// @param storeId the store that is held to the order's prices; null if there is none
 /// @param promiseAt the time of the order's quote; null without a quote
 /// @param storePriceLimit applies to lines without a limit of their own; null unless a platform buys
+/// @param slot the store in whose time slot the order takes a place; null if no limit applies
 public record QuotedTerms(
         @Nullable UUID storeId,
         @Nullable Instant promiseAt,
-        @Nullable StorePriceLimit storePriceLimit) {
+        @Nullable StorePriceLimit storePriceLimit,
+        @Nullable SlotLimit slot) {
 
     /// The terms of an order of an earlier release.
-    public static final QuotedTerms UNKNOWN = new QuotedTerms(null, null, null);
+    public static final QuotedTerms UNKNOWN = new QuotedTerms(null, null, null, null);
 
     /// The same terms, with the promise moved by `delay`.
     public QuotedTerms later(Duration delay) {
-        return new QuotedTerms(storeId, promiseAt == null ? null : promiseAt.plus(delay), storePriceLimit);
+        return new QuotedTerms(storeId, promiseAt == null ? null : promiseAt.plus(delay), storePriceLimit, slot);
+    }
+
+    /// The same terms, with the time that the buyer has agreed to since.
+    QuotedTerms promising(Instant agreedAt) {
+        return new QuotedTerms(storeId, agreedAt, storePriceLimit, slot);
     }
 }

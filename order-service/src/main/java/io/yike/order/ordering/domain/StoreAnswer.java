@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ageRestricted whether the order has alcohol or tobacco
 /// @param unattended whether the store is a vending machine or a micro-market
 /// @param ownDelivery null if only couriers deliver
+/// @param automatic whether the store accepted an offer without a person
 public record StoreAnswer(
         UUID storeId,
         @Nullable String storeName,
@@ -34,7 +35,8 @@ public record StoreAnswer(
         boolean ageRestricted,
         boolean unattended,
         @Nullable OwnDelivery ownDelivery,
-        @Nullable String storeSecondName) {
+        @Nullable String storeSecondName,
+        boolean automatic) {
 
     public StoreAnswer {
         lines = List.copyOf(lines);
@@ -69,7 +71,8 @@ public record StoreAnswer(
                 ageRestricted,
                 false,
                 null,
-                null);
+                null,
+                false);
     }
 
     /// The goods that the store supplies for one order line.

@@ -130,6 +130,7 @@ final class StoreAnswers {
                 answer.ageRestricted() ? Boolean.TRUE : null,
                 answer.unattended() ? Boolean.TRUE : null,
                 dispensingUntil,
-                answer.ownDelivery());
+                answer.ownDelivery(),
+                answer.automatic() ? Boolean.TRUE : null);
     }
 }

@@ -22,6 +22,7 @@ import io.yike.order.quoting.domain.Missing;
 import io.yike.order.quoting.domain.PricedBy;
 import io.yike.order.quoting.domain.RequestedBasket;
 import io.yike.order.quoting.domain.RequestedLine;
+import io.yike.order.quoting.domain.SlotLimit;
 import io.yike.order.quoting.domain.StorePriceLimit;
 import io.yike.order.quoting.domain.Substitution;
 import io.yike.order.quoting.domain.Window;
@@ -48,7 +49,7 @@ class StoreServiceability implements Serviceability {
 
     /// The fixed result for a test platform: a nearby store has everything.
     private static final Answer SIMULATED =
-            new Answer.Reachable(400, null, 900, Map.of(), List.of(), null, null, null, Map.of(), false);
+            new Answer.Reachable(400, null, 900, Map.of(), List.of(), null, null, null, Map.of(), false, null);
 
     private static final int MAX_LATER_SLOTS = 6;
 
@@ -133,7 +134,8 @@ class StoreServiceability implements Serviceability {
         if (!body.getServiceable()) {
             return new Answer.NotReachable(
                     body.getReason() == null ? "no_store" : body.getReason().getValue(),
-                    Objects.requireNonNullElse(body.getNotCarried(), List.of()));
+                    Objects.requireNonNullElse(body.getNotCarried(), List.of()),
+                    Boolean.TRUE.equals(body.getSlotFull()));
         }
         Integer promiseSeconds = body.getPromiseSeconds();
         if (promiseSeconds == null) {
@@ -152,7 +154,10 @@ class StoreServiceability implements Serviceability {
                 body.getStoreName(),
                 body.getStoreSecondName(),
                 listings(body.getLines()),
-                Boolean.TRUE.equals(body.getAgeRestricted()));
+                Boolean.TRUE.equals(body.getAgeRestricted()),
+                body.getStoreId() == null || body.getSlotCapacity() == null
+                        ? null
+                        : new SlotLimit(body.getStoreId(), body.getSlotCapacity()));
     }
 
     private static Map<String, Listing> listings(@Nullable List<PricedLineJson> lines) {

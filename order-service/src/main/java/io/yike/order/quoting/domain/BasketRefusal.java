@@ -32,6 +32,8 @@ public record BasketRefusal(Rule rule, String field) {
         /// The window ends before it starts, or too little of it lies in the future.
         WINDOW_TOO_SHORT,
         WINDOW_TOO_LONG,
+        /// The store has sold all places in the time slot.
+        SLOT_FULL,
         /// No courier is on shift, and the store does not deliver.
         NO_COURIER,
         OUTSIDE_DELIVERY_HOURS,

@@ -283,7 +283,7 @@ class RoundForms {
         if (answer instanceof Serviceability.Answer.Unavailable) {
             throw new ProblemException(Problem.unavailable(RETRY_AFTER));
         }
-        if (answer instanceof Serviceability.Answer.NotReachable(String reason, var _)
+        if (answer instanceof Serviceability.Answer.NotReachable(String reason, var _, var _)
                 && !acceptedReasons.contains(reason)) {
             throw new ProblemException(Problem.unprocessable(
                             "round_not_serviceable",

@@ -83,7 +83,8 @@ class LaterWindowTest {
                         order.fulfilment(),
                         order.deliveryFee(),
                         new Window(at(START), at(START + 1800)),
-                        order.agreement())
+                        order.agreement(),
+                        order.payBy())
                 .offer(new Offer(OFFER, STORE, null, null, 1, at(1), at(61), at(PROMISE))));
     }
 

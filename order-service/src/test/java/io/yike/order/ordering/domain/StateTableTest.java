@@ -79,6 +79,10 @@ class StateTableTest {
         rows("the reservation times out", COUNTER, order -> order.timeOutReservation(at(601)));
         rows("store-service refuses the counter order", COUNTER, order -> order.failRouting("licence_missing", at(2)));
         rows("the store reports the order as packed", DELIVERIES, order -> order.makeReady(STORE, at(300), at(300)));
+        rows(
+                "the store passes on what it accepted automatically",
+                List.of(OrderFixtures.accepted()),
+                order -> PassingOn.resume(order, NEXT_OFFER, at(60)));
         rows("packing times out", DELIVERIES, order -> order.timeOutPacking(at(9000)));
         rows("delivered", DELIVERIES, order -> order.deliver(step(9, new Detail.Delivered(COURIER, null, null))));
         rows("the pickup code is entered", PICKUPS, order -> order.collect(Actor.store(STORE), at(900)));

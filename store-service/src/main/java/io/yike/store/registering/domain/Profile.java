@@ -83,10 +83,15 @@ public record Profile(
                 0);
     }
 
-    /// Whether a time slot with this many orders is sold out. Without a slot capacity, the load cap limits a slot,
-    /// except for an order that names the store, because no other store can take it.
+    /// Returns the most orders that are sold for one time slot, or null for no limit. Without a slot capacity, the load
+    /// cap limits a slot, except for an order that names the store, because no other store can take it.
+    public @Nullable Integer slotLimit(boolean namesStore) {
+        return slotCapacity > 0 ? Integer.valueOf(slotCapacity) : namesStore ? null : Integer.valueOf(loadCap);
+    }
+
     public boolean isSlotFull(int orders, boolean namesStore) {
-        return slotCapacity > 0 ? orders >= slotCapacity : !namesStore && orders >= loadCap;
+        Integer limit = slotLimit(namesStore);
+        return limit != null && orders >= limit;
     }
 
     /// Returns a copy with the claim's place and licences.

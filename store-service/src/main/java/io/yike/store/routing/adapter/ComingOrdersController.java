@@ -8,12 +8,16 @@ import io.yike.contracts.store.api.ComingOrdersApi;
 import io.yike.contracts.store.model.ComingOrderJson;
 import io.yike.contracts.store.model.ComingOrderLineJson;
 import io.yike.contracts.store.model.ComingOrderPageJson;
+import io.yike.contracts.store.model.DeclineJson;
 import io.yike.contracts.store.model.FulfilmentJson;
 import io.yike.contracts.store.model.HoursCheckJson;
 import io.yike.contracts.store.model.TimeWindowJson;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
 import io.yike.kit.time.OpeningHours;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.store.inventory.Items;
 import io.yike.store.inventory.domain.Item;
@@ -23,7 +27,9 @@ import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.registering.wire.ProfileWire;
 import io.yike.store.routing.ComingOrders;
+import io.yike.store.routing.PassOn;
 import io.yike.store.routing.domain.ComingOrder;
+import io.yike.store.routing.domain.DeclineReason;
 import io.yike.store.routing.domain.OfferedLine;
 import io.yike.store.wire.Wire;
 import java.time.Clock;
@@ -44,8 +50,10 @@ class ComingOrdersController implements ComingOrdersApi {
     private final Items items;
     private final StoreAccess access;
     private final Clock clock;
+    private final PassOn passOn;
 
-    ComingOrdersController(ComingOrders comingOrders, Items items, StoreAccess access, Clock clock) {
+    ComingOrdersController(ComingOrders comingOrders, Items items, StoreAccess access, Clock clock, PassOn passOn) {
+        this.passOn = passOn;
         this.comingOrders = comingOrders;
         this.items = items;
         this.access = access;
@@ -74,6 +82,20 @@ class ComingOrdersController implements ComingOrdersApi {
                         .filter(order ->
                                 order.fits(store.profile().hours(), store, now) && !order.fits(hours, store, now))
                         .toList()));
+    }
+
+    @Override
+    public ResponseEntity<Void> declineComingOrder(UUID storeId, UUID orderId, DeclineJson decline) {
+        access.editable(storeId);
+        return switch (passOn.held(
+                orderId,
+                storeId,
+                WireValues.constant(DeclineReason.class, decline.getReason().getValue()))) {
+            case DONE -> ResponseEntity.noContent().build();
+            case NOT_HELD ->
+                throw new ProblemException(Problem.conflict("not_held", "The order is no longer held for later"));
+            case UNKNOWN -> throw new ProblemException(Problem.notFound());
+        };
     }
 
     private ComingOrderPageJson wire(UUID storeId, List<ComingOrder> orders) {

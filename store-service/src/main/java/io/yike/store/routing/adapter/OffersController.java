@@ -27,6 +27,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.signal.Signals;
 import io.yike.store.indexing.StoreIndex;
+import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Window;
 import io.yike.store.ranking.Weight;
 import io.yike.store.registering.StoreAccess;
@@ -258,6 +259,8 @@ class OffersController implements OffersApi {
                 .fulfilment(FulfilmentJson.fromValue(wireValue(offered.fulfilment())))
                 .automatic(offer.automatic())
                 .lastStore(offer.lastStore() ? Boolean.TRUE : null)
+                .storeDelivers(
+                        (offer.storeDelivers() && offered.fulfilment() == Fulfilment.DELIVERY) ? Boolean.TRUE : null)
                 .orderOutcome(
                         offered.outcome() == null
                                 ? null

@@ -5,6 +5,7 @@ import io.yike.contracts.event.OrderAuthorised;
 import io.yike.contracts.event.OrderCancelled;
 import io.yike.contracts.event.OrderChangedToPickup;
 import io.yike.contracts.event.OrderCompleted;
+import io.yike.contracts.event.OrderPassedOn;
 import io.yike.contracts.event.OrderPlaced;
 import io.yike.contracts.event.OrderPostponed;
 import io.yike.contracts.event.OrderReturned;
@@ -21,6 +22,7 @@ import io.yike.store.routing.ChangeRouting;
 import io.yike.store.routing.ConfirmRound;
 import io.yike.store.routing.EndRouting;
 import io.yike.store.routing.EndRouting.EndOutcome;
+import io.yike.store.routing.PassOn;
 import io.yike.store.routing.StartRouting;
 import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.travel.Coordinate;
@@ -118,6 +120,16 @@ class OrderMessages {
             return changeRouting.postpone(event.data().orderId(), window)
                     ? EventOutcome.applied()
                     : EventOutcome.early("the order is not placed yet");
+        });
+    }
+
+    @Bean
+    EventHandler<OrderPassedOn> orderPassedOn(PassOn passOn) {
+        return EventHandler.of(OrderPassedOn.TYPE, OrderPassedOn.class, OrderPassedOn::orderId, event -> {
+            OrderPassedOn passed = event.data();
+            return passOn.accepted(passed.orderId(), passed.storeId(), passed.reason(), passed.routeUntil())
+                    ? EventOutcome.applied()
+                    : EventOutcome.ignored("ended before");
         });
     }
 

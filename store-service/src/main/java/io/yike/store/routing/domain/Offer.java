@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ageRestricted whether alcohol or tobacco was reserved for it
 /// @param number null until it is accepted, and for offers of earlier releases
 /// @param lastStore whether no other store could serve the order when the offer was made
+/// @param storeDelivers whether the store is the carrier from the start
 public record Offer(
         UUID id,
         UUID orderId,
@@ -40,7 +41,8 @@ public record Offer(
         Instant promiseAt,
         boolean ageRestricted,
         @Nullable OrderNumber number,
-        boolean lastStore) {
+        boolean lastStore,
+        boolean storeDelivers) {
 
     public Offer {
         lines = List.copyOf(lines);
@@ -136,7 +138,8 @@ public record Offer(
                 promised,
                 ageRestricted,
                 orderNumber,
-                lastStore);
+                lastStore,
+                storeDelivers);
     }
 
     /// Returns a copy of an accepted offer with changed contents.
@@ -160,7 +163,8 @@ public record Offer(
                 promiseAt,
                 ageRestricted,
                 number,
-                lastStore);
+                lastStore,
+                storeDelivers);
     }
 
     public Offer ready(Instant now) {
@@ -183,7 +187,8 @@ public record Offer(
                 promiseAt,
                 ageRestricted,
                 number,
-                lastStore);
+                lastStore,
+                storeDelivers);
     }
 
     /// Returns the offer in a final state, whether or not it was accepted before.
@@ -208,6 +213,7 @@ public record Offer(
                 promiseAt,
                 ageRestricted,
                 number,
-                lastStore);
+                lastStore,
+                storeDelivers);
     }
 }

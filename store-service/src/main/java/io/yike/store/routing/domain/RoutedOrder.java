@@ -2,10 +2,12 @@ package io.yike.store.routing.domain;
 
 import io.yike.payments.Money;
 import io.yike.store.inventory.domain.Item;
+import io.yike.store.ranking.CourierArrivals;
 import io.yike.store.ranking.Need;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Terms;
 import io.yike.store.ranking.RankingRequest.Window;
+import io.yike.store.registering.domain.Store;
 import io.yike.travel.Coordinate;
 import java.time.Instant;
 import java.util.List;
@@ -82,6 +84,17 @@ public record RoutedOrder(
         return terms().includeKept()
                 || items.values().stream()
                         .noneMatch(item -> item.sale().kept() && pieces.getOrDefault(item.sku(), 0) > 0);
+    }
+
+    /// Whether the store is the carrier from the start: it always delivers, or it may and no courier can now.
+    public boolean isDeliveredBy(Store store, CourierArrivals couriers, Instant now) {
+        return fulfilment == Fulfilment.DELIVERY
+                && !toLocker
+                && switch (store.profile().ownDelivery()) {
+                    case NEVER -> false;
+                    case OPTIONAL -> couriers.reasonNotToDeliver(now, window) != null;
+                    case ALWAYS -> true;
+                };
     }
 
     public boolean permitsAsSubstitute(Item item) {

@@ -150,6 +150,7 @@ public record Notification(
                     DELIVERY_CANCELLED,
                     DELIVERY_RETURNING -> event.time().plus(DELIVERY_LIFETIME);
             case ORDER_ACCEPTED,
+                    ORDER_PASSED_ON,
                     ORDER_READY,
                     ORDER_UNFULFILLED,
                     DELIVERY_DELIVERED,

@@ -85,8 +85,9 @@ public final class Audience {
     /// @param delivery has the courier who is assigned at the time of the event, or whom the event unassigns
     public static List<Recipient> ofDelivery(KnownOrder order, KnownDelivery delivery) {
         Map<Party, Recipient> recipients = buyers(order);
-        if (order.storeId() != null) {
-            add(recipients, Party.store(order.storeId()), Visibility.STORE);
+        UUID store = delivery.storeId() == null ? order.storeId() : delivery.storeId();
+        if (store != null) {
+            add(recipients, Party.store(store), Visibility.STORE);
         }
         if (delivery.courierId() != null) {
             add(recipients, Party.courier(delivery.courierId()), Visibility.CARRIER);

@@ -51,6 +51,8 @@ public final class FieldVisibility {
         allow(EnumSet.noneOf(Visibility.class), "reference");
         // Who delivers, and whether another store could still take the order.
         allow(EnumSet.allOf(Visibility.class), "ownDelivery handledBy lastStore");
+        // Corrections, second trips, and when a packed order cannot be collected.
+        allow(EnumSet.allOf(Visibility.class), "to secondTrip previousDeliveryId closedPeriods");
         // A resident's own waiting list entries, applications, refund claims and pickups.
         allow(EnumSet.of(WHOLE), "waitingId applicationId claimId byOperator");
         // Recycling drop-offs and their credit.
@@ -70,7 +72,7 @@ public final class FieldVisibility {
                 "damageId dispensingId holdId medicineId unitId facilityName cell point purpose size use alternatives near until");
         allow(EnumSet.of(WHOLE, BUYER), "facilitySecondName");
         // Money that the courier collects at the door.
-        allow(EnumSet.of(WHOLE, BUYER, CARRIER), "collect collected");
+        allow(EnumSet.of(WHOLE, BUYER, CARRIER), "collect collected cardAtDoor");
         // The other candidate stores, and why they were not chosen.
         allow(
                 EnumSet.of(WHOLE, BUYER),

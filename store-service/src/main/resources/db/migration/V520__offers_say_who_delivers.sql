@@ -1,0 +1,1 @@
+ALTER TABLE offer ADD COLUMN store_delivers boolean NOT NULL DEFAULT false;
