@@ -3,7 +3,7 @@ import { requestJson, now } from '../shared/api.js';
 import { loadDraft, saveDraft } from '../shared/draft.js';
 import { redraw, html, icon, nothing, modal, showToast } from '../shared/render.js';
 import { inLanguage } from '../shared/names.js';
-import { outbox } from '../shared/outbox.js';
+import { blockedActions, outbox, removeActions } from '../shared/outbox.js';
 import { cameraButton } from '../shared/photo.js';
 import { formatMoney, commonTexts } from '../shared/i18n.js';
 import {
@@ -19,6 +19,7 @@ import {
   outboxStatus,
   closeStepDialog,
 } from './step.js';
+import { tripCorrections } from './corrections.js';
 import { trip } from './trip-state.js';
 import { texts as courierTexts } from './texts.js';
 
@@ -39,7 +40,7 @@ const FAILURE_REASONS = /** @type {const} */ ([
 const REASONS_NEEDING_PROOF = ['recipient_unreachable', 'recipient_refused', 'wrong_address', 'cannot_pay'];
 
 /**
- * The checks that the courier has ticked: a delivery ID followed by `paid` or `age`.
+ * What the courier has ticked: a delivery ID followed by `paid`, `age`, or `other` for the other way of paying.
  * @type {Set<string>}
  */
 const ticked = new Set();
@@ -144,12 +145,24 @@ function cellPage(step, cell, refreshTrip) {
  * @param {(handOver: (code: string) => unknown) => unknown} [more] shown above the code
  */
 export function handOverPage(step, refreshTrip, more) {
-  const { collect, ageRestricted, cell } = step.delivery ?? {};
+  const { collect: due, ageRestricted, cell, cardPossible } = step.delivery ?? {};
+  const isCash = (due?.method === 'cash') !== ticked.has(`${step.id} other`);
+  const collect = due && { method: isCash ? 'cash' : 'card_at_door', amount: due.amount };
+  const isLate = step.state === 'returning';
+  const giveUpAgain = () => {
+    form.lateId = '';
+    removeActions(blockedActions(step.id).filter(action => action.name === 'hand-over'));
+    redraw();
+  };
   const recipient = trip.recipients[step.id]?.details;
   const head = html`<header class="bar">
-    ${outboxStatus()}
+    ${outboxStatus(false, [step])}
     <h1>${numberOf(step)} ${courierTexts.handTo(recipient?.name ?? '')}<small>${addressOf(step)}</small></h1>
-    <button class="plain" @click=${() => openStepDialog('fail')}>${courierTexts.cannot}</button>
+    ${
+      isLate
+        ? html`<button class="plain" @click=${giveUpAgain}>${commonTexts.back}</button>`
+        : html`<button class="plain" @click=${() => openStepDialog('fail')}>${courierTexts.cannot}</button>`
+    }
   </header>`;
   if (cell) return html`${head}${cellPage(step, cell, refreshTrip)}${failSheet(step)}`;
 
@@ -204,7 +217,16 @@ export function handOverPage(step, refreshTrip, more) {
                 <small>${collect.method === 'cash' ? courierTexts.firstCash : courierTexts.firstCard}</small
                 ><b class="digits mid">${formatMoney(collect.amount)}</b>
               </p>
-              ${checkbox('paid', courierTexts.gotMoney)}
+              <div class="paying">
+                ${checkbox('paid', courierTexts.gotMoney)}
+                ${
+                  cardPossible || !isCash || due?.method !== 'cash'
+                    ? html`<button class="plain" @click=${() => toggle(`${step.id} other`)}>
+                        ${isCash ? courierTexts.byCardInstead : courierTexts.inCashInstead}
+                      </button>`
+                    : nothing
+                }
+              </div>
             </section>`
           : nothing
       }
@@ -224,7 +246,7 @@ export function handOverPage(step, refreshTrip, more) {
         step,
         commonTexts.codes.delivery,
         handOver,
-        mayLeaveAtDoor(step) ? leaveAtDoor(step, 'plain') : undefined,
+        mayLeaveAtDoor(step) && !isLate ? leaveAtDoor(step, 'plain') : undefined,
       )}
     </main>
     ${failSheet(step)}`;
@@ -251,13 +273,14 @@ function reasonsSheet(step) {
   return modal(
     courierTexts.whyCannot,
     html`<div class="pair">
-      ${FAILURE_REASONS.map(reasonCode =>
-        reasonCode === 'recipient_unreachable' && mayLeaveAtDoor(step) && !isCell
-          ? leaveAtDoor(step)
-          : choice(reasonCode, courierTexts.fails[reasonCode]),
-      )}
-      ${step.delivery?.ageRestricted ? choice('recipient_refused', courierTexts.underAge) : nothing}
-    </div>`,
+        ${FAILURE_REASONS.map(reasonCode =>
+          reasonCode === 'recipient_unreachable' && mayLeaveAtDoor(step) && !isCell
+            ? leaveAtDoor(step)
+            : choice(reasonCode, courierTexts.fails[reasonCode]),
+        )}
+        ${step.delivery?.ageRestricted ? choice('recipient_refused', courierTexts.underAge) : nothing}
+      </div>
+      ${tripCorrections()}`,
     closeStepDialog,
   );
 }

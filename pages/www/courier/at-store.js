@@ -15,6 +15,7 @@ import {
   storeOf,
   directionsTo,
 } from './step.js';
+import { correctionsOf, tripCorrections } from './corrections.js';
 import { texts as courierTexts } from './texts.js';
 
 /** @typedef {import('./trip-state.js').Step} Step */
@@ -50,6 +51,7 @@ export function problemSheet(step) {
               ? html`<a class="button go" href="tel:${phone}">${icon('call')}${courierTexts.callStore}</a>`
               : nothing
           }
+          ${step.state === 'at_pickup' ? tripCorrections() : nothing}
           <p class="soft">${courierTexts.withdrawMeans}</p>
           <div class="pair">
             ${WITHDRAW_REASONS.map(
@@ -88,7 +90,7 @@ function bagCard(step, status) {
 /** @param {Step} step */
 export const pickUpPage = step =>
   html`<header class="bar">
-      ${outboxStatus()}
+      ${outboxStatus(false, [step])}
       <h1>${storeOf(step.stop.storeId).name}</h1>
       ${problemButton()}
     </header>
@@ -109,11 +111,12 @@ export const pickUpPage = step =>
 /** @param {Step} step */
 export const returnPage = step =>
   html`<header class="bar">
-      ${outboxStatus()}
+      ${outboxStatus(false, [step])}
       <h1>${courierTexts.bringBack} ${numberOf(step)}<small>${storeOf(step.delivery?.storeId).name}</small></h1>
     </header>
     <main class="snug">
       <div class="pair">${directionsTo(step)}${callButton(storeOf(step.delivery?.storeId).phone)}</div>
+      <div class="pair fixes">${correctionsOf(step.delivery)}</div>
       <h2>${commonTexts.codes.return}<small>${courierTexts.whereReturnCode}</small></h2>
       ${codePad(step, commonTexts.codes.return, bagCode =>
         recordStep(step, 'return', courierTexts.broughtBack, { bagCode }),

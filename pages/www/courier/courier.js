@@ -88,6 +88,8 @@ function page() {
   const remaining = openSteps();
   const step = remaining.find(each => each.id === form.retryingId) ?? remaining[0];
   if (!step) return html`${bar()}${idlePage()}${mapAppDialog()}`;
+  const late = remaining.find(each => each.id === form.lateId && each.state === 'returning');
+  if (late) return handOverPage(late, refreshTrip);
   if (step.stop.kind === 'bring_back') return html`${returnPage(step)}${mapAppDialog()}`;
   if (step.state === 'at_pickup') return pickUpPage(step);
   if (step.state === 'at_dropoff') return handOverPage(step, refreshTrip);

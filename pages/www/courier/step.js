@@ -9,7 +9,7 @@ import { texts as courierTexts } from './texts.js';
 
 /** @typedef {import('./trip-state.js').Step} Step */
 /** @typedef {import('../shared/outbox.js').QueuedAction} QueuedAction */
-/** @typedef {'' | 'decline' | 'withdraw' | 'fail' | 'station'} Sheet */
+/** @typedef {'' | 'decline' | 'withdraw' | 'fail' | 'station' | 'correct'} Sheet */
 
 export const form = {
   digits: '',
@@ -19,6 +19,8 @@ export const form = {
   pendingFailureReason: '',
   /** The delivery whose rejected step the courier is repeating. */
   retryingId: '',
+  /** The returning delivery whose customer has come after all. */
+  lateId: '',
   isBusy: false,
 };
 
@@ -98,10 +100,11 @@ export const collectNote = ({ method, amount }) =>
 /**
  * A badge for the steps that are unsent or were rejected.
  * @param {boolean} [showsAllSent] also shows the badge when all are sent
+ * @param {Step[]} [explained] the steps whose rejection the page itself explains
  */
-export function outboxStatus(showsAllSent = false) {
+export function outboxStatus(showsAllSent = false, explained = []) {
   const unsentCount = outbox.actions.filter(action => !action.wrong && action.due < Date.now() - 3000).length;
-  const hasRejected = outbox.actions.some(action => action.wrong);
+  const hasRejected = outbox.actions.some(action => action.wrong && !explained.some(step => step.id === action.about));
   return html`<span role="status" class=${showsAllSent ? nothing : 'own'}
     >${
       showsAllSent || unsentCount || hasRejected

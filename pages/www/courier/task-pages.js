@@ -7,6 +7,7 @@ import { directionsButton } from '../shared/directions.js';
 import { allowSound, isSoundEnabled } from '../shared/sound.js';
 import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
 import { problemButton, problemSheet } from './at-store.js';
+import { correctionsPart } from './corrections.js';
 import { arriveAt, isPositionUnknown, ownPoint, watchPosition } from './position.js';
 import {
   addressOf,
@@ -220,7 +221,7 @@ export function travelPage(step) {
         }
         <div class="pair">${directionsTo(step)}${callButton(isStore ? store.phone : recipient?.phone)}</div>
       </section>
-      ${mutedNote()}${isStore ? problemButton() : nothing}
+      ${mutedNote()}${isStore ? problemButton() : nothing}${correctionsPart()}
       ${
         laterSteps.length
           ? html`<p class="soft">${courierTexts.nextStops(laterSteps.map(titleOf).join(commonTexts.comma))}</p>`
@@ -252,7 +253,7 @@ const openDeliveries = lazyView(
 /** The view without a task. It may suggest a better place to wait. */
 export const idlePage = () =>
   html`<main>
-    ${noPositionNote()}${mutedNote()}
+    ${noPositionNote()}${mutedNote()}${correctionsPart()}
     ${trip.courier?.onShift ? openDeliveries(({ openDeliveriesPart }) => openDeliveriesPart()) : nothing}
     ${
       trip.courier?.onShift && trip.open.length

@@ -30,6 +30,16 @@ export const trip = {
   stops: [],
   /** @type {Record<string, Delivery>} */
   deliveries: {},
+  /**
+   * The deliveries that have just ended, whose payment may still be corrected.
+   * @type {Delivery[]}
+   */
+  handedOver: [],
+  /**
+   * Shows a corrected delivery. Each app that carries bags sets it.
+   * @type {(delivery: Delivery) => Promise<unknown> | void}
+   */
+  onCorrected: () => {},
   /** @type {Record<string, DeliveryRecipient>} by delivery ID */
   recipients: {},
   /** @type {Record<string, Place>} */
@@ -76,8 +86,8 @@ export async function loadRecipient(id) {
   const state = trip.deliveries[id]?.state;
   const isFinal = state === 'picked_up' || state === 'at_dropoff';
   const before = recipientLoadedAt.get(id) ?? 0;
-  // A returning delivery has no recipient.
-  if (state === 'returning') return;
+  // A returning bag needs its recipient only if it can still be handed over.
+  if (state === 'returning' && (trip.recipients[id] || !trip.deliveries[id]?.resumable)) return;
   if (trip.recipients[id] && (before === Infinity || (!isFinal && Date.now() - before < RECIPIENT_REFRESH_MS))) return;
   /** @type {DeliveryRecipient} */
   const recipient = await requestJson('GET', `/v1/deliveries/${id}/recipient`);

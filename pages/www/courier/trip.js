@@ -64,17 +64,31 @@ export async function loadTrip(id) {
     const state = STATE_AFTER_ACTION[action.name];
     if (delivery && state) delivery.state = /** @type {Delivery['state']} */ (state);
     refreshTrip().catch(() => {});
+    if (action.name === 'hand-over' && action.body?.collected)
+      requestJson('GET', `/v1/deliveries/${action.about}`).then(keepHandedOver, () => {});
   });
+  trip.onCorrected = delivery => (delivery.collected ? keepHandedOver(delivery) : refreshTrip());
   if (!trip.courier) await refreshTrip();
   pollTrip();
   followPay(trip);
+}
+
+/** @param {Delivery} delivery */
+function keepHandedOver(delivery) {
+  trip.handedOver = [delivery, ...trip.handedOver.filter(each => each.deliveryId !== delivery.deliveryId)].slice(0, 5);
+  saveTrip();
 }
 
 function saveTrip() {
   // Stores nothing after a logout.
   if (!localStorage.getItem('courier')) return;
   const { courier, stops, deliveries, recipients, stores, earned } = trip;
-  localStorage.setItem(`trip ${trip.id}`, JSON.stringify({ courier, stops, deliveries, recipients, stores, earned }));
+  // The door is left out, because the delivery has ended.
+  const handedOver = trip.handedOver.map(delivery => ({ ...delivery, dropoff: undefined }));
+  localStorage.setItem(
+    `trip ${trip.id}`,
+    JSON.stringify({ courier, stops, deliveries, handedOver, recipients, stores, earned }),
+  );
 }
 
 /** An offer lasts 20 s, so an idle courier long-polls. With a task, the page polls every few seconds. */

@@ -6,7 +6,7 @@ import { lazyView, queueImport } from '../shared/lazy.js';
 import { formatCode, errorMessage, commonTexts } from '../shared/i18n.js';
 import { scheduledText } from './offers.js';
 import { printTicket } from './printing.js';
-import { codeOf, reissueCode, secondsTo, seesDeliveries, storeState } from './store-state.js';
+import { codeOf, isOverdue, reissueCode, secondsTo, seesDeliveries, storeState } from './store-state.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Offer} Offer */
@@ -57,6 +57,7 @@ export const offerBadges = (offer, more) =>
         ? html`<span class="chip">${texts.forCollection}</span>`
         : nothing
     }
+    ${offer.storeDelivers && offer.state === 'open' ? html`<span class="chip hot">${texts.youDeliver}</span>` : nothing}
     ${offer.ageRestricted ? html`<span class="chip hot">${texts.ageRestricted}</span>` : nothing}
     ${wantsInvoice(offer) ? html`<span class="chip">${texts.invoiceWanted}</span>` : nothing}
   </p>`;
@@ -71,6 +72,8 @@ export function courierState(delivery) {
   if (!seesDeliveries()) return nothing;
   if (delivery?.handledBy) return ownDelivery(module => module.chip());
   if (delivery?.state === 'at_pickup') return html`<span class="chip hot">${texts.courierHere}</span>`;
+  if (isOverdue(delivery)) return html`<span class="chip hot">${texts.noCourier}</span>`;
+  if (delivery?.courierNearby) return html`<span class="chip">${texts.courierNearby}</span>`;
   return html`<span class="chip"
     >${
       delivery?.pickupEta
@@ -89,7 +92,11 @@ export function bagCodeView({ orderId, fulfilment }, size) {
   if (fulfilment === 'pickup' || !seesDeliveries()) return nothing;
   const delivery = storeState.deliveries.get(orderId);
   const buttons =
-    delivery?.ownDelivery && storeState.isStaff ? ownDelivery(module => module.buttons(delivery)) : nothing;
+    (delivery?.ownDelivery || delivery?.handledBy || (isOverdue(delivery) && !delivery?.cell)) &&
+    delivery &&
+    storeState.isStaff
+      ? ownDelivery(module => module.buttons(delivery))
+      : nothing;
   if (delivery?.handledBy) return buttons;
   const code = codeOf(delivery);
   const name = delivery?.state === 'returning' ? commonTexts.codes.return : commonTexts.codes.bag;
@@ -107,6 +114,25 @@ export function bagCodeView({ orderId, fulfilment }, size) {
     </p>
     ${buttons}`;
 }
+
+/** @type {typeof import('./cancel/cancel.js') | null} */
+let cancelling = null;
+export const cancelSheet = () => cancelling?.view() ?? nothing;
+
+/** @param {Offer | undefined} offer */
+export const cancelButton = offer =>
+  offer && storeState.isStaff
+    ? html`<button
+        class="plain"
+        @click=${() =>
+          queueImport(() => import('./cancel/cancel.js')).then(
+            module => (cancelling = module).ask(offer),
+            failure => showToast(errorMessage(failure)),
+          )}
+      >
+        ${texts.cancel}
+      </button>`
+    : nothing;
 
 /** @param {Offer} offer */
 export const printButton = offer =>

@@ -2,7 +2,7 @@
 import { redraw, showToast } from '../shared/render.js';
 import { playRing, isSoundEnabled } from '../shared/sound.js';
 import { formatTime, localDate, formatDay, errorMessage, commonTexts } from '../shared/i18n.js';
-import { replaceOffer, secondsTo, storeState } from './store-state.js';
+import { isOverdue, replaceOffer, secondsTo, storeState } from './store-state.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Offer} Offer */
@@ -49,6 +49,21 @@ export const isSending = offer => sending.has(offer.id);
 export const ringingOffers = () =>
   inState('open').filter(offer => !sending.has(offer.id) && secondsTo(offer.expiresAt) > 0);
 
+/**
+ * The deliveries for whose missing courier the clerk has turned the bell off.
+ * @type {Set<string>}
+ */
+export const awaited = new Set();
+/** The packed orders whose courier has not come, until the clerk reacts. */
+export const strandedOffers = () =>
+  inState('ready').filter(({ orderId, fulfilment }) => {
+    const delivery = storeState.deliveries.get(orderId);
+    return fulfilment === 'delivery' && isOverdue(delivery) && !awaited.has(delivery?.deliveryId ?? '');
+  });
+
+const STRANDED_RING_MS = 20_000;
+let strandedRangAt = 0;
+
 let ticks = 0;
 /**
  * The offers for which the bell has rung.
@@ -58,10 +73,14 @@ let announced = new Set();
 
 /**
  * Runs twice a second and on every change. It rings at once for a new offer, then every second, and on every call in an
- * offer's last ten seconds.
+ * offer's last ten seconds. For a courier who has not come, it rings every twenty seconds.
  */
 export function ringIfNeeded() {
   ticks += 1;
+  if (isSoundEnabled() && Date.now() - strandedRangAt >= STRANDED_RING_MS && strandedOffers().length) {
+    strandedRangAt = Date.now();
+    playRing();
+  }
   const offers = ringingOffers();
   const isNew = offers.some(offer => !announced.has(offer.id));
   const isUrgent = offers.some(offer => secondsTo(offer.expiresAt) <= 10);

@@ -4,11 +4,28 @@ import { countdownDial, redraw, html, icon, nothing, repeat, modal, showToast } 
 import { itemPicture } from '../shared/goods.js';
 import { allowSound, isSoundEnabled } from '../shared/sound.js';
 import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
-import { bagCodeView, courierState, offerBadges, printButton, sheets, withSheets } from './card.js';
+import {
+  bagCodeView,
+  cancelButton,
+  cancelSheet,
+  courierState,
+  offerBadges,
+  printButton,
+  sheets,
+  withSheets,
+} from './card.js';
 import { respondToOffer, dueText, inState, isSending, pieces, titleOf } from './offers.js';
 import { amountOf, lineName, secondsTo, storeState } from './store-state.js';
 import { lookUpItem } from './item-search.js';
-import { codeForm, handOverSheet, missedNotices, notices, waitingCard, waitingOffers } from './waiting.js';
+import {
+  codeForm,
+  handOverSheet,
+  missedNotices,
+  notices,
+  waitingCard,
+  waitingOffers,
+  withCouriers,
+} from './waiting.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Offer} Offer */
@@ -239,7 +256,7 @@ function packingCard(offer) {
       <a class="button" href="#/part/${offer.id}">${texts.somethingMissing}</a>
       <button class="go" ?disabled=${isSending(offer)} @click=${() => markReady(offer)}>${texts.ready}</button>
     </div>
-    <div class="row wrap">${bagCodeView(offer, 'say')}${printButton(offer)}</div>
+    <div class="row wrap">${bagCodeView(offer, 'say')}${printButton(offer)}${cancelButton(offer)}</div>
   </article>`;
 }
 
@@ -305,8 +322,7 @@ export const orders = () =>
         isSoundEnabled()
           ? nothing
           : html`<p class="note">
-              ${icon('sound')}<span>${texts.soundIsOff}</span
-              ><button class="go" @click=${allowSound}>${texts.allowSound}</button>
+              ${icon('sound')}<span>${texts.soundIsOff}</span><button @click=${allowSound}>${texts.allowSound}</button>
             </p>`
       }
       ${roundsNote()}
@@ -321,7 +337,7 @@ export const orders = () =>
             ><a class="button" href="#/history">${icon('search')}${texts.views.history}</a>`,
         })}
         ${column('accepted', unfolded(inState('accepted')), packingCard)}
-        ${column('ready', unfolded(waitingOffers()), waitingCard, { above: html`${codeForm()}${notices()}` })}
+        ${column('ready', unfolded(waitingOffers()), waitingCard, { above: html`${codeForm()}${notices()}`, below: withCouriers() })}
       </div>
     </main>
-    ${declining ? declineSheet(declining) : (handOverSheet() ?? sheets?.view() ?? nothing)}`;
+    ${declining ? declineSheet(declining) : (handOverSheet() ?? sheets?.view() ?? nothing)}${cancelSheet()}`;

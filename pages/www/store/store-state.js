@@ -306,7 +306,7 @@ export async function reissueCode(delivery) {
 /** Whether the user may read deliveries and their codes. A chain's users may not. */
 export const seesDeliveries = () => storeState.isStaff || storeState.isOperator;
 
-async function readDeliveries() {
+export async function readDeliveries() {
   const isOpen =
     (storeState.offers ?? []).some(waitsForCourier) ||
     [...storeState.deliveries.values()].some(hasBagHere) ||
@@ -325,10 +325,13 @@ async function readDeliveries() {
     : []) {
     items.push(...(await requestJson('GET', `/v1/deliveries?orderId=${orderId}`)).items);
   }
-  storeState.deliveries = new Map(items.map(delivery => [delivery.orderId, delivery]));
+  // An order that went out again has several deliveries, of which the latest counts.
+  storeState.deliveries = new Map(
+    items.filter(delivery => !delivery.nextDeliveryId).map(delivery => [delivery.orderId, delivery]),
+  );
   redraw();
   // Codes are read on every poll, because they can be reissued.
-  for (const delivery of items.filter(hasBagHere)) {
+  for (const delivery of [...storeState.deliveries.values()].filter(hasBagHere)) {
     storeState.codes.set(codeKey(delivery), await requestJson('GET', `/v1/deliveries/${delivery.deliveryId}/bag-code`));
     redraw();
   }
@@ -343,6 +346,22 @@ export async function confirmReturn(delivery) {
   storeState.deliveries.set(next.orderId, next);
   redraw();
 }
+
+/**
+ * Takes an undelivered bag back, and sends it out with a new delivery.
+ * @param {Delivery} delivery
+ */
+export async function sendAgain({ deliveryId, orderId }) {
+  const { nextDeliveryId } = await requestWithRetry('POST', `/v1/deliveries/${deliveryId}/send-again`);
+  storeState.deliveries.set(orderId, await requestJson('GET', `/v1/deliveries/${nextDeliveryId}`));
+  await readDeliveries();
+}
+
+/**
+ * Whether a packed bag has waited too long for its courier.
+ * @param {Delivery | undefined} delivery
+ */
+export const isOverdue = delivery => Boolean(delivery?.courierOverdueAt) && secondsTo(delivery?.courierOverdueAt) <= 0;
 
 /**
  * Reloads one item.

@@ -7,7 +7,7 @@ import { addressOf, nameOf } from '../shared/names.js';
 import { onScan } from '../shared/scanner.js';
 import { keepDeviceReady } from '../shared/sound.js';
 import { errorMessage, commonTexts } from '../shared/i18n.js';
-import { ringIfNeeded, ringingOffers, openTaskCount } from './offers.js';
+import { ringIfNeeded, ringingOffers, openTaskCount, strandedOffers } from './offers.js';
 import { printAccepted } from './printing.js';
 import { loadStore, storeState } from './store-state.js';
 import { isOpen, statePage, stateName } from './availability.js';
@@ -125,11 +125,12 @@ function page() {
     <p class="sr" role="status">${ringingOffers().length ? texts.newOrders(ringingOffers().length) : ''}</p>`;
   if (name === 'part') return html`${partialAccept(module => module.partialAcceptPage(id))}${statusNotes}`;
   // Other views link to the board while an order rings.
+  const ringsFor = ringingOffers().length
+    ? texts.newOrders(ringingOffers().length)
+    : strandedOffers().length && texts.noCourier;
   const newOrderLink =
-    name && ringingOffers().length
-      ? html`<a class="note now-rings" href="#/"
-          >${icon('bell')}<span>${texts.newOrders(ringingOffers().length)}</span>${icon('go')}</a
-        >`
+    name && ringsFor
+      ? html`<a class="note now-rings" href="#/">${icon('bell')}<span>${ringsFor}</span>${icon('go')}</a>`
       : nothing;
   if (name === 'deliver' && storeState.isStaff)
     return html`${newOrderLink}${deliver(module => module.deliverPage(id))}${statusNotes}`;

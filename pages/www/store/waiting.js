@@ -1,11 +1,19 @@
 /// The board's third column: packed orders, bags that come back, and orders that were cancelled.
 import { isRunning, runAction } from '../shared/forms.js';
-import { html, nothing, showToast } from '../shared/render.js';
+import { html, nothing, redraw, showToast } from '../shared/render.js';
 import { queueImport } from '../shared/lazy.js';
 import { errorMessage, commonTexts } from '../shared/i18n.js';
-import { bagCodeView, courierState, offerBadges, printButton, withSheets } from './card.js';
-import { dueText, inState, pieces, titleOf } from './offers.js';
-import { dismissCancelled, lineName, seesDeliveries, storeState, confirmReturn } from './store-state.js';
+import { bagCodeView, cancelButton, courierState, offerBadges, printButton, withSheets } from './card.js';
+import { awaited, dueText, inState, pieces, titleOf } from './offers.js';
+import {
+  dismissCancelled,
+  isOverdue,
+  lineName,
+  seesDeliveries,
+  sendAgain,
+  storeState,
+  confirmReturn,
+} from './store-state.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Offer} Offer */
@@ -62,20 +70,50 @@ export function waitingCard(offer) {
   const isPickup = offer.fulfilment === 'pickup';
   const pickupText =
     isPickup || !seesDeliveries() ? dueText(offer) : delivery?.courierName && texts.courier(delivery.courierName);
-  return html`<article class="card" aria-labelledby="ready-${offer.id}">
+  const isStranded = !isPickup && delivery && isOverdue(delivery);
+  return html`<article class="card ${isStranded ? 'warn' : ''}" aria-labelledby="ready-${offer.id}">
     <header class="row wrap">
       <h3 class="no grow" id="ready-${offer.id}">${titleOf(offer)}</h3>
       ${isPickup ? html`<span class="chip">${texts.forCollection}</span>` : courierState(delivery)}
     </header>
     <p>${[pickupText, commonTexts.pieces(pieces(offer.acceptedLines ?? offer.lines))].filter(Boolean).join(' · ')}</p>
-    ${offerBadges(offer)}${bagCodeView(offer, 'mid')}
+    ${offerBadges(offer)}${isStranded ? html`<p class="hot" role="alert">${texts.noCourierHelp}</p>` : nothing}${bagCodeView(offer, 'mid')}
+    ${
+      isStranded && !awaited.has(delivery.deliveryId)
+        ? html`<button
+            @click=${() => {
+              awaited.add(delivery.deliveryId);
+              redraw();
+            }}
+          >
+            ${texts.keepWaiting}
+          </button>`
+        : nothing
+    }
     ${
       isPickup && storeState.isStaff
         ? html`<button @click=${() => withHandOver(module => module.openFor(offer))}>${texts.handOver}</button>`
         : nothing
     }
-    ${printButton(offer)}
+    <div class="row wrap">${printButton(offer)}${cancelButton(offer)}</div>
   </article>`;
+}
+
+/** The bags that couriers have taken, which the store can still call back. */
+export function withCouriers() {
+  const out = inState('ready').filter(
+    offer =>
+      ['picked_up', 'at_dropoff'].includes(deliveryState(offer)) &&
+      !storeState.deliveries.get(offer.orderId)?.handledBy,
+  );
+  return out.length && storeState.isStaff
+    ? html`<details class="card">
+        <summary>${texts.withCourier(out.length)}</summary>
+        <ul class="list">
+          ${out.map(offer => html`<li><b class="grow">${titleOf(offer)}</b>${cancelButton(offer)}</li>`)}
+        </ul>
+      </details>`
+    : nothing;
 }
 
 /**
@@ -105,6 +143,18 @@ const returningCard = delivery =>
     delivery.number ? `#${delivery.number}` : texts.tabs.orders,
     texts.comesBack,
     html`${bagCodeView({ orderId: delivery.orderId, fulfilment: 'delivery' }, 'mid')}
+      ${
+        delivery.canSendAgain
+          ? html`<button
+                class="go"
+                ?disabled=${isRunning(delivery.deliveryId)}
+                @click=${() => runAction(delivery.deliveryId, () => sendAgain(delivery))}
+              >
+                ${texts.sendAgain}
+              </button>
+              ${delivery.fault === 'resident' && !delivery.handledBy ? html`<p class="soft">${texts.firstTripIsYours}</p>` : nothing}`
+          : nothing
+      }
       <button
         ?disabled=${isRunning(delivery.deliveryId)}
         @click=${() => runAction(delivery.deliveryId, () => confirmReturn(delivery))}

@@ -20,6 +20,7 @@ export default {
     unfulfilled: 'No store could take the order',
     returned: 'Not handed over',
   },
+  delayed: time => `Delayed. Now expected at ${time}`,
   expected: time => `Expected at ${time}`,
   between: (from, until) => `Scheduled for ${from}–${until}`,
   since: time => `At your door since ${time}`,

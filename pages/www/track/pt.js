@@ -22,6 +22,7 @@ export default {
     unfulfilled: 'Nenhuma loja aceitou a encomenda',
     returned: 'Não entregue',
   },
+  delayed: time => `Atrasada. Agora prevista para as ${time}`,
   expected: time => `Prevista para ${time}`,
   between: (from, until) => `Agendada para ${from}–${until}`,
   since: time => `À sua porta desde as ${time}`,

@@ -83,8 +83,8 @@ function timeLine(order) {
   if (endedAt) return moment(endedAt);
   if (arrivedAt && order.deliveryState === 'at_dropoff' && !order.lockerName) return texts.since(formatTime(arrivedAt));
   if (collectBy) return texts.collectBy(moment(collectBy));
-  if (window && !order.pickedUpAt) return texts.between(moment(window.start), formatTime(window.end));
-  return expectedAt && isExpected(order) ? texts.expected(moment(expectedAt)) : '';
+  if (window && !order.pickedUpAt && !order.delayed) return texts.between(moment(window.start), formatTime(window.end));
+  return expectedAt && isExpected(order) ? (order.delayed ? texts.delayed : texts.expected)(moment(expectedAt)) : '';
 }
 
 /** @param {TrackedOrder} order */

@@ -19,6 +19,7 @@ export default {
     unfulfilled: '没有门店接单',
     returned: '未能交付',
   },
+  delayed: (/** @type {string} */ time) => `配送延迟，预计 ${time} 送达`,
   expected: (/** @type {string} */ time) => `预计 ${time}`,
   between: (/** @type {string} */ from, /** @type {string} */ until) => `预约 ${from}–${until}`,
   since: (/** @type {string} */ time) => `${time} 到达`,

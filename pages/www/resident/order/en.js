@@ -13,6 +13,8 @@ export default {
   machine: 'Vending machine',
   collectAtMachine: 'Collect it at the machine',
   codeForMachine: store => `enter it at ${store}`,
+  collectBy: time => `Collect it by ${time}. Only the store’s opening hours count.`,
+  notTooLate: 'Until the bag is back in the store, you can still get it with your code.',
   atMachine: time =>
     `You pay only for what comes out. Collect it by ${time}, or the order is cancelled free of charge.`,
   dispensed: 'Dispensed',
@@ -56,6 +58,9 @@ export default {
     leftStore: 'Left the store',
     arrived: 'At your door',
     toLeave: 'Leaving the store',
+    sentAgain: 'Going out again',
+    resumed: 'On its way to you again',
+    hoursChanged: 'The store changed its hours',
     postponed: 'Postponed by the store',
     toLocker: 'Locker reserved',
     stored: 'Delivered to the locker',

@@ -24,6 +24,9 @@ function stepOf({ type, at, storeName, amount, reason }, order) {
       return { text: order.unattended ? texts.dispensed : texts.steps.ready, at };
     case 'order.redirected':
       if (reason === 'round_postponed') return { text: texts.steps.postponed, at };
+      if (reason === 'paid_otherwise') return null;
+      if (reason === 'store_hours_changed')
+        return order.fulfilment === 'pickup' ? { text: texts.steps.hoursChanged, at } : null;
       if (reason === 'changed_to_pickup') return { text: texts.steps.toPickup, at };
       return {
         text: order.locker && order.locker.state !== 'at_door' ? texts.steps.toLocker : texts.steps.redirected,
@@ -35,6 +38,10 @@ function stepOf({ type, at, storeName, amount, reason }, order) {
       return { text: isDeliveredByStore(order) ? texts.steps.arrived : texts.steps.atDoor, at };
     case 'delivery.returning':
       return { text: texts.steps.returning, at, isBad: true };
+    case 'delivery.returned':
+      return reason === 'sent_again' ? { text: texts.steps.sentAgain, at } : null;
+    case 'delivery.incident_resolved':
+      return reason === 'returning_undone' ? { text: texts.steps.resumed, at } : null;
     case 'order.completed':
       return {
         text:
@@ -59,20 +66,36 @@ function stepOf({ type, at, storeName, amount, reason }, order) {
 }
 
 /**
+ * Whether a pickup or an arrival was recorded by mistake.
+ * @param {Entry} entry
+ * @param {Entry[]} later
+ */
+function isUndone({ type }, later) {
+  const undone = `${type.replace('delivery.', '')}_undone`;
+  return (
+    type !== 'delivery.returning' && later.find(each => each.type === type || each.reason === undone)?.reason === undone
+  );
+}
+
+/**
  * Returns the steps that are still to come.
  * @param {Order} order
- * @param {Entry[]} entries
  * @returns {Step[]}
  */
-function upcomingSteps(order, entries) {
-  const has = (/** @type {string} */ type) => entries.some(entry => entry.type === type);
-  if (hasEnded(order) || has('delivery.returning')) return [];
+function upcomingSteps(order) {
+  // The order's state counts and not its timeline, because a step can be undone or repeated.
+  const carried = order.delivery?.state ?? '';
+  if (hasEnded(order) || carried === 'returning') return [];
+  const isAccepted = order.state === 'accepted' || order.state === 'ready';
+  const hasLeft = carried === 'picked_up' || carried === 'at_dropoff';
   const isDelivery = order.fulfilment === 'delivery';
-  const end = expectedAt(order) && !has('delivery.at_dropoff') ? new Date(expectedAt(order)).toISOString() : undefined;
+  const end = expectedAt(order) && carried !== 'at_dropoff' ? new Date(expectedAt(order)).toISOString() : undefined;
   return [
-    ...(has('order.accepted') ? [] : [{ text: texts.steps.toAccept }]),
-    ...(has('order.ready') || order.unattended ? [] : [{ text: texts.steps.toPack, at: isDelivery ? undefined : end }]),
-    ...(!isDelivery || has('delivery.picked_up')
+    ...(isAccepted ? [] : [{ text: texts.steps.toAccept }]),
+    ...(order.state === 'ready' || hasLeft || order.unattended
+      ? []
+      : [{ text: texts.steps.toPack, at: isDelivery ? undefined : end }]),
+    ...(!isDelivery || hasLeft
       ? []
       : [{ text: isDeliveredByStore(order) ? texts.steps.toLeave : texts.steps.toPickUp }]),
     { text: isDelivery ? texts.steps.toDoor : texts.steps.toFetch, at: isDelivery ? end : undefined },
@@ -84,8 +107,10 @@ function upcomingSteps(order, entries) {
  * @param {Entry[]} entries
  */
 export function timeline(order, entries) {
-  const past = entries.flatMap(entry => stepOf(entry, order) ?? []);
-  const next = upcomingSteps(order, entries);
+  const past = entries.flatMap((entry, index) =>
+    isUndone(entry, entries.slice(index + 1)) ? [] : (stepOf(entry, order) ?? []),
+  );
+  const next = upcomingSteps(order);
   // Packing has begun, although the timeline has no entry for it.
   if (stageOf(order) === 'packing' && next[0]?.text === texts.steps.toPack) past.push(...next.splice(0, 1));
   const current = next.length ? past.length - 1 : -1;

@@ -115,7 +115,7 @@ function codePath({ orderId, state, fulfilment, delivery, locker }) {
   if (locker?.state === 'stored' && locker.holdId) return `/v1/cell-holds/${locker.holdId}/code`;
   if (state !== 'accepted' && state !== 'ready') return '';
   if (fulfilment === 'pickup') return `/v1/orders/${orderId}/pickup-code`;
-  return delivery && !['returning', 'returned', 'cancelled'].includes(delivery.state) && locker?.state !== 'held'
+  return delivery && !['returned', 'cancelled'].includes(delivery.state) && locker?.state !== 'held'
     ? `/v1/deliveries/${delivery.deliveryId}/recipient-code`
     : '';
 }
@@ -170,9 +170,9 @@ const amountDue = ({ payment, total }, isAtDoor) =>
 /** @param {TrackedOrder} tracked */
 const activeCard = ({ order, entries, code, path }) => {
   const isAtDoor = stageOf(order) === 'atDoor';
-  const arrivedAt = isAtDoor && entries.find(({ type }) => type === 'delivery.at_dropoff')?.at;
+  const arrivedAt = isAtDoor && entries.filter(({ type }) => type === 'delivery.at_dropoff').pop()?.at;
   const countdownView = isAtDoor ? (deliveryParts?.doorDial(order) ?? nothing) : countdown(order);
-  const collectBy = order.unattended && path && cachedGet(path)?.collectBy;
+  const collectBy = order.fulfilment === 'pickup' && path && cachedGet(path)?.collectBy;
   return html`<section class="card ${countdownView ? 'now' : 'warn'} ${isAtDoor ? 'at-door' : ''}">
       <header class=${countdownView ? 'head' : ''}>
         <p class="soft" role="status">
@@ -190,7 +190,8 @@ const activeCard = ({ order, entries, code, path }) => {
       }
       ${order.payment?.status === 'due' ? amountDue(order, isAtDoor) : nothing}
       ${isAtDoor ? deliveryParts?.waitingNote(order) : nothing}
-      ${collectBy ? html`<p class="soft">${texts.atMachine(formatMoment(collectBy))}</p>` : nothing}
+      ${stageOf(order) === 'returning' && code ? html`<p>${texts.notTooLate}</p>` : nothing}
+      ${collectBy ? html`<p class="soft">${(order.unattended ? texts.atMachine : texts.collectBy)(formatMoment(collectBy))}</p>` : nothing}
       ${order.ageRestricted ? html`<p class="row">${icon('user')}<span>${texts.showId}</span></p>` : nothing}
       ${
         isUnpaid(order)

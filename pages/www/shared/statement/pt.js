@@ -92,6 +92,7 @@ export default {
     return: 'Devolvida',
     trip: 'Viagem sem entrega',
     prepayment: 'Paga antecipadamente',
+    payment_change: 'Forma de pagamento corrigida',
     late_collection: 'Cobrada mais tarde',
     unpaid: 'Por pagar',
     refund: 'Reembolso',

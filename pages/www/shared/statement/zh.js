@@ -88,6 +88,7 @@ export default {
     return: '已退回',
     trip: '未送达的配送',
     prepayment: '预收款',
+    payment_change: '更正收款方式',
     late_collection: '补收款',
     unpaid: '未付款',
     refund: '退款',

@@ -1,5 +1,6 @@
 /// The orders that the store holds for later, by day and time slot, with the goods that each day needs.
-import { fetchAll } from '../../shared/api.js';
+import { fetchAll, requestWithRetry } from '../../shared/api.js';
+import { dialogView, openFormDialog } from '../../shared/forms.js';
 import { itemPicture } from '../../shared/goods.js';
 import { commonTexts, formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
 import { polled, startPolling } from '../../shared/polling.js';
@@ -9,6 +10,7 @@ import { weight } from '../../shared/weights.js';
 import { pieces } from '../offers.js';
 import { itemOf, lineName, storeState } from '../store-state.js';
 import { groupsOf, slotsOf, timesOf } from './slots.js';
+import { texts as storeTexts } from '../texts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./slots.js').ComingOrder} ComingOrder */
@@ -39,6 +41,23 @@ const totalOf = orders =>
 const namesOf = orders => [...new Set(orders.flatMap(order => order.lines.map(lineName)))].join(commonTexts.comma);
 
 /** @param {ComingOrder} order */
+const decline = order =>
+  openFormDialog({
+    title: `${timesOf(order)} · ${namesOf([order])}`,
+    text: () => html`<p>${texts.declineMeans}</p>`,
+    fields: [
+      { name: 'reason', label: commonTexts.whyNot, kind: 'choice', options: Object.entries(storeTexts.reasons) },
+    ],
+    button: texts.decline,
+    isDestructive: true,
+    run: async ({ reason }) => {
+      await requestWithRetry('POST', `/v1/stores/${storeState.id}/coming-orders/${order.orderId}/decline`, { reason });
+      await coming().reload();
+    },
+    successText: texts.declined,
+  });
+
+/** @param {ComingOrder} order */
 const orderRow = order =>
   html`<li>
     <span class="grow"
@@ -50,7 +69,8 @@ const orderRow = order =>
           texts.ringsAt(formatTime(order.offerAt ?? order.window.start)),
         ].join(' · ')}</small
       ></span
-    ><b>${formatMoney(order.storeTotal)}</b>
+    ><b>${formatMoney(order.storeTotal)}</b
+    ><button class="plain" @click=${() => decline(order)}>${texts.decline}</button>
   </li>`;
 
 /** @param {Group} orders */
@@ -122,25 +142,26 @@ export function comingPage() {
   const days = groupsOf(orders, dayOf);
   const shown = days.find(day => dayOf(day[0]) === chosenDay) ?? days[0];
   return html`<main>
-    <p class="soft">${texts.explains}</p>
-    ${loadingNote(source)}
-    ${
-      orders.some(order => order.lines.some(line => line.shortage))
-        ? html`<p class="note hot">
-            ${icon('warn')}<span>${texts.shortage}</span><a href="#/stock">${texts.toItems}</a>
-          </p>`
-        : nothing
-    }
-    ${
-      shown
-        ? html`${dayPicker(days, shown)}
-            <div class="coming">
-              <div class="card">${slotsOf(shown).map(slot)}</div>
-              ${neededCard(shown)}
-            </div>`
-        : source.value
-          ? html`<p class="card soft empty">${texts.none}</p>`
+      <p class="soft">${texts.explains}</p>
+      ${loadingNote(source)}
+      ${
+        orders.some(order => order.lines.some(line => line.shortage))
+          ? html`<p class="note hot">
+              ${icon('warn')}<span>${texts.shortage}</span><a href="#/stock">${texts.toItems}</a>
+            </p>`
           : nothing
-    }
-  </main>`;
+      }
+      ${
+        shown
+          ? html`${dayPicker(days, shown)}
+              <div class="coming">
+                <div class="card">${slotsOf(shown).map(slot)}</div>
+                ${neededCard(shown)}
+              </div>`
+          : source.value
+            ? html`<p class="card soft empty">${texts.none}</p>`
+            : nothing
+      }
+    </main>
+    ${dialogView()}`;
 }

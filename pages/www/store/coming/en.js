@@ -4,6 +4,9 @@ import { many } from '../../shared/texts/en.js';
 /** @type {typeof import('./zh.js').default} */
 export default {
   explains: 'Goods are reserved. Each order rings when it is time to pack, and gets its number then.',
+  decline: 'Decline',
+  declineMeans: 'The order goes to another store. If there is none, it ends free of charge.',
+  declined: 'Order declined',
   none: 'No orders for later',
   day: 'Day',
   orders: count => many(count, 'order', 'orders'),

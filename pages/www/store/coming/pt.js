@@ -6,6 +6,9 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   explains: 'Os artigos estão reservados. Cada encomenda toca à hora de preparar e recebe então o seu número.',
+  decline: 'Recusar',
+  declineMeans: 'A encomenda segue para outra loja. Se não houver, termina sem custos.',
+  declined: 'Encomenda recusada',
   none: 'Sem encomendas agendadas',
   day: 'Dia',
   orders: count => many(count, 'encomenda', 'encomendas'),

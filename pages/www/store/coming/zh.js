@@ -1,6 +1,9 @@
 /// Chinese texts. en.js has the same keys.
 export default {
   explains: '商品已预留。到了备货时间，订单才会响铃并生成短号。',
+  decline: '拒单',
+  declineMeans: '订单将转给其他门店。如果没有其他门店，订单结束，不收取费用。',
+  declined: '已拒单',
   none: '暂无预订单',
   day: '日期',
   orders: (/** @type {number} */ count) => `${count} 单`,

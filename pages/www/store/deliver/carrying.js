@@ -25,6 +25,7 @@ export function carriedSteps() {
   const carried = [...storeState.deliveries.values()].filter(
     ({ handledBy, state }) => handledBy && CARRIED_STATES.includes(state),
   );
+  trip.handedOver = [...storeState.deliveries.values()].filter(({ handledBy, collected }) => handledBy && collected);
   trip.deliveries = Object.fromEntries(carried.map(delivery => [delivery.deliveryId, delivery]));
   return carried
     .map(delivery => ({
@@ -55,6 +56,7 @@ export const isPacked = ({ ready, orderId }) =>
 /** @param {Delivery} delivery */
 const show = delivery => storeState.deliveries.set(delivery.orderId, delivery);
 
+trip.onCorrected = delivery => void show(delivery);
 /** @param {string} id */
 export const reloadDelivery = async id => show(await requestJson('GET', `/v1/deliveries/${id}`));
 

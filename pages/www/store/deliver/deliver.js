@@ -4,7 +4,9 @@ import { mapAppDialog } from '../../shared/directions.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { html, icon, nothing, repeat } from '../../shared/render.js';
 import { formatTime, commonTexts } from '../../shared/i18n.js';
+import { loadStyles } from '../../shared/styles.js';
 import { handOverPage } from '../../courier/at-door.js';
+import { correctionsOf } from '../../courier/corrections.js';
 import { arriveAt, isPositionUnknown } from '../../courier/position.js';
 import {
   addressOf,
@@ -30,10 +32,15 @@ import {
   reloadDelivery,
   takeOver,
 } from './carrying.js';
+import { cancelButton, cancelSheet } from '../card.js';
+import { isOverdue, sendAgain, storeState } from '../store-state.js';
+import { texts as storeTexts } from '../texts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Delivery} Delivery */
 /** @typedef {import('../../courier/trip-state.js').Step} Step */
+
+await loadStyles(new URL('../../courier/keypad.css', import.meta.url));
 
 const IN_STORE_STATES = ['assigned', 'at_pickup'];
 
@@ -45,7 +52,7 @@ export const chip = () => html`<span class="chip">${texts.ownDelivery}</span>`;
  */
 export function buttons(delivery) {
   const isBusy = isRunning(delivery.deliveryId) || isRunning('leave');
-  if (delivery.state === 'pending')
+  if (delivery.state === 'pending' || isOverdue(delivery))
     return html`<button ?disabled=${isBusy} @click=${() => takeOver(delivery)}>${texts.takeOver}</button>`;
   if (!delivery.handledBy || !IN_STORE_STATES.includes(delivery.state)) return html``;
   return html`${
@@ -79,10 +86,18 @@ async function goToDoor(step) {
 
 /** @param {Step} step */
 function actions(step) {
+  const { delivery } = step;
   if (step.state === 'returning')
     return html`<button class="go" @click=${() => recordStep(step, 'return', courierTexts.broughtBack)}>
-      ${texts.backInStore}
-    </button>`;
+        ${texts.backInStore}
+      </button>
+      ${
+        delivery?.canSendAgain
+          ? html`<button ?disabled=${isRunning(step.id)} @click=${() => runAction(step.id, () => sendAgain(delivery))}>
+              ${storeTexts.sendAgain}
+            </button>`
+          : nothing
+      }`;
   const phone = trip.recipients[step.id]?.details?.phone;
   return html`<div class="pair">${directionsTo(step)}${callButton(phone)}</div>
     ${
@@ -112,6 +127,9 @@ function card(step) {
       ${isReturning ? nothing : html`<span class="chip">${commonTexts.deliverBy(formatTime(promiseAt))}</span>`}
     </header>
     ${isReturning ? nothing : details}${rejectionNote(step)}${actions(step)}
+    <div class="row wrap">
+      ${correctionsOf(step.delivery)}${isReturning ? nothing : cancelButton(storeState.offers?.find(offer => offer.orderId === step.delivery?.orderId))}
+    </div>
   </article>`;
 }
 
@@ -146,18 +164,23 @@ const withoutCodeButton = (step, handOver) =>
 export function deliverPage(id) {
   followTrip();
   const steps = carriedSteps();
-  const atDoor = steps.find(step => step.id === id && step.state === 'at_dropoff');
+  const atDoor =
+    steps.find(step => step.id === form.lateId && step.state === 'returning') ??
+    steps.find(step => step.id === id && step.state === 'at_dropoff');
+  const handedOver = trip.handedOver.flatMap(correctionsOf);
   if (atDoor)
     return html`${handOverPage(
         atDoor,
         () => reloadDelivery(id),
         handOver => (atDoor.delivery?.anonymousCounterOrder ? withoutCodeButton(atDoor, handOver) : nothing),
       )}
-      <nav aria-label=${texts.title}><a class="button plain" href=${TRIP_HASH}>${texts.title}</a></nav>`;
+      <nav aria-label=${texts.title}>
+        ${atDoor.state === 'returning' ? nothing : html`<a class="button plain" href=${TRIP_HASH}>${texts.title}</a>`}
+      </nav>`;
   const inStore = steps.filter(step => IN_STORE_STATES.includes(step.state));
   const packed = inStore.flatMap(({ delivery }) => (delivery && isPacked(delivery) ? [delivery] : []));
   return html`<header class="bar">
-      ${outboxStatus()}
+      ${outboxStatus(false, steps)}
       <h1>${texts.title}</h1>
       <a class="button plain" href="#/">${texts.toBoard}</a>
     </header>
@@ -187,6 +210,12 @@ export function deliverPage(id) {
               <p><b>${texts.none}</b></p>
             </div>`
       }
+      ${
+        handedOver.length
+          ? html`<h2>${courierTexts.fixStep}</h2>
+              ${handedOver}`
+          : nothing
+      }
     </main>
-    ${mapAppDialog()}`;
+    ${mapAppDialog()}${cancelSheet()}`;
 }

@@ -29,6 +29,11 @@ import { texts } from './texts.js';
 const POSITION_MS = 10_000;
 const NAME_MS = 600_000;
 
+const delivery = lazyView(
+  () => import('./delivery/delivery.js'),
+  () => /** @type {unknown} */ (nothing),
+);
+
 const routing = lazyView(
   () => import('./routing.js'),
   () => /** @type {unknown} */ (''),
@@ -224,7 +229,11 @@ function timelineRow(entry) {
     amount && formatMoney(amount),
     actor.kind === 'operator' && texts.byOperator,
   ];
-  const name = /** @type {Record<string, string>} */ (texts.events)[type.replace('.', '_')] ?? type;
+  // These entries borrow the type of another event, because the list of types is closed.
+  const isNamedByReason = /_undone$|^(paid_otherwise|payment_corrected|store_hours_changed)$/.test(reason ?? '');
+  const name = isNamedByReason
+    ? notes.splice(2, 1)[0]
+    : (/** @type {Record<string, string>} */ (texts.events)[type.replace('.', '_')] ?? type);
   return html`<span>${name}<small>${notes.filter(Boolean).join(' · ')}</small></span
     ><time datetime=${at}>${timeText(at)}</time>`;
 }
@@ -234,6 +243,7 @@ export function sideCards({ order, timeline }) {
   const courierId = order.delivery?.handledBy ? undefined : order.delivery?.courierId;
   const courier = courierId && cachedResource(`/v1/couriers/${courierId}`, order.endedAt ? NAME_MS : POSITION_MS);
   return html`${orderMap(order, order.endedAt ? undefined : courier?.position?.point)}${peopleCard(order, courier)}
+  ${order.delivery && !order.sandbox ? delivery(m => m.deliveryCard(order)) : nothing}
   ${titledCard(
     texts.timeline,
     html`<ol class="steps">

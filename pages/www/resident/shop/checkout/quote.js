@@ -128,6 +128,7 @@ const STALE_QUOTE_CODES = new Set([
   'terms_changed',
   'quote_expired',
   'quote_used',
+  'slot_full',
   'quote_unknown',
   'quote_for_another_basket',
   'quote_not_serviceable',
