@@ -2,7 +2,7 @@ package io.yike.demo.city;
 
 import java.util.function.BooleanSupplier;
 
-/// Additional load that runs in parallel with the orders of a load run. Its first requests have already been answered.
+/// Additional load that runs in parallel with the orders of a load run.
 public interface SideLoad {
 
     /// Sends more requests while the condition holds.

@@ -375,6 +375,11 @@ public final class SyntheticCity implements DemoCity {
         return requireLoaded(workloads).workforce().startDeliveringStores();
     }
 
+    /// Returns the load that corrects some orders and deliveries.
+    public Corrections corrections() {
+        return requireLoaded(workloads).workforce().corrections();
+    }
+
     /// Like [#rush], for as long as the condition holds.
     public RushResult rushWhile(double ordersPerSecond, BooleanSupplier condition) {
         return requireLoaded(workloads)

@@ -74,6 +74,10 @@ final class Workforce {
         return stores;
     }
 
+    Corrections corrections() {
+        return new Corrections(town);
+    }
+
     void startCrews(List<RecyclingCrews.Crew> crews, BinSensors bins) {
         people.execute(bins);
         crews.forEach(crew -> {

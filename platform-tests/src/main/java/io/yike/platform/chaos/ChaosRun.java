@@ -2,6 +2,7 @@ package io.yike.platform.chaos;
 
 import io.yike.demo.DemoCity;
 import io.yike.demo.StackAddresses;
+import io.yike.demo.city.SideLoad;
 import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
@@ -17,6 +18,7 @@ import io.yike.local.stack.Service;
 import io.yike.local.stack.StartFailed;
 import io.yike.platform.chaos.FaultPlan.Pair;
 import io.yike.platform.chaos.FaultPlan.Targets;
+import io.yike.platform.check.CorrectionRules;
 import io.yike.platform.check.SimulatorClient;
 import io.yike.platform.history.History;
 import io.yike.platform.history.HistoryRecorder;
@@ -166,6 +168,7 @@ public final class ChaosRun {
             var deliveringStores = city.startDeliveringStores();
             var invariants = new ArrayList<Invariant>();
             var refunds = new RefundLoad(new ApiClient(connection, addresses.operator()), city.clientsByParty(), waits);
+            var corrections = city.corrections();
             var isDrained = new AtomicBoolean();
             var refunded = CompletableFuture.runAsync(() -> refunds.runWhile(() -> !isDrained.get()), refunding);
             DemoCity.RushResult rushed;
@@ -173,6 +176,7 @@ public final class ChaosRun {
                 rushed = rush(
                         addresses,
                         city,
+                        corrections,
                         rate,
                         () -> {
                             if (options.isPaced()) {
@@ -193,6 +197,7 @@ public final class ChaosRun {
             }
             refunded.join();
             invariants.addAll(refunds.check(addresses.database("order-service")));
+            invariants.add(CorrectionRules.confirmed(addresses, corrections.confirmed()));
             lines.accept(deliveringStores.summary());
             city.close();
             var result = check.finish(addresses, data.of("chaos").resolve("history.jsonl"));
@@ -252,11 +257,16 @@ public final class ChaosRun {
     /// Places orders while the faults are injected. A paced load ends with its faults, and the faults of a short run
     /// end with its load.
     private DemoCity.RushResult rush(
-            StackAddresses addresses, SyntheticCity city, double rate, Runnable injectFaults, Runnable stopFaults)
+            StackAddresses addresses,
+            SyntheticCity city,
+            SideLoad corrections,
+            double rate,
+            Runnable injectFaults,
+            Runnable stopFaults)
             throws SQLException {
         // The side loads start before the faults, so that every run has something to check. Their rounds close
         // during the faults.
-        var sideLoads = List.of(city.startLunches(), city.startRounds());
+        var sideLoads = List.of(city.startLunches(), city.startRounds(), corrections);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var _ = HeldEvents.hold(addresses)) {
             confirmations.faultsBegin();

@@ -69,6 +69,7 @@ public final class StackCheck implements InvariantCheck {
             }
             invariants.addAll(Agreement.read(dispatch, stores, orders).check());
             invariants.add(MoneyRules.courierPay(dispatch, orders));
+            invariants.addAll(CorrectionRules.check(dispatch, orders));
             invariants.addAll(new ProviderCheck(stack.paymentProvider(), providerKey).check(orders));
             var trades = new SimulatorClient(stack.paymentProvider(), providerKey).list("trades");
             invariants.addAll(WalletRules.check(trades, List.of(orders, bookings, recycling)));

@@ -64,7 +64,10 @@ public record StoredState(
         return new StoredState(
                 pairs(orders, PAIRS_OF_ORDERS),
                 keys,
-                pairs(stores, "select id, state from offer"),
+                // An offer that its store has passed on was accepted until then.
+                pairs(
+                        stores,
+                        "select id, case when automatic and state = 'declined' then 'released' else state end from offer"),
                 pairs(dispatch, "select offer_id, state from courier_offer"),
                 pairs(dispatch, "select delivery_id, state from delivery"),
                 consumedEvents);

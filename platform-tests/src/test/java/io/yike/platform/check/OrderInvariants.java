@@ -1,6 +1,7 @@
 package io.yike.platform.check;
 
 import io.yike.local.DatabaseAddress;
+import io.yike.local.invariants.Agreement;
 import io.yike.local.invariants.Database;
 import java.io.IOException;
 import java.net.URI;
@@ -9,18 +10,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The invariants that need only order-service, store-service and the payment provider.
+/// The invariants that need only order-service, store-service, dispatch-service and the payment provider.
 public final class OrderInvariants {
 
     private OrderInvariants() {}
 
     public static List<String> violations(
-            DatabaseAddress orderService, DatabaseAddress storeService, URI provider, String providerKey)
+            DatabaseAddress orderService,
+            DatabaseAddress storeService,
+            DatabaseAddress dispatchService,
+            URI provider,
+            String providerKey)
             throws SQLException, IOException {
         try (var orders = Database.open(orderService);
-                var stores = Database.open(storeService)) {
-            var databases = Map.of("order-service", orders, "store-service", stores);
+                var stores = Database.open(storeService);
+                var dispatch = Database.open(dispatchService)) {
+            var databases = Map.of("order-service", orders, "store-service", stores, "dispatch-service", dispatch);
             var invariants = new ArrayList<>(new ProviderCheck(provider, providerKey).check(orders));
+            invariants.addAll(Agreement.read(dispatch, stores, orders).check());
+            invariants.add(MoneyRules.courierPay(dispatch, orders));
+            invariants.addAll(CorrectionRules.check(dispatch, orders));
             for (Rule rule : Rules.all()) {
                 Database database = databases.get(rule.service());
                 if (database != null) {

@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /// What buyers do, and the operator who helps them.
 record Buyers(District district, ServiceApi orders) {
+    private static final Map<String, String> ONLINE = Map.of("method", "provider", "token", "tok_ok");
 
     /// Gets a quote for a random basket, and places the order if it can be served.
     void order(Kind kind) {
@@ -30,13 +31,16 @@ record Buyers(District district, ServiceApi orders) {
         String buyer =
                 kind == Kind.COUNTER ? district.grocer.party() : byPlatform ? district.platform : resident.party();
         Map<String, Object> request = new TreeMap<>();
-        boolean isDelivery = kind == Kind.TEST || (kind != Kind.MACHINE && kind != Kind.COUNTER && district.oneIn(4));
+        boolean isDelivery = kind == Kind.TEST
+                || (kind != Kind.MACHINE
+                        && kind != Kind.COUNTER
+                        && district.random.nextInt(6) < (kind == Kind.INSTANT ? 5 : 2));
         request.put("fulfilment", isDelivery ? "delivery" : "pickup");
         request.put("destination", district.home());
         List<String> goods = addTerms(kind, resident, request);
         request.put("lines", lines(goods, kind, byPlatform));
         Response quote = orders.post(buyer, "/v1/quotes", request);
-        if (quote.isRefused("round_full", "allowance_used")
+        if (quote.isRefused("round_full", "allowance_used", "slot_full")
                 || !quote.body().path("serviceable").asBoolean()) {
             district.note("not sold", kind, quote.body().path("reason").asString(quote.code()));
             return;
@@ -46,16 +50,31 @@ record Buyers(District district, ServiceApi orders) {
         if (isDelivery) {
             request.put("recipient", District.RECIPIENT);
         }
-        boolean inCash = kind == Kind.COUNTER || (kind != Kind.MACHINE && district.oneIn(3));
-        request.put("payment", inCash ? Map.of("method", "cash") : Map.of("method", "provider", "token", "tok_ok"));
+        boolean inCash = kind == Kind.COUNTER || (kind != Kind.MACHINE && district.oneIn(isDelivery ? 2 : 3));
+        String atDoor = isDelivery && district.oneIn(3) ? "card_at_door" : "cash";
+        request.put("payment", inCash ? Map.of("method", atDoor) : ONLINE);
         if (request.remove("test") != null) {
             request.put("sandbox", Map.of());
         }
         Response placed = orders.post(buyer, "/v1/orders", request);
-        if (placed.isRefused("round_already_joined")) {
+        boolean isInDebt = buyer.equals(resident.party())
+                && district.sales.stream().anyMatch(earlier -> earlier.buyer.equals(buyer) && earlier.unpaid > 0);
+        if (placed.code().equals("debt_unpaid")) {
+            district.note("debt", "resident", resident.number());
+            assertThat(inCash && isInDebt)
+                    .as("Only a debt keeps a buyer from paying in person")
+                    .isTrue();
+            inCash = false;
+            request.put("payment", ONLINE);
+            placed = orders.post(buyer, "/v1/orders", request);
+        }
+        if (placed.isRefused("round_already_joined", "slot_full")) {
             district.note("not sold", kind, placed.code());
             return;
         }
+        assertThat(inCash && isInDebt && amount(placed.body(), "total") > 0)
+                .as("A buyer in debt pays in advance")
+                .isFalse();
         Shop shop = district.findShop(quote.body().path("storeId").asString()).orElseThrow();
         boolean isForResident = buyer.equals(resident.party()) || request.containsKey("card");
         var sale = new Sale(
@@ -72,7 +91,7 @@ record Buyers(District district, ServiceApi orders) {
                 sale,
                 kind,
                 isForResident ? "for resident " + resident.number() : "for a guest",
-                request.get("fulfilment") + (inCash ? " in cash" : " prepaid"),
+                request.get("fulfilment") + " " + (inCash ? atDoor : "prepaid"),
                 (sale.seen.has("onlyStoreId") ? "only at " : "at ") + shop,
                 sale.isForLater() ? District.shown(sale.dueFrom()) : "now",
                 sale.lines().stream()
@@ -148,7 +167,7 @@ record Buyers(District district, ServiceApi orders) {
         return lines;
     }
 
-    /// Collects a packed order. The district has no courier, so a delivery is first changed to a pickup.
+    /// Collects a packed order. A delivery is first changed to a pickup.
     void collect(Sale sale) {
         if (!sale.isPickup()) {
             district.note("change to pickup", sale);
@@ -168,6 +187,9 @@ record Buyers(District district, ServiceApi orders) {
         if (terms.path("allowed").asBoolean()) {
             district.note("cancellation", sale, "by its buyer, for", amount(terms, "fee"));
             sale.cancelledBy = sale.buyer;
+            if (terms.path("fault").asString().equals("store")) {
+                sale.liable.add(sale.shop.party());
+            }
             JsonNode done = orders.post(sale.buyer, sale.path() + "/cancel", Map.of("reason", "changed_mind"))
                     .ok();
             assertThat(amount(done, "fee")).as("The fee is the one shown").isEqualTo(amount(terms, "fee"));
@@ -192,11 +214,54 @@ record Buyers(District district, ServiceApi orders) {
                         sale.path() + "/refunds",
                         Map.of("amount", money(amount), "reason", reason, "fault", fault))
                 .ok();
-        if (sale.seen.at("/payment/method").asString().equals("cash") && sale.kind != Kind.TEST) {
+        pay(sale, refund);
+        if (fault.equals("store")) {
+            sale.liable.add(sale.shop.party());
+        }
+    }
+
+    /// Refunds one piece at the cost of any party that the preview offers.
+    void refundItem(Sale sale) {
+        String previews = sale.path() + "/refund-previews";
+        JsonNode choice = orders.post(OPERATOR, previews, Map.of("reason", "item_damaged"))
+                .ok();
+        List<JsonNode> items = choice.path("items")
+                .valueStream()
+                .filter(item -> amount(item, "amount") > 0)
+                .toList();
+        if (items.isEmpty()) {
+            return;
+        }
+        String itemId = district.anyOf(items).path("itemId").asString();
+        JsonNode bearer = district.anyOf(choice.path("bearers").valueStream().toList());
+        Map<String, Object> request = Map.of(
+                "items",
+                List.of(Map.of("itemId", itemId, "quantity", 1)),
+                "reason",
+                "item_damaged",
+                "bearer",
+                bearer.path("bearer"));
+        Response preview = orders.post(OPERATOR, previews, request);
+        if (!preview.isRefused("nothing_to_refund")) {
+            district.note(
+                    "refund of an item", sale, itemId, bearer.path("bearer").asString());
+            JsonNode refund =
+                    orders.post(OPERATOR, sale.path() + "/refunds", request).ok();
+            assertThat(amount(refund, "amount"))
+                    .as("The refund is the one shown")
+                    .isEqualTo(amount(preview.body(), "amount"));
+            pay(sale, refund);
+            sale.liable.add(bearer.path("party").asString());
+        }
+    }
+
+    private void pay(Sale sale, JsonNode refund) {
+        if (!sale.seen.at("/payment/method").asString().equals("provider") && sale.kind != Kind.TEST) {
             orders.post(OPERATOR, "/v1/cash-refunds/" + refund.path("refundId").asString() + "/payment", null)
                     .ok();
         }
-        sale.refunded += amount;
+        sale.refunded += amount(refund, "amount");
+        sale.refundedAt = district.now();
     }
 
     /// Requests the erasure, or repeats the request. Another resident moves in.

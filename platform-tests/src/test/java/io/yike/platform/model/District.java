@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// The model of one history: two stores, a vending machine, a meal programme, residents, and their orders. Each
-/// district is out of reach of the others.
+/// The model of one history: two stores, a vending machine, a meal programme, two couriers, residents, and their
+/// orders. Each district is out of reach of the others.
 final class District {
 
     static final String OPERATOR = "operator";
@@ -49,6 +49,36 @@ final class District {
         }
     }
 
+    /// A courier, or a store that carries a bag.
+    ///
+    /// @param id the id with which it reports positions
+    /// @param account the account that is paid for its trips
+    record Carrier(String id, String caller, String account) {
+        boolean isStore() {
+            return account.startsWith("store:");
+        }
+
+        /// Returns the account that has a payment which was made at the door. A store has its own card terminal.
+        String holderOf(String method) {
+            return method.equals("cash") || isStore() ? account : "card_terminal";
+        }
+
+        /// A courier without a fleet is not blamed for an order that was late before they took it.
+        boolean isPaidForFailedTrip(String fault) {
+            return switch (fault) {
+                case "courier" -> false;
+                case "carrier" -> account.equals(caller) && !isStore();
+                case "store" -> !isStore();
+                default -> true;
+            };
+        }
+
+        @Override
+        public String toString() {
+            return account.substring(0, account.indexOf(':'));
+        }
+    }
+
     record Round(String id, Instant closesAt, Instant start, int fewestBuyers, List<String> skus) {}
 
     final SteppedServices services;
@@ -59,6 +89,7 @@ final class District {
     final Shop grocer;
     final Shop kiosk;
     final Shop machine;
+    final List<Carrier> couriers;
     final List<Resident> residents = new ArrayList<>();
     final Set<Resident> leaving = new LinkedHashSet<>();
     final Set<Resident> erased = new LinkedHashSet<>();
@@ -78,9 +109,18 @@ final class District {
         random = new Random(new SplittableRandom(seed).nextLong());
         longitude = Math.floorMod(seed, 3500) / 10.0 - 175;
         List<String> goods = Stream.concat(GROCERIES.stream(), MEALS.stream()).toList();
-        grocer = open("grocer", 31.232, Map.of("loadCap", 3, "slotCapacity", 3), goods);
-        kiosk = open("kiosk", 31.237, Map.of("loadCap", 100, "autoAccept", random.nextBoolean()), goods);
+        grocer = open(
+                "grocer",
+                31.232,
+                Map.of("loadCap", 3, "slotCapacity", 3, "ownDelivery", anyOf(List.of("never", "optional", "always"))),
+                goods);
+        kiosk = open(
+                "kiosk",
+                31.237,
+                Map.of("loadCap", 100, "autoAccept", random.nextBoolean(), "ownDelivery", "optional"),
+                goods);
         machine = open("machine", 31.231, Map.of("unattended", true), DRINKS);
+        couriers = List.of(hire("fleet:" + UUID.randomUUID()), hire(OPERATOR));
         UUID officeId = UUID.randomUUID();
         office = "platform:" + officeId;
         Map<String, Object> terms = Map.of(
@@ -123,6 +163,15 @@ final class District {
                 profile);
         goods.forEach(sku -> saveItem(shop, sku, listPrice(sku), Map.of("onHand", stock(sku, 500))));
         return shop;
+    }
+
+    private Carrier hire(String employer) {
+        String id = services.dispatch
+                .post(employer, "/v1/couriers", Map.of("name", "Zhang Wei"))
+                .ok()
+                .path("courierId")
+                .asString();
+        return new Carrier(id, "courier:" + id, employer.equals(OPERATOR) ? "courier:" + id : employer);
     }
 
     void saveItem(Shop shop, String sku, long price, Map<String, Object> more) {
@@ -172,6 +221,11 @@ final class District {
 
     boolean oneIn(int times) {
         return random.nextInt(times) == 0;
+    }
+
+    /// Like [#oneIn], but certain for a rare happening that this history has not had yet.
+    boolean firstOrOneIn(String happening, int times) {
+        return oneIn(times) || !covered.contains(happening);
     }
 
     <T> T anyOf(List<T> choices) {

@@ -2,6 +2,7 @@ package io.yike.platform.model;
 
 import static io.yike.platform.model.Sale.amount;
 import static io.yike.platform.model.Sale.sku;
+import static java.time.temporal.ChronoUnit.MINUTES;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +42,12 @@ record FulfilmentPromise(District district, Sale sale) {
         return switch (sale.text("reason")) {
             case "round_cancelled" -> district.cancelledRounds.contains(sale.text("roundId"));
             case "round_too_small" -> hasTooFewBuyers();
-            case "store_silent", "not_collected" -> hasWaited(Duration.ofHours(2), sale.dueUntil());
+            case "store_silent" -> hasWaited(Duration.ofHours(2), sale.dueUntil());
+            case "not_collected" ->
+                hasWaited(Duration.ofHours(2), sale.dueUntil())
+                        && (sale.kind == Sale.Kind.MACHINE || openMinutes() >= 120);
+            case "recipient_unreachable" -> sale.wasAbsent;
+            case "goods_damaged", "vehicle_broken", "bag_lost" -> sale.isDelivery("returned");
             case "no_courier" -> hasWaited(Duration.ofMinutes(20), sale.dueFrom());
             default -> sale.refusedBy.contains(sale.shop) || isDayClosed() || isPausedTooLong() || lacksGoods();
         };
@@ -49,6 +55,14 @@ record FulfilmentPromise(District district, Sale sale) {
 
     private boolean hasWaited(Duration time, Instant atLeastUntil) {
         return hasCome(sale.stateSince.plus(time)) && hasCome(atLeastUntil);
+    }
+
+    /// Returns for how long the buyer could have collected the bag, by the store's hours.
+    private long openMinutes() {
+        return Stream.iterate(
+                        sale.stateSince.truncatedTo(MINUTES), district.now()::isAfter, time -> time.plus(1, MINUTES))
+                .filter(sale.shop::isWithinHoursAt)
+                .count();
     }
 
     private boolean hasTooFewBuyers() {

@@ -28,7 +28,8 @@ record MoneyPromise(District district, Sale sale) {
         }
         JsonNode money =
                 district.services.orders.get(OPERATOR, sale.path() + "/money").ok();
-        long cost = amount(money, "kept") + amount(money, "unpaid");
+        sale.unpaid = amount(money, "unpaid");
+        long cost = amount(money, "kept") + sale.unpaid;
         if (sale.is("completed")) {
             assertThat(cost).as("%s costs its total less refunds", sale).isEqualTo(total - sale.refunded);
             checkBag();
@@ -68,8 +69,8 @@ record MoneyPromise(District district, Sale sale) {
                 .containsExactlyInAnyOrderElementsOf(billed);
         long subsidy = Math.min(price, amount(sale.quote, "subsidy"));
         assertThat(amount(sale.seen, "total"))
-                .as("%s costs its bag less the subsidy", sale)
-                .isEqualTo(price - subsidy);
+                .as("%s costs its bag and delivery less the subsidy", sale)
+                .isEqualTo(price - subsidy + amount(sale.seen, "deliveryFee"));
     }
 
     private static String contents(JsonNode line) {
@@ -83,6 +84,9 @@ record MoneyPromise(District district, Sale sale) {
                 || (sale.isForLater() && sale.shop.isClosedOnDayOf(sale.dueFrom()))) {
             return 0;
         }
+        if (sale.wasAbsent && (sale.is("returned") || sale.cancelledBy.equals(sale.buyer))) {
+            return amount(before, "total");
+        }
         boolean isPacked = state.equals("ready");
         Instant packedAt = isPacked ? sale.stateSince : district.now();
         if (!before.has("promiseAt")
@@ -91,7 +95,9 @@ record MoneyPromise(District district, Sale sale) {
             return 0;
         }
         if (sale.text("reason").equals("not_collected")) {
-            return amount(before, "total");
+            Shop.Pause pause = sale.shop.pause;
+            boolean isClosed = pause != null && pause.state().equals("closed") && pause.lastsAt(district.now());
+            return isClosed ? 0 : amount(before, "total");
         }
         if (!sale.cancelledBy.equals(sale.buyer) || before.has("postponedAt")) {
             return 0;

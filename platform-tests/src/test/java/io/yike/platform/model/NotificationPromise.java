@@ -28,7 +28,12 @@ record NotificationPromise(District district, Sale sale) {
         boolean isByStore = sale.cancelledBy.equals("staff")
                 || sale.cancelledBy.equals(sale.shop.party())
                 || List.of("round_cancelled", "store_closed").contains(sale.text("reason"));
-        if (sale.is("cancelled", "returned") && List.of("accepted", "ready").contains(previous) && !isByStore) {
+        // A store learns of a failed delivery from the bag that comes back.
+        boolean isBack = sale.is("returned") && sale.isDelivery("returned");
+        if (sale.is("cancelled", "returned")
+                && List.of("accepted", "ready").contains(previous)
+                && !isByStore
+                && !isBack) {
             expect(sale.shop.party(), "store_order_" + sale.text("state"), district.now());
         }
         Resident resident = sale.resident;
@@ -43,15 +48,18 @@ record NotificationPromise(District district, Sale sale) {
         if (hasNewState && (hasFailed || isCollectable)) {
             expect(sale.buyer, "order_" + sale.text("state"), district.now());
         }
+        if (before.path("state").asString().equals("accepted") && sale.is("placed", "offered")) {
+            expect(sale.buyer, "order_passed_on", district.now());
+        }
         if (!before.path("window").equals(sale.seen.path("window"))) {
             expect(sale.buyer, "order_postponed", district.now());
         }
-        if (sale.isOpen() && !pieces(before).equals(pieces(sale.seen))) {
+        if (sale.is("accepted", "ready") && !pieces(before).equals(pieces(sale.seen))) {
             // A clerk changes a bag item by item, so one message covers ten minutes.
             expect(sale.buyer, "order_accepted", district.now().minus(10, MINUTES));
         }
         if (!hasNewState && sale.refunded > 0) {
-            expect(sale.buyer, "order_refunded", district.now());
+            expect(sale.buyer, "order_refunded", sale.refundedAt);
         }
     }
 

@@ -55,7 +55,14 @@ class OrderHistoriesIT {
                             .map(kind -> kind + " completed")
                             .toList())
                     .contains("shortage", "weight", "substitute", "price change", "pause", "closed day")
-                    .contains("postponement", "cancellation", "refund", "erasure");
+                    .contains("postponement", "cancellation", "refund", "refund of an item", "erasure")
+                    .contains("courier", "own delivery", "wrong tap", "nobody home", "late hand-over", "second trip")
+                    .contains(
+                            "other payment",
+                            "corrected payment",
+                            "operator's correction",
+                            "goods_damaged",
+                            "passing on");
         }
     }
 

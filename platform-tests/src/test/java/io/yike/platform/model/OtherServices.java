@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Stands in for the services that do not run. It issues tokens, stops every delivery, and has nothing to list.
+/// Stands in for the services that do not run. It issues tokens, and has nothing to list.
 final class OtherServices implements AutoCloseable {
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -32,7 +32,6 @@ final class OtherServices implements AutoCloseable {
         String modulus = base64(((RSAPublicKey) keys.getPublic()).getModulus().toByteArray());
         serve("/oauth2/jwks", Map.of("keys", List.of(Map.of("kty", "RSA", "e", "AQAB", "n", modulus))));
         serve("/oauth2/token", Map.of("access_token", token("service"), "token_type", "Bearer", "expires_in", 86_400));
-        serve("/v1/delivery-stops", Map.of("outcome", "stopped"));
         serve("/v1/residents", Map.of("items", List.of()));
         serve("/v1/mandates", Map.of("items", List.of()));
         server.start();

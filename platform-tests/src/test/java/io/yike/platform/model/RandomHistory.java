@@ -21,12 +21,13 @@ import tools.jackson.databind.JsonNode;
 /// Chooses the steps of one history, and checks the promises after each. Finally, people finish every open order.
 final class RandomHistory {
 
-    private static final int STEPS = 90;
+    private static final int STEPS = 110;
 
     private final District district;
     private final SteppedServices services;
     private final Buyers buyers;
     private final Staff staff;
+    private final Carriers carriers;
     private final List<Runnable> choices = new ArrayList<>();
 
     RandomHistory(District district) {
@@ -34,7 +35,9 @@ final class RandomHistory {
         services = district.services;
         buyers = new Buyers(district, services.orders);
         staff = new Staff(district, services.stores, services.orders);
+        carriers = new Carriers(district, services.dispatch, this::waitFor);
         add(4, () -> buyers.order(Kind.INSTANT));
+        add(7, this::orderAndDeliver);
         add(7, () -> buyers.order(Kind.SLOT));
         add(4, () -> buyers.order(Kind.PROGRAMME));
         add(5, () -> buyers.order(district.anyOf(List.of(Kind.MACHINE, Kind.COUNTER, Kind.TEST))));
@@ -43,18 +46,38 @@ final class RandomHistory {
         add(2, staff::changeRound);
         add(1, () -> buyers.erase(district.anyOf(district.residents)));
         addForSale(20, this::canProceed, this::proceed);
-        addForSale(10, sale -> canProceed(sale) && !sale.is("ready") && sale.kind != Kind.COUNTER, staff::changeBag);
+        addForSale(
+                10,
+                sale -> canProceed(sale) && sale.is("offered", "accepted") && sale.kind != Kind.COUNTER,
+                staff::changeBag);
         addForSale(2, sale -> canProceed(sale) && sale.is("offered"), staff::decline);
-        addForSale(1, sale -> canProceed(sale) && !sale.is("offered"), staff::cancel);
+        addForSale(1, sale -> canProceed(sale) && sale.is("accepted", "ready"), staff::cancel);
+        addForSale(3, sale -> sale.is("accepted") && sale.shop.equals(district.kiosk), staff::passOn);
+        addForSale(1, sale -> sale.is("placed") && sale.isForLater(), staff::declineHeld);
+        addForSale(
+                10,
+                sale -> sale.isOpen() && !sale.isPickup() && canProceed(sale),
+                sale -> deliver(sale, 3 + district.random.nextInt(8)));
+        addForSale(3, sale -> !sale.moneyHolder.isEmpty(), carriers::correctPayment);
+        addForSale(2, Sale::isOnTheRoad, carriers::declareLost);
+        addForSale(
+                2,
+                sale -> sale.isOpen() && sale.isOnTheRoad(),
+                sale -> district.<Consumer<Sale>>anyOf(List.of(buyers::cancel, staff::cancel))
+                        .accept(sale));
         addForSale(3, Sale::isOpen, buyers::cancel);
         addForSale(1, sale -> sale.isOpen() && sale.kind != Kind.TEST, buyers::cancelAsOperator);
         addForSale(3, sale -> sale.is("completed") && amount(sale.seen, "total") > sale.refunded, buyers::refund);
+        addForSale(
+                3,
+                sale -> sale.is("completed") && sale.kind != Kind.TEST && amount(sale.seen, "total") > sale.refunded,
+                buyers::refundItem);
         addForShop(3, staff::countTooFew);
         addForShop(4, staff::restock);
         addForShop(3, staff::changePrice);
         addForShop(4, staff::pause);
         addForShop(5, staff::reopen);
-        addForShop(1, staff::closeTomorrow);
+        addForShop(2, staff::closeTomorrow);
     }
 
     private void add(int weight, Runnable step) {
@@ -85,13 +108,14 @@ final class RandomHistory {
                 settle();
             }
         }
+        district.sales.forEach(sale -> new LedgerPromise(district, sale).check());
         new PrivacyPromise(district).checkAtEnd();
     }
 
     private void finishOrders() {
         Instant limit = district.now().plus(Duration.ofDays(10));
-        while (district.sales.stream().anyMatch(Sale::isOpen)) {
-            assertThat(district.now()).as("Every order ends").isBefore(limit);
+        while (district.sales.stream().anyMatch(sale -> sale.isOpen() || sale.hasCarrier())) {
+            assertThat(district.now()).as("Every order and every delivery ends").isBefore(limit);
             Instant nextDue = district.sales.stream()
                     .filter(Sale::isOpen)
                     .map(Sale::dueFrom)
@@ -104,17 +128,51 @@ final class RandomHistory {
     }
 
     private boolean canProceed(Sale sale) {
-        return !sale.offerId.isEmpty()
-                && !sale.shop.isClosedOnDayOf(district.now())
-                && (sale.is("offered", "accepted")
-                        || (sale.is("ready") && !district.now().isBefore(sale.dueFrom())));
+        return sale.isOnTheRoad()
+                || (!sale.offerId.isEmpty()
+                        && !sale.shop.isClosedOnDayOf(district.now())
+                        && (sale.is("offered", "accepted")
+                                || (sale.is("ready") && !district.now().isBefore(sale.dueFrom()))));
+    }
+
+    /// Follows a new order to the door at once, because few orders get there between the other steps.
+    private void orderAndDeliver() {
+        int earlier = district.sales.size();
+        buyers.order(Kind.INSTANT);
+        settle();
+        if (district.sales.size() > earlier) {
+            Sale sale = district.sales.getLast();
+            deliver(sale, 16);
+            if (!sale.moneyHolder.isEmpty() && district.firstOrOneIn("corrected payment", 3)) {
+                carriers.correctPayment(sale);
+                settle();
+            }
+        }
+    }
+
+    /// Takes several steps with one delivery, some of which go wrong.
+    private void deliver(Sale sale, int most) {
+        for (int steps = most; steps > 0 && canProceed(sale); steps--) {
+            if (sale.hasCarrier() && district.oneIn(sale.isDelivery("at_dropoff") ? 2 : sale.isOnTheRoad() ? 3 : 6)) {
+                carriers.depart(sale);
+            } else {
+                proceed(sale);
+            }
+            settle();
+        }
     }
 
     private void proceed(Sale sale) {
         switch (sale.text("state")) {
             case "offered" -> staff.accept(sale);
             case "accepted" -> staff.pack(sale);
-            default -> buyers.collect(sale);
+            default -> {
+                if (sale.hasCarrier()) {
+                    carriers.proceed(sale);
+                } else if (sale.isPickup() || district.oneIn(6) || !carriers.assign(sale)) {
+                    buyers.collect(sale);
+                }
+            }
         }
     }
 
@@ -129,7 +187,11 @@ final class RandomHistory {
 
     /// Lets one second pass, so that no two steps have the same time.
     private void settle() {
-        Instant next = district.now().plusSeconds(1);
+        waitFor(Duration.ofSeconds(1));
+    }
+
+    private void waitFor(Duration time) {
+        Instant next = district.now().plus(time);
         while (district.now().isBefore(next)) {
             advance(next);
         }
@@ -153,6 +215,16 @@ final class RandomHistory {
             district.findShop(row.get(1)).ifPresent(shop -> sale.shop = shop);
             sale.offerId = row.get(2);
         }
+        for (var row : services.dispatch
+                .sql()
+                .rows("select order_id, delivery_id, state from delivery where order_id = any(?) order by 1", ids)) {
+            Sale sale = sale(row.getFirst());
+            if (!sale.deliveryId.equals(row.get(1)) || !sale.isDelivery(row.get(2))) {
+                sale.deliveryId = row.get(1);
+                sale.deliveryState = row.get(2);
+                checkDelivery(sale);
+            }
+        }
         for (var row :
                 services.orders.sql().rows("select id, sequence from orders where id = any(?) order by id", ids)) {
             Sale sale = sale(row.getFirst());
@@ -168,6 +240,18 @@ final class RandomHistory {
                 .filter(sale -> sale.id.equals(id))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private void checkDelivery(Sale sale) {
+        JsonNode shown = services.orders.get(sale.buyer, sale.path()).ok().path("delivery");
+        // An order that waits for another store, or has become a pickup, shows no delivery.
+        if (!shown.isMissingNode() || !sale.isDelivery("cancelled")) {
+            assertThat(List.of(
+                            shown.path("deliveryId").asString(""),
+                            shown.path("state").asString("")))
+                    .as("%s shows its delivery as it is", sale)
+                    .containsExactly(sale.deliveryId, sale.deliveryState);
+        }
     }
 
     private void checkChange(Sale sale) {

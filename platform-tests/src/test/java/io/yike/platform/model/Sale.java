@@ -1,6 +1,7 @@
 package io.yike.platform.model;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +32,12 @@ final class Sale {
     /// The stores that declined the order or let its offer expire.
     final Set<Shop> refusedBy = new HashSet<>();
 
+    /// The accounts that may lose money on the order, by their own fault or decision.
+    final Set<String> liable = new HashSet<>();
+
+    /// The carrier's account of each trip that must be paid.
+    final List<String> paidTrips = new ArrayList<>();
+
     /// The store that has the order, or had it last.
     Shop shop;
 
@@ -38,8 +45,21 @@ final class Sale {
     String seenSequence = "";
     String offerId = "";
     String cancelledBy = "";
+    String deliveryId = "";
+    String deliveryState = "";
+
+    /// The account that has what was paid at the door.
+    String moneyHolder = "";
+
+    /// Whether the bag turned back because its buyer did not open the door.
+    boolean wasAbsent;
+
+    Instant refundedAt = Instant.EPOCH;
     Instant stateSince;
     long refunded;
+
+    /// What the buyer owes for an order that ended without a payment.
+    long unpaid;
 
     Sale(
             int number,
@@ -75,6 +95,18 @@ final class Sale {
 
     boolean isOpen() {
         return !seen.has("endedAt");
+    }
+
+    boolean isDelivery(String... states) {
+        return List.of(states).contains(deliveryState);
+    }
+
+    boolean hasCarrier() {
+        return isDelivery("assigned", "at_pickup") || isOnTheRoad();
+    }
+
+    boolean isOnTheRoad() {
+        return isDelivery("picked_up", "at_dropoff", "returning");
     }
 
     boolean isPickup() {

@@ -1,5 +1,7 @@
 package io.yike.platform.model;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -52,6 +54,10 @@ final class Shop {
 
     String path() {
         return "/v1/stores/" + id;
+    }
+
+    Object point() {
+        return requireNonNull(profile.get("point"));
     }
 
     boolean isClosedOnDayOf(Instant time) {

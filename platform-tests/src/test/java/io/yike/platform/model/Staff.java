@@ -74,8 +74,29 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
     void cancel(Sale sale) {
         district.note("cancellation", sale, "by its store");
         sale.cancelledBy = "staff";
+        sale.liable.add(sale.shop.party());
         orders.post(sale.shop.party(), sale.path() + "/cancel", Map.of("reason", "store_too_busy"))
                 .ok();
+    }
+
+    /// Gives up an order that the store has accepted automatically.
+    void passOn(Sale sale) {
+        if (orders.get(sale.shop.party(), sale.path()).ok().has("canPassOn")) {
+            district.note("passing on", sale);
+            sale.refusedBy.add(sale.shop);
+            orders.post(sale.shop.party(), sale.path() + "/pass-on", Map.of("reason", "store_too_busy"))
+                    .ok();
+        }
+    }
+
+    void declineHeld(Sale sale) {
+        String path = sale.shop.path() + "/coming-orders";
+        if (stores.get(sale.shop.party(), path).ok().toString().contains(sale.id)) {
+            district.note("declined coming order", sale);
+            sale.refusedBy.add(sale.shop);
+            stores.post(sale.shop.party(), path + "/" + sale.id + "/decline", Map.of("reason", "other"))
+                    .ok();
+        }
     }
 
     void countTooFew(Shop shop) {
@@ -174,6 +195,9 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
             district.note("cancelled round", District.shown(round.start()));
             orders.post(district.grocer.party(), path + "/cancel", null).ok();
             district.cancelledRounds.add(round.id());
+            district.sales.stream()
+                    .filter(sale -> sale.isOpen() && sale.text("roundId").equals(round.id()))
+                    .forEach(sale -> sale.liable.add(district.grocer.party()));
             return;
         }
         Instant start = round.start().plus(district.anyOf(List.of(2, 24)), HOURS);

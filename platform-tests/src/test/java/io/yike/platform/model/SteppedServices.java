@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.yike.demo.provider.SandboxProvider;
 import io.yike.local.DatabaseAddress;
+import io.yike.local.engine.Binaries;
 import io.yike.local.engine.Folders;
+import io.yike.local.engine.RedisEngine;
 import io.yike.local.process.JavaProgram;
 import io.yike.local.process.Ports;
 import io.yike.local.stack.DataFolder;
@@ -33,8 +35,8 @@ import java.util.Map;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/// Runs the built order-service, store-service and webhook-service under a [Stepper], with PostgreSQL and the sandbox
-/// payment provider.
+/// Runs the built order-service, store-service, dispatch-service and webhook-service under a [Stepper], with
+/// PostgreSQL, Redis and the sandbox payment provider.
 final class SteppedServices implements AutoCloseable {
 
     private static final String PROVIDER_KEY = "key-of-the-tests";
@@ -44,6 +46,7 @@ final class SteppedServices implements AutoCloseable {
 
     final ServiceApi orders;
     final ServiceApi stores;
+    final ServiceApi dispatch;
     final ServiceApi webhooks;
 
     private final DataFolder data = new DataFolder(Path.of("target", "order-histories"));
@@ -53,6 +56,7 @@ final class SteppedServices implements AutoCloseable {
     private final Map<String, String> variables = new HashMap<>();
     private final EmbeddedPostgres postgres;
     private final SandboxProvider provider;
+    private final Process redis;
     private final Process stepper;
     private Instant now = ManualControl.START;
 
@@ -65,12 +69,24 @@ final class SteppedServices implements AutoCloseable {
         Ports ports = Ports.random();
         orders = prepare(Service.ORDER, ports);
         stores = prepare(Service.STORE, ports);
+        dispatch = prepare(Service.DISPATCH, ports);
         webhooks = prepare(Service.WEBHOOK, ports);
+        redis = startRedis(ports.take(0));
         var process =
                 new ProcessBuilder(command()).redirectError(data.log("stepper").toFile());
         process.environment().keySet().removeIf(name -> name.startsWith("YIKE_"));
         process.environment().putAll(variables);
         stepper = process.start();
+    }
+
+    private Process startRedis(int port) throws IOException {
+        var engine = new RedisEngine(
+                new Binaries(data.of("binaries")), data.of("redis"), data.log("redis"), port, "password-of-the-tests");
+        variables.put("YIKE_REDIS_URL", engine.uri().toString());
+        return new ProcessBuilder(engine.prepare().command())
+                .redirectErrorStream(true)
+                .redirectOutput(engine.log().toFile())
+                .start();
     }
 
     private void setSharedVariables() {
@@ -89,11 +105,12 @@ final class SteppedServices implements AutoCloseable {
         variables.put("YIKE_PUSH_CONTACT", "mailto:city@example.org");
         variables.put("YIKE_SANDBOX_PLATFORMS", "any");
         variables.put("YIKE_LAST_STORE_WAIT", "10m");
+        variables.put("YIKE_OBJECTS_DIR", data.of("objects").toAbsolutePath().toString());
         // A busy machine must not change a history.
         variables.put("YIKE_DB_STATEMENT_TIMEOUT", "50s");
         variables.put("SPRING_APPLICATION_JSON", """
                 {"resilience4j.timelimiter.configs.default.timeout-duration": "60s",
-                 "spring.datasource.hikari.connection-timeout": 60000,
+                 "spring.datasource.hikari.connection-timeout": 60000, "spring.data.redis.timeout": "60s",
                  "yike.services.connect-within": "60s", "yike.services.read-within": "60s"}""");
     }
 
@@ -123,7 +140,7 @@ final class SteppedServices implements AutoCloseable {
                 ServicePrograms.unpack(new Installation(Path.of("..")), data).programs();
         var arguments = new ArrayList<>(List.of(data.logs().toString()));
         var classPath = new LinkedHashSet<String>();
-        for (Service service : List.of(Service.ORDER, Service.STORE, Service.WEBHOOK)) {
+        for (Service service : List.of(Service.ORDER, Service.STORE, Service.DISPATCH, Service.WEBHOOK)) {
             ServiceProgram program = requireNonNull(programs.get(service));
             var plan = new ArrayList<>(List.of(program.mainClass()));
             program.classPath().forEach(path -> plan.add(path.toString()));
@@ -167,6 +184,7 @@ final class SteppedServices implements AutoCloseable {
         return OrderInvariants.violations(
                 new DatabaseAddress(orders.databaseUrl(), "postgres", ""),
                 new DatabaseAddress(stores.databaseUrl(), "postgres", ""),
+                new DatabaseAddress(dispatch.databaseUrl(), "postgres", ""),
                 provider.uri(),
                 PROVIDER_KEY);
     }
@@ -178,6 +196,7 @@ final class SteppedServices implements AutoCloseable {
                 others;
                 http) {
             stepper.destroyForcibly().onExit().join();
+            redis.destroyForcibly().onExit().join();
         }
     }
 }

@@ -55,12 +55,14 @@ public final class Stepper {
 
     private final Running orders;
     private final Running stores;
+    private final Running dispatch;
     private final Running webhooks;
     private final Queue<Runnable> searches = new ConcurrentLinkedQueue<>();
 
     private Stepper(Map<String, Running> services) {
         orders = requireNonNull(services.get("order-service"));
         stores = requireNonNull(services.get("store-service"));
+        dispatch = requireNonNull(services.get("dispatch-service"));
         webhooks = requireNonNull(services.get("webhook-service"));
         ReflectionTestUtils.setField(stores.bean("storeSearch"), "executor", new ExecutorServiceAdapter(searches::add));
     }
@@ -93,6 +95,7 @@ public final class Stepper {
 
     /// Does all work until the limit, but stops at the first moment at which an event is published.
     private void advance(Instant limit) {
+        call(dispatch.bean("publishArrivalTimes"), "publish");
         boolean published = finishWork();
         for (Deadline next = nextDeadline();
                 next != null && !next.due().isAfter(published ? now() : limit);
@@ -123,7 +126,7 @@ public final class Stepper {
                 call(stores.bean("storeIndex"), "catchUp");
                 search.run();
             }
-            if (deliverEvents(orders) || deliverEvents(stores)) {
+            if (deliverEvents(orders) || deliverEvents(stores) || deliverEvents(dispatch)) {
                 published = true;
             } else if (!runPaymentStep()) {
                 return published;
@@ -133,7 +136,7 @@ public final class Stepper {
 
     private boolean deliverEvents(Running producer) {
         List<List<String>> events = producer.sql().rows(TAKE_EVENTS, "/" + producer.name());
-        for (Running consumer : List.of(orders, stores, webhooks)) {
+        for (Running consumer : List.of(orders, stores, dispatch, webhooks)) {
             List<String> bodies = events.stream()
                     .filter(event -> consumer.consumes().contains(event.getFirst()))
                     .map(List::getLast)
@@ -154,7 +157,7 @@ public final class Stepper {
 
     private @Nullable Deadline nextDeadline() {
         Deadline next = null;
-        for (Running service : List.of(orders, stores)) {
+        for (Running service : List.of(orders, stores, dispatch)) {
             for (List<String> row : service.sql().rows(NEXT_DEADLINE)) {
                 if (!row.get(2).equals("0")) {
                     throw new IllegalStateException("The deadline " + row.get(3) + " of " + service.name() + " failed");
