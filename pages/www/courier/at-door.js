@@ -19,7 +19,7 @@ import {
   outboxStatus,
   closeStepDialog,
 } from './step.js';
-import { tripCorrections } from './corrections.js';
+import { corrections } from './at-store.js';
 import { trip } from './trip-state.js';
 import { texts as courierTexts } from './texts.js';
 
@@ -280,7 +280,7 @@ function reasonsSheet(step) {
         )}
         ${step.delivery?.ageRestricted ? choice('recipient_refused', courierTexts.underAge) : nothing}
       </div>
-      ${tripCorrections()}`,
+      ${corrections(m => m.tripCorrections())}`,
     closeStepDialog,
   );
 }

@@ -1,5 +1,6 @@
 /// At the store: picking a bag up, giving the delivery up, or returning a bag.
 import { html, icon, nothing, modal, showToast } from '../shared/render.js';
+import { lazyView } from '../shared/lazy.js';
 import { weight } from '../shared/weights.js';
 import { formatTime, commonTexts } from '../shared/i18n.js';
 import { lineNameOf } from '../shared/names.js';
@@ -15,10 +16,14 @@ import {
   storeOf,
   directionsTo,
 } from './step.js';
-import { correctionsOf, tripCorrections } from './corrections.js';
 import { texts as courierTexts } from './texts.js';
 
 /** @typedef {import('./trip-state.js').Step} Step */
+
+export const corrections = lazyView(
+  () => import('./corrections.js'),
+  () => /** @type {unknown} */ (nothing),
+);
 
 const WITHDRAW_REASONS = /** @type {const} */ ([
   'store_takes_too_long',
@@ -51,7 +56,7 @@ export function problemSheet(step) {
               ? html`<a class="button go" href="tel:${phone}">${icon('call')}${courierTexts.callStore}</a>`
               : nothing
           }
-          ${step.state === 'at_pickup' ? tripCorrections() : nothing}
+          ${step.state === 'at_pickup' ? corrections(m => m.tripCorrections()) : nothing}
           <p class="soft">${courierTexts.withdrawMeans}</p>
           <div class="pair">
             ${WITHDRAW_REASONS.map(
@@ -116,7 +121,7 @@ export const returnPage = step =>
     </header>
     <main class="snug">
       <div class="pair">${directionsTo(step)}${callButton(storeOf(step.delivery?.storeId).phone)}</div>
-      <div class="pair fixes">${correctionsOf(step.delivery)}</div>
+      <div class="pair fixes">${corrections(m => m.correctionsOf(step.delivery))}</div>
       <h2>${commonTexts.codes.return}<small>${courierTexts.whereReturnCode}</small></h2>
       ${codePad(step, commonTexts.codes.return, bagCode =>
         recordStep(step, 'return', courierTexts.broughtBack, { bagCode }),

@@ -6,8 +6,7 @@ import { lazyView } from '../shared/lazy.js';
 import { directionsButton } from '../shared/directions.js';
 import { allowSound, isSoundEnabled } from '../shared/sound.js';
 import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
-import { problemButton, problemSheet } from './at-store.js';
-import { correctionsPart } from './corrections.js';
+import { corrections, problemButton, problemSheet } from './at-store.js';
 import { arriveAt, isPositionUnknown, ownPoint, watchPosition } from './position.js';
 import {
   addressOf,
@@ -221,7 +220,7 @@ export function travelPage(step) {
         }
         <div class="pair">${directionsTo(step)}${callButton(isStore ? store.phone : recipient?.phone)}</div>
       </section>
-      ${mutedNote()}${isStore ? problemButton() : nothing}${correctionsPart()}
+      ${mutedNote()}${isStore ? problemButton() : nothing}${corrections(m => m.correctionsPart())}
       ${
         laterSteps.length
           ? html`<p class="soft">${courierTexts.nextStops(laterSteps.map(titleOf).join(commonTexts.comma))}</p>`
@@ -253,7 +252,7 @@ const openDeliveries = lazyView(
 /** The view without a task. It may suggest a better place to wait. */
 export const idlePage = () =>
   html`<main>
-    ${noPositionNote()}${mutedNote()}${correctionsPart()}
+    ${noPositionNote()}${mutedNote()}${corrections(m => m.correctionsPart())}
     ${trip.courier?.onShift ? openDeliveries(({ openDeliveriesPart }) => openDeliveriesPart()) : nothing}
     ${
       trip.courier?.onShift && trip.open.length

@@ -2,9 +2,9 @@
 import { requestJson, clearStoredTrips, sleep } from '../shared/api.js';
 import { redraw } from '../shared/render.js';
 import { longPoll } from '../shared/connection.js';
+import { queueImport } from '../shared/lazy.js';
 import { addressOf, nameOf } from '../shared/names.js';
 import { onSent } from '../shared/outbox.js';
-import { expectPay, followPay } from './pay.js';
 import { STATE_AFTER_ACTION, loadRecipient, stateOf, trip } from './trip-state.js';
 
 /** @typedef {import('../types.js').Delivery} Delivery */
@@ -70,8 +70,14 @@ export async function loadTrip(id) {
   trip.onCorrected = delivery => (delivery.collected ? keepHandedOver(delivery) : refreshTrip());
   if (!trip.courier) await refreshTrip();
   pollTrip();
-  followPay(trip);
+  withPay(pay => pay.followPay(trip));
 }
+
+/**
+ * The first render does not wait for the day's pay.
+ * @param {(pay: typeof import('./pay.js')) => unknown} use
+ */
+const withPay = use => queueImport(() => import('./pay.js')).then(use, () => {});
 
 /** @param {Delivery} delivery */
 function keepHandedOver(delivery) {
@@ -115,7 +121,7 @@ export async function refreshTrip(waitSeconds = 0) {
   trip.stops = stops;
   const openIds = new Set(trip.stops.flatMap(stop => stop.deliveries.map(each => each.deliveryId)));
   for (const { deliveryId, orderId } of Object.values(trip.deliveries))
-    if (!openIds.has(deliveryId)) expectPay(orderId);
+    if (!openIds.has(deliveryId)) withPay(pay => pay.expectPay(orderId));
   trip.deliveries = pickByIds(openIds, trip.deliveries);
   trip.recipients = pickByIds(openIds, trip.recipients);
   for (const id of openIds) {

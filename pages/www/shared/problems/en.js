@@ -173,6 +173,7 @@ export default {
   nothing_loaded: 'The vehicle is empty.',
   nothing_proposed: 'Nothing is awaiting review.',
   nothing_to_change: 'There are no changes.',
+  nothing_to_collect: 'This order is paid already, so nothing is collected.',
   nothing_to_refund: 'There is nothing left to refund.',
   offer_accepted: 'This order has already been accepted.',
   offer_declined: 'This order has already been declined.',

@@ -174,6 +174,7 @@ export default {
   nothing_loaded: 'Não há carga.',
   nothing_proposed: 'Nada aguarda decisão.',
   nothing_to_change: 'Não há nada a alterar.',
+  nothing_to_collect: 'Esta encomenda já está paga; não há nada a cobrar.',
   nothing_to_refund: 'Não há mais nada a reembolsar.',
   offer_accepted: 'Já foi aceite.',
   offer_declined: 'Já foi recusada.',

@@ -170,6 +170,7 @@ export default {
   nothing_loaded: '车上没有货物。',
   nothing_proposed: '没有待审核的内容。',
   nothing_to_change: '内容没有变化。',
+  nothing_to_collect: '该订单已付款，无需收款。',
   nothing_to_refund: '没有可退的金额。',
   offer_accepted: '该订单已接单。',
   offer_declined: '该订单已拒单。',

@@ -32,7 +32,7 @@ import {
   reloadDelivery,
   takeOver,
 } from './carrying.js';
-import { cancelButton, cancelSheet } from '../card.js';
+import { ask as askToCancel, view as cancelSheet } from '../cancel/cancel.js';
 import { isOverdue, sendAgain, storeState } from '../store-state.js';
 import { texts as storeTexts } from '../texts.js';
 import { texts } from './texts.js';
@@ -85,6 +85,12 @@ async function goToDoor(step) {
 }
 
 /** @param {Step} step */
+function cancelButton({ delivery }) {
+  const offer = storeState.offers?.find(({ orderId }) => orderId === delivery?.orderId);
+  return offer ? html`<button class="plain" @click=${() => askToCancel(offer)}>${storeTexts.cancel}</button>` : nothing;
+}
+
+/** @param {Step} step */
 function actions(step) {
   const { delivery } = step;
   if (step.state === 'returning')
@@ -128,7 +134,7 @@ function card(step) {
     </header>
     ${isReturning ? nothing : details}${rejectionNote(step)}${actions(step)}
     <div class="row wrap">
-      ${correctionsOf(step.delivery)}${isReturning ? nothing : cancelButton(storeState.offers?.find(offer => offer.orderId === step.delivery?.orderId))}
+      ${correctionsOf(step.delivery)}${isReturning ? nothing : cancelButton(step)}
     </div>
   </article>`;
 }
