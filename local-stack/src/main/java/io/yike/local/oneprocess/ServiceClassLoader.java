@@ -57,10 +57,16 @@ final class ServiceClassLoader extends URLClassLoader {
         URL library = source == null ? null : source.getLocation();
         // Also accepts a class that this service's libraries contain, because the shared loader may have found
         // it first in another service's library.
-        if (library == null || libraries.contains(library.getPath()) || findResource(file) != null) {
+        if (library == null || libraries.contains(library.getPath()) || findResource(origin(file)) != null) {
             return found;
         }
         throw new ClassNotFoundException(name);
+    }
+
+    /// A subclass that Spring generates, such as `Orders$$SpringCGLIB$$0`, has no file and belongs to its superclass.
+    private static String origin(String file) {
+        int generated = file.indexOf("$$");
+        return generated < 0 ? file : file.substring(0, generated) + ".class";
     }
 
     private static URL[] urls(List<Path> paths) throws IOException {
