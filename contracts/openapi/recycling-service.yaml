@@ -1508,7 +1508,8 @@ paths:
       operationId: getPickupCancelTerms
       summary: Get a pickup's cancellation terms
       description: >-
-        Cancellation is free until 24 hours before the slot. From then until the slot starts, it costs half the price.
+        Cancellation is free until 24 hours before the slot. From then until the slot starts, it costs half of what was
+        paid in advance. A pickup that is paid at the door has no fee.
       responses:
         '200':
           description: The refund and the fee.
@@ -3549,6 +3550,7 @@ components:
         closed: {type: boolean, description: A closed slot takes no new bookings.}
         bookableUntil: {type: string, format: date-time, description: 'Pickups must be requested before this time. Default: two hours before the start.'}
         freeCancellationUntil: {type: string, format: date-time, description: 'Until this time, a pickup in this slot can be cancelled without a fee. It may be in the past.'}
+        lateFeePercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'The fee for a cancellation after `freeCancellationUntil`, as a percentage of what was paid in advance. A pickup that is paid at the door has no fee.'}
     PickupSlotEdit:
       type: object
       additionalProperties: false
@@ -3731,6 +3733,7 @@ components:
         refund: {$ref: '#/components/schemas/Money', description: Amount refunded if the pickup is cancelled now.}
         fee: {$ref: '#/components/schemas/Money', description: The cancellation fee that applies now.}
         freeUntil: {type: string, format: date-time, description: Time until which cancellation is free.}
+        lateFee: {$ref: '#/components/schemas/Money', description: 'The fee that applies after `freeUntil`. Absent without `freeUntil`.'}
     PickupCancellation:
       type: object
       additionalProperties: false

@@ -45,6 +45,7 @@ export default {
   point: 'Recycling point',
   call: 'Call',
   seePhoto: 'See photo',
+  gotMoney: amount => `${amount} collected`,
   collectPayment: 'Collect payment',
   isNew: 'New',
   isTold: 'Changed',

@@ -46,6 +46,7 @@ export default {
   point: 'Ecoponto',
   call: 'Ligar',
   seePhoto: 'Ver foto',
+  gotMoney: amount => `${amount} recebidos`,
   collectPayment: 'Cobrar',
   isNew: 'Nova',
   isTold: 'Alterada',

@@ -1,10 +1,10 @@
 /// The work at the current stop: the arrival and the result.
 import { loadDraft, saveDraft, fromDataUrl, toDataUrl } from '../shared/draft.js';
-import { TOAST_MS, redraw, html, icon, nothing, showToast } from '../shared/render.js';
+import { TOAST_MS, redraw, html, icon, live, nothing, showToast } from '../shared/render.js';
 import { nameOf } from '../shared/names.js';
 import { blockedActions, enqueue, undoAction } from '../shared/outbox.js';
 import { cameraButton } from '../shared/photo.js';
-import { commonTexts } from '../shared/i18n.js';
+import { commonTexts, formatMoney } from '../shared/i18n.js';
 import { acknowledgeChanges, route, stateOf } from './route.js';
 import { placeOf, stopCard } from './stop-card.js';
 import { texts } from './texts.js';
@@ -24,7 +24,8 @@ const MAX_KILOGRAMS = 40_000;
  *   photo: string,
  *   left: number[],
  *   isInTrouble: boolean,
- * }} StopForm `left` has the lines that stay behind
+ *   paid?: number,
+ * }} StopForm `left` has the lines that stay behind, and `paid` is the amount that the crew has confirmed
  */
 
 /** @returns {StopForm} */
@@ -52,6 +53,26 @@ function amountDue({ dueAtDoor, items = [] }) {
   const leftBehind = trouble ? items.filter(item => form.left.includes(item.line)) : [];
   return leftBehind.reduce((rest, item) => rest - (item.price?.amount ?? 0), dueAtDoor.amount);
 }
+
+/**
+ * A confirmation does not count for another amount.
+ * @param {Stop} stop
+ */
+const isPaid = stop => !amountDue(stop) || form.paid === amountDue(stop);
+
+/** @param {Stop} stop */
+const paymentTick = stop =>
+  amountDue(stop)
+    ? html`<label class="tick card row snug"
+        ><input
+          type="checkbox"
+          .checked=${live(isPaid(stop))}
+          @change=${() => updateForm({ paid: isPaid(stop) ? 0 : amountDue(stop) })}
+        /><b
+          >${texts.gotMoney(formatMoney({ currency: stop.dueAtDoor?.currency ?? '', amount: amountDue(stop) }))}</b
+        ></label
+      >`
+    : nothing;
 
 /**
  * @param {Stop} stop
@@ -138,6 +159,7 @@ function troublePart(stop) {
     form.trouble &&
     form.why.trim().length >= 3 &&
     form.photo &&
+    isPaid(stop) &&
     (!isPartly || !isPoint || isWeighed()) &&
     (!needsLines || (form.left.length > 0 && form.left.length < lines.length));
   return html` <fieldset class="stack">
@@ -208,6 +230,7 @@ function troublePart(stop) {
         'grow',
       )}${form.photo ? html`<span class="chip">${icon('check')}${texts.hasPhoto}</span>` : nothing}
     </div>
+    ${paymentTick(stop)}
     <button
       class="go big end"
       ?disabled=${!isComplete}
@@ -239,11 +262,11 @@ export function stopPart(stop) {
   ${
     form.isInTrouble
       ? troublePart(stop)
-      : html` ${isPoint ? weightField() : nothing}
+      : html` ${isPoint ? weightField() : paymentTick(stop)}
           <button @click=${() => updateForm({ isInTrouble: true })}>${texts.notAll}</button>
           <button
             class="go big end"
-            ?disabled=${isPoint && !isWeighed()}
+            ?disabled=${isPoint ? !isWeighed() : !isPaid(stop)}
             @click=${() =>
               finish(stop, { outcome: 'collected', ...(isPoint && { weightGrams: grams() }) }, texts.loaded)}
           >

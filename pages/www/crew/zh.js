@@ -43,6 +43,7 @@ export default {
   point: '回收点',
   call: '打电话',
   seePhoto: '看照片',
+  gotMoney: (/** @type {string} */ amount) => `已收款 ${amount}`,
   collectPayment: '向居民收款',
   isNew: '新增',
   isTold: '有变更',

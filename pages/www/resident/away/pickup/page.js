@@ -9,13 +9,14 @@ import { tryAction, actionState, submitHandler, actionError } from '../../shared
 import { textField } from '../../shared/form.js';
 import { agentScript, goTo, me } from '../../shared/frame.js';
 import { withData } from '../../shared/cache.js';
-import { dayAndSpan, minutesTo, dayAndTime } from '../../shared/time-text.js';
+import { dayAndSpan, minutesTo } from '../../shared/time-text.js';
 import { creditPath, haveSettled, placeholder } from '../parts.js';
 import { isOpen, pickupSummary } from '../pickups.js';
 import { journey } from '../records/history.js';
 import { offeredSlots } from '../services.js';
 import { texts as awayTexts } from '../texts.js';
 import { bothAmounts, linesList, standingText } from './amounts.js';
+import { cancellationText } from './cancellation.js';
 import { certificatePart } from './certificate.js';
 import { repeatPickup } from './draft.js';
 import { bookLabel, cachePickup, confirmPickup, leaveForCheckout, paymentChoice, possiblePayment } from './payment.js';
@@ -24,7 +25,7 @@ import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Pickup} Pickup */
 /** @typedef {import('../../../types.js').Money} Money */
-/** @typedef {{cancellable: boolean, refund: Money, fee: Money, freeUntil?: string}} Terms */
+/** @typedef {{cancellable: boolean, refund: Money, fee: Money, freeUntil?: string, lateFee?: Money}} Terms */
 
 /** @type {Terms | null} */
 let terms = null;
@@ -191,6 +192,15 @@ const cancel = (pickup, agreed) =>
  * @param {Pickup} pickup
  * @param {Terms} shownTerms
  */
+function termsText({ state, window }, { cancellable, freeUntil, fee, lateFee }) {
+  if (!cancellable) return texts.notCancellable;
+  return state === 'booked' ? cancellationText(window.start, freeUntil, lateFee ?? fee) : texts.costsNothingNow;
+}
+
+/**
+ * @param {Pickup} pickup
+ * @param {Terms} shownTerms
+ */
 const cancelSheet = (pickup, shownTerms) =>
   modal(
     texts.cancelIt,
@@ -209,14 +219,11 @@ const cancelSheet = (pickup, shownTerms) =>
                 <dt>${texts.isKept}</dt>
                 <dd>${formatMoney(shownTerms.fee)}</dd>
               </div>`
-            : html`<div><dt>${texts.costsNothingNow}</dt></div>`
+            : nothing
         }
       </dl>
-      ${
-        shownTerms.freeUntil && !shownTerms.fee.amount
-          ? html`<p class="soft">${texts.freeUntil(dayAndTime(shownTerms.freeUntil))}</p>`
-          : nothing
-      }${actionError()}
+      <p>${termsText(pickup, shownTerms)}</p>
+      ${actionError()}
       <button
         class="hot"
         ?disabled=${actionState.isBusy || !shownTerms.cancellable}

@@ -1,5 +1,5 @@
 /// The third step: the summary and the payment. One tap holds the slot and books it.
-import { ApiError, requestWithRetry, now } from '../../../shared/api.js';
+import { ApiError, requestWithRetry } from '../../../shared/api.js';
 import { redraw, html, icon, nothing, showToast } from '../../../shared/render.js';
 import { readPhone } from '../../../shared/phone.js';
 import { errorMessage } from '../../../shared/i18n.js';
@@ -10,8 +10,9 @@ import { goTo, me } from '../../shared/frame.js';
 import { refresh } from '../../shared/cache.js';
 import { photoField } from '../../shared/photos.js';
 import { setHome } from '../../shared/place.js';
-import { dayAndSpan, dayAndTime } from '../../shared/time-text.js';
+import { dayAndSpan } from '../../shared/time-text.js';
 import { linesList, standingText } from './amounts.js';
+import { cancellationText } from './cancellation.js';
 import {
   album,
   chosenItems,
@@ -104,10 +105,12 @@ export async function book(shown) {
 
 /** @param {Quote} quote */
 function cancellationNote({ price }) {
-  const until = chosenSlot()?.freeCancellationUntil;
-  if (!until || !price.amount) return nothing;
+  const slot = chosenSlot();
+  if (!slot || !price.amount) return nothing;
+  const inAdvance = possiblePayment(pickupDraft().payment, price) === 'at_door' ? 0 : price.amount;
+  const lateFee = { ...price, amount: Math.round((inAdvance * (slot.lateFeePercent ?? 0)) / 100) };
   return html`<small class="centred"
-    >${Date.parse(until) > now() ? texts.freeUntil(dayAndTime(until)) : texts.cancellingCosts}</small
+    >${cancellationText(slot.window.start, slot.freeCancellationUntil, lateFee)}</small
   >`;
 }
 

@@ -9,6 +9,7 @@ import com.microsoft.playwright.options.Geolocation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -150,6 +151,38 @@ class RecyclingOfferPageTest extends PageTest {
     }
 
     @Test
+    void theCancellationTermsAreTheSameBeforeAndAfterBooking() {
+        offerPickups();
+        recycling.stub("GET /v1/residents/ana/credit", "{'balance': %s}".formatted(euros(2000)));
+        recycling.lists("/v1/pickup-slots", """
+                {'slotId': 'far', 'capacity': 5, 'free': 5, 'closed': false, 'lateFeePercent': 50,
+                 'freeCancellationUntil': '2098-12-31T09:00:00Z',
+                 'window': {'start': '2099-01-01T09:00:00Z', 'end': '2099-01-01T11:00:00Z'}}""");
+        recycling.stub("GET /v1/pickups/first", pickup("booked", 1250));
+        recycling.stub("GET /v1/pickups/first/cancel-terms", """
+                {'cancellable': true, 'refund': %s, 'fee': %s, 'freeUntil': '2098-12-31T09:00:00Z', 'lateFee': %s}""".formatted(euros(1250), euros(0), euros(625)));
+        Page phone = browsers.open(
+                platform.uri() + "/resident/away/?lat=41.15&lng=-8.61&address=Cedofeita&item=sofa#/fetch",
+                390,
+                "en-GB");
+        press(phone, "Next");
+        phone.getByText("On the street").click();
+        phone.locator(".slot-times .pick").click();
+        press(phone, "Next");
+        var terms = phone.getByText("Free cancellation until");
+        assertThat(terms).hasText(Pattern.compile("1 Jan.*9:00\\.$"));
+
+        phone.locator("[name=payment]").nth(1).check();
+        assertThat(terms).hasText(Pattern.compile("31 Dec.*9:00\\. After that, it costs €6\\.25\\.$"));
+        String before = terms.innerText();
+        phone.locator("footer .go").click();
+        assertThat(phone.locator("main")).containsText("Booked");
+        phone.locator(".actions button").click();
+
+        assertThat(phone.locator("dialog p")).hasText(before);
+    }
+
+    @Test
     void aCityThatOnlyChargesForPickupsMentionsNoCredit() {
         offerPickups();
         recycling.lists("/v1/pickup-items", FakeRecycling.item("sofa", "Sofa"));
@@ -184,8 +217,8 @@ class RecyclingOfferPageTest extends PageTest {
 
     private static String pickup(String state, int cents) {
         return """
-                {'pickupId': 'first', 'state': '%s', 'heldUntil': '2099-01-01T09:00:00Z', %s,
-                 'standing': {'where': 'kerbside'}, 'window': {'start': '2099-01-01T09:00:00Z', 'end': '2099-01-01T11:00:00Z'}}""".formatted(state, priced(cents));
+                {'pickupId': 'first', 'state': '%s', 'heldUntil': '%s', %s,
+                 'standing': {'where': 'kerbside'}, 'window': {'start': '2099-01-01T09:00:00Z', 'end': '2099-01-01T11:00:00Z'}}""".formatted(state, Instant.now().plusSeconds(900), priced(cents));
     }
 
     private static String priced(int cents) {
@@ -250,10 +283,15 @@ class RecyclingOfferPageTest extends PageTest {
         assertThat(crewPage.getByText("1 floor up, no elevator")).isVisible();
         assertThat(Browsers.obstacles(crewPage)).isEmpty();
 
+        assertThat(crewPage.getByText("All collected")).isDisabled();
+        crewPage.getByLabel("€17.50 collected").check();
+        assertThat(crewPage.getByText("All collected")).isEnabled();
+
         press(crewPage, "Report a problem");
         crewPage.getByText("Partly collected").click();
         crewPage.getByLabel("Sofa").check();
         assertThat(crewPage.locator(".cash")).containsText("€5.00");
+        assertThat(crewPage.getByLabel("€5.00 collected")).not().isChecked();
 
         crewPage.getByText("No access").click();
         assertThat(crewPage.getByText("No payment due")).isVisible();

@@ -115,6 +115,9 @@ class PickupsIT extends RecyclingTestBase {
         ApiResponse terms = city.resident(resident).get(path + "/cancel-terms");
         assertThat(terms.text("/refund/amount")).isEqualTo("3000");
         assertThat(terms.text("/freeUntil")).isNotEmpty();
+        assertThat(terms.text("/lateFee/amount")).isEqualTo("1500");
+        assertThat(city.resident(resident).get("/v1/pickup-slots").text("/items/0/lateFeePercent"))
+                .isEqualTo("50");
         clock.advance(Duration.ofHours(49));
         assertThat(city.resident(resident)
                         .post(path + "/cancel", RecyclingFixture.refund(3000))

@@ -168,7 +168,8 @@ final class FirstDay {
         resident.press("Next").press("Book pickup").sees("Booked");
 
         crew.press("Start shift").sees("Collect payment").sees(city.sign() + "12.50");
-        crew.press("I have arrived").press("All collected");
+        crew.press("I have arrived").field(city.sign() + "12.50 collected").check();
+        crew.press("All collected");
         resident.sees("Picked up");
     }
 

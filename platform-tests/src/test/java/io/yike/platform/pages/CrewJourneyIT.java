@@ -43,6 +43,7 @@ class CrewJourneyIT {
         if (weight.isVisible()) {
             weight.fill("12.5");
         }
+        cab.locator("main [type=checkbox]").all().forEach(Locator::check);
         button(cab, "All collected").click();
         assertThat(cab.locator(".chip").first()).containsText("to sync");
 

@@ -104,11 +104,12 @@ final class PickupWire {
         };
     }
 
-    static PickupSlotJson json(Slot slot, Duration lead, Duration freeBefore) {
+    static PickupSlotJson json(Slot slot, Duration lead, PickupRules rules) {
         return new PickupSlotJson(
                         slot.id(), window(slot.start(), slot.end()), slot.capacity(), slot.free(), slot.closed())
                 .bookableUntil(WireValues.time(slot.start().minus(lead)))
-                .freeCancellationUntil(WireValues.time(slot.start().minus(freeBefore)));
+                .freeCancellationUntil(WireValues.time(slot.start().minus(rules.freeBefore())))
+                .lateFeePercent(rules.lateFeePercent());
     }
 
     private static TimeWindowJson window(Instant start, Instant end) {

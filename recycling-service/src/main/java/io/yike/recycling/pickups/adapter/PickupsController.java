@@ -406,10 +406,13 @@ class PickupsController implements PickupsApi {
 
     @Override
     public ResponseEntity<CancelTermsJson> getPickupCancelTerms(UUID pickupId) {
-        var terms = cancelPickup.terms(access.readable(pickupId));
+        var pickup = access.readable(pickupId);
+        var terms = cancelPickup.terms(pickup);
+        var lateFee = pickup.lateFee(settings.pickups().rules());
         return ResponseEntity.ok(
                 new CancelTermsJson(terms.cancellable(), Wire.money(terms.refund()), Wire.money(terms.fee()))
-                        .freeUntil(WireValues.timeOrNull(terms.freeUntil())));
+                        .freeUntil(WireValues.timeOrNull(terms.freeUntil()))
+                        .lateFee(terms.freeUntil() == null ? null : Wire.money(lateFee)));
     }
 
     @Override
@@ -446,7 +449,7 @@ class PickupsController implements PickupsApi {
 
     private PickupSlotJson json(Slot slot) {
         return PickupWire.json(
-                slot, settings.pickups().lead(), settings.pickups().rules().freeBefore());
+                slot, settings.pickups().lead(), settings.pickups().rules());
     }
 
     private PickupJson json(Pickup pickup) {

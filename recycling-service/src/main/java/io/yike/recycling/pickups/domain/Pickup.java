@@ -151,7 +151,7 @@ public record Pickup(
                     yield new CancelTerms(true, paid(), none, freeUntil);
                 }
                 if (now.isBefore(start)) {
-                    Money fee = paid().percent(rules.lateFeePercent());
+                    Money fee = lateFee(rules);
                     yield new CancelTerms(true, paid().minus(fee), fee, null);
                 }
                 yield new CancelTerms(false, none, none, null);
@@ -160,6 +160,11 @@ public record Pickup(
             case PickupState.Collected _, PickupState.NotCollected _, PickupState.Cancelled _, PickupState.Expired _ ->
                 new CancelTerms(false, none, none, null);
         };
+    }
+
+    /// Returns the fee for a cancellation after the free period. Only a payment in advance can be kept.
+    public Money lateFee(PickupRules rules) {
+        return paid().percent(rules.lateFeePercent());
     }
 
     public Decision cancel(PickupRules rules, Instant now) {
