@@ -780,6 +780,10 @@ paths:
           in: query
           description: Only users whose display name or user name contains this text, in any letter case.
           schema: {type: string, minLength: 1, maxLength: 100, pattern: '^[^\x00-\x1F\x7F]*$'}
+        - name: role
+          in: query
+          description: Only users who have this role. For operators only; an owner gets 403.
+          schema: {$ref: '#/components/schemas/Role'}
       responses:
         '200':
           description: A page of results.
@@ -2348,6 +2352,11 @@ components:
         displayName: {type: string, description: The name shown for the user.}
         phone: {type: string, description: 'The verified phone number in E.164. Returned only to the user themselves.'}
         email: {type: string, description: 'The verified email address. Returned only to the user themselves.'}
+        maskedContact: {type: string, description: 'The last four digits of the phone number, or else the first letter and the domain of the email address. Returned only when an operator reads or lists users.'}
+        roles:
+          type: array
+          description: The user's roles. Returned only when an operator reads or lists users.
+          items: {$ref: '#/components/schemas/Role'}
         hasPassword: {type: boolean, description: 'False if the user logs in with verification codes only. Returned only to the user themselves.'}
         language: {type: string, description: 'The language of messages to the user, in ISO 639-1. Returned only to the user themselves.'}
         disabled: {type: boolean, description: Whether the user is disabled and cannot log in.}

@@ -148,6 +148,7 @@ export default {
   roleEnded: 'Removed',
   forWhom: 'Acts for',
   forWhomMeans: 'The ID in the URL of its record. Operators need none',
+  noName: 'No name',
   findPerson: 'Name or user name',
   correct: 'Edit name',
   newPassword: 'New password',

@@ -1,15 +1,16 @@
 /// The list of everyone who can log in. The server searches it, because a city can have very many residents.
 import { requestJson } from '../../shared/api.js';
-import { formatLongDay, localDate } from '../../shared/i18n.js';
+import { formatDate, localDate, commonTexts } from '../../shared/i18n.js';
 import { lazyView } from '../../shared/lazy.js';
 import { polledByKey } from '../../shared/polling.js';
 import { html, icon } from '../../shared/render.js';
-import { dataTable, PAGE_ROWS, stateChip } from '../../shared/table/table.js';
+import { dataTable, noValue, PAGE_ROWS, stateChip } from '../../shared/table/table.js';
 import { urlState } from '../../shared/url-state.js';
 import { cursorPager, cursorQuery } from '../cursor-pager.js';
 import { recordLink } from '../lists.js';
 import { settledText } from '../settled.js';
 import { texts } from './texts.js';
+import { loginOf, userName } from './user-name.js';
 
 /** @returns {unknown} */
 const blank = () => '';
@@ -20,10 +21,14 @@ const contacts = lazyView(() => import('../contacts.js'), blank);
 /** @type {(query: string) => import('../../shared/polling.js').Polled<{items: import('../../types.js').User[], nextCursor?: string}>} */
 const users = polledByKey(query => requestJson('GET', `/v1/users?${query}`), 10);
 const settled = settledText();
+/** Devices and services are programs, not people. */
+const ROLES = Object.entries(texts.roles).filter(([role]) => role !== 'device' && role !== 'service');
 
 export function peoplePage() {
   const text = settled((urlState().search ?? '').trim());
-  const source = users(`limit=${PAGE_ROWS}${text && `&q=${encodeURIComponent(text)}`}${cursorQuery()}`);
+  const [role = ''] = ROLES.find(([each]) => each === urlState().role) ?? [];
+  const filters = `${text && `&q=${encodeURIComponent(text)}`}${role && `&role=${role}`}`;
+  const source = users(`limit=${PAGE_ROWS}${filters}${cursorQuery()}`);
   return html`<main>
     <div class="page-actions">
       ${logins(({ invite }) => html`<button class="go" @click=${() => invite({ role: 'operator' })}>${icon('plus')}${texts.inviteOperator}</button>`)}
@@ -37,14 +42,29 @@ export function peoplePage() {
         key: user => user.id,
         href: user => recordLink('people', user.id),
         search: { label: texts.findPerson },
+        filters: [{ name: 'role', label: texts.role, options: ROLES }],
         columns: [
-          { label: texts.name, cell: user => html`<span class="cut">${user.displayName || user.username}</span>` },
-          { label: texts.login, cell: user => html`<span class="cut">${user.username}</span>` },
+          {
+            label: texts.name,
+            cell: user =>
+              html`<span class="cut">${userName(user)}</span
+                ><small class="cut">${user.displayName ? loginOf(user) : ''}</small>`,
+          },
+          {
+            label: texts.role,
+            cell: ({ roles = [] }) =>
+              roles.length
+                ? html`<span class="cut short">${roles.map(each => texts.roles[each]).join(commonTexts.comma)}</span>`
+                : noValue,
+          },
           {
             label: texts.state,
             cell: user => (user.disabled ? stateChip(texts.blocked, 'off') : stateChip(texts.active)),
           },
-          { label: texts.added, cell: user => formatLongDay(localDate(user.createdAt)) },
+          {
+            label: texts.added,
+            cell: user => formatDate(localDate(user.createdAt), { day: 'numeric', month: 'short', year: 'numeric' }),
+          },
         ],
       })}
       <div class="stack">

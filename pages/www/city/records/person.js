@@ -11,6 +11,7 @@ import { MAX_PAGES } from '../lists.js';
 import { endMembership, newPassword, partyName, showLogin } from '../people.js';
 import { factList, recordLayout, recordPlaceholder, titledCard } from './layout.js';
 import { texts } from './texts.js';
+import { loginOf, userName } from './user-name.js';
 
 /** @typedef {import('../../types.js').Role} Role */
 
@@ -146,23 +147,19 @@ export function personPage(id) {
   const allOrders = viewLink({ view: 'orders', resident: residentId, day: 'all' }, {});
   return recordLayout({
     back,
-    title: user.displayName || user.username,
+    title: userName(user),
     chip: user.disabled ? stateChip(texts.blocked, 'off') : stateChip(texts.active),
-    subtitle: user.username,
+    subtitle: user.displayName ? loginOf(user) : '',
     actions: html`<button @click=${resetPassword}>${texts.newPassword}</button
       ><button @click=${rename}>${texts.correct}</button>`,
     main: html`${rolesCard}${residentId ? orders(m => m.latestOrders(`residentId=${residentId}`, allOrders)) : nothing}`,
     side: titledCard(
       texts.login,
       html`${factList([
-          [texts.username, user.username],
+          [texts.login, loginOf(user) || user.username],
           [texts.added, formatLongDay(localDate(user.createdAt))],
         ])}
-        ${
-          residentId
-            ? contacts(({ contactsButton }) => contactsButton(residentId, user.displayName || user.username))
-            : nothing
-        }
+        ${residentId ? contacts(({ contactsButton }) => contactsButton(residentId, userName(user))) : nothing}
         <button
           ?disabled=${isRunning('out')}
           @click=${() =>

@@ -150,6 +150,7 @@ export default {
   roleEnded: 'Função retirada',
   forWhom: 'Entidade',
   forWhomMeans: 'O ID no endereço da sua página no registo; desnecessário para operadores',
+  noName: 'Sem nome',
   findPerson: 'Nome ou utilizador',
   correct: 'Corrigir o nome',
   newPassword: 'Nova palavra-passe',

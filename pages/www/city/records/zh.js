@@ -145,6 +145,7 @@ export default {
   roleEnded: '已移除',
   forWhom: '所属对象',
   forWhomMeans: '填写编号，可在其档案页的网址中找到；运营人员无需填写',
+  noName: '未填姓名',
   findPerson: '姓名或用户名',
   correct: '修改姓名',
   newPassword: '新密码',

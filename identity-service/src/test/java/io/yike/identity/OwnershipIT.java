@@ -282,6 +282,21 @@ class OwnershipIT {
     }
 
     @Test
+    void listsUsersByRoleForOperatorsOnly() {
+        String name = "u-" + UUID.randomUUID();
+        var operator = identity.operator();
+        String id = operator.post("/v1/users", Map.of("username", name, "password", IdentityFixtures.PASSWORD))
+                .text("/id");
+        operator.post("/v1/memberships", Map.of("subjectKind", "user", "subjectId", id, "role", "agent"));
+
+        assertThat(operator.get("/v1/users?role=agent&q=" + name).json().at("/items/0/roles"))
+                .hasToString("[\"agent\"]");
+        assertThat(operator.get("/v1/users?role=crew&q=" + name).json().path("items"))
+                .isEmpty();
+        assertThat(identity.owner(mine).get("/v1/users?role=agent").status()).isEqualTo(403);
+    }
+
+    @Test
     void refusesAnEditOfAnOldVersion() {
         Client client = identity.platformClient(mine);
         User user = identity.user();

@@ -23,6 +23,13 @@ public record Contact(String address) {
         return !address.contains("@");
     }
 
+    /// Returns enough of the address to tell two people apart, such as `•••• 5678` or `a•••@example.org`.
+    public String masked() {
+        return isPhone()
+                ? "•••• " + address.substring(address.length() - 4)
+                : Character.toString(address.codePointAt(0)) + "•••" + address.substring(address.indexOf('@'));
+    }
+
     /// Returns the contacts that the typed text may mean, the most likely first.
     ///
     /// Earlier releases and the API accept any number in E.164 format. Such a number is also tried as typed, so

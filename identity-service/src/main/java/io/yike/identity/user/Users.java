@@ -209,11 +209,13 @@ public class Users {
     ///
     /// @param visibleOrganisationIds restricts the result to these organisations; null for all
     /// @param text a part of the display name or user name; null for all
+    /// @param role null for all
     /// @param limit the maximum number of rows
     public List<User> list(
             @Nullable Collection<UUID> visibleOrganisationIds,
             @Nullable UUID organisationId,
             @Nullable String text,
+            @Nullable String role,
             @Nullable Cursor after,
             int limit) {
         return jdbc.sql(SELECT_USERS + """
@@ -221,6 +223,8 @@ public class Users {
                   AND (CAST(:organisation AS uuid) IS NULL OR s.organisation_id = CAST(:organisation AS uuid))
                   AND (CAST(:text AS text) IS NULL OR strpos(lower(u.username), lower(:text)) > 0
                        OR strpos(lower(u.display_name), lower(:text)) > 0)
+                  AND (CAST(:role AS text) IS NULL
+                       OR EXISTS (SELECT FROM membership m WHERE m.subject_id = u.id AND m.role = :role))
                   AND (CAST(:at AS timestamptz) IS NULL
                        OR (s.created_at, s.page_id) < (CAST(:at AS timestamptz), CAST(:id AS uuid)))
                 ORDER BY s.created_at DESC, s.page_id DESC
@@ -233,10 +237,35 @@ public class Users {
                                 : new SqlArrayValue("uuid", (Object[]) visibleOrganisationIds.toArray(UUID[]::new)))
                 .param("organisation", organisationId)
                 .param("text", text)
+                .param("role", role)
                 .param("at", after == null ? null : after.at().atOffset(ZoneOffset.UTC))
                 .param("id", after == null ? null : after.id())
                 .param("limit", limit)
                 .query(Row.to(Users::row))
+                .list();
+    }
+
+    /// What tells an operator who a user is.
+    ///
+    /// @param contact the phone number, or else the email address
+    public record Summary(
+            UUID id, List<String> roles, @Nullable Contact contact) {}
+
+    public List<Summary> listSummaries(List<UUID> ids) {
+        return jdbc.sql("""
+                SELECT u.id,
+                       (SELECT string_agg(DISTINCT role, ',' ORDER BY role) FROM membership WHERE subject_id = u.id) AS roles,
+                       (SELECT address FROM contact WHERE user_id = u.id ORDER BY address LIKE '%@%' LIMIT 1) AS address
+                FROM user_account u WHERE u.id = ANY (:ids)
+                """)
+                .param("ids", new SqlArrayValue("text", (Object[])
+                        ids.stream().map(UUID::toString).toArray(String[]::new)))
+                .query(Row.to(row -> new Summary(
+                        UUID.fromString(row.text("id")),
+                        row.findText("roles")
+                                .map(roles -> List.of(roles.split(",", -1)))
+                                .orElse(List.of()),
+                        row.findText("address").map(Contact::new).orElse(null))))
                 .list();
     }
 

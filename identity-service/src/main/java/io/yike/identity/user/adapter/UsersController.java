@@ -3,9 +3,11 @@ package io.yike.identity.user.adapter;
 import io.yike.contracts.identity.api.UsersApi;
 import io.yike.contracts.identity.model.NewPasswordJson;
 import io.yike.contracts.identity.model.NewUserJson;
+import io.yike.contracts.identity.model.RoleJson;
 import io.yike.contracts.identity.model.UserEditJson;
 import io.yike.contracts.identity.model.UserJson;
 import io.yike.contracts.identity.model.UserPageJson;
+import io.yike.identity.contact.Contact;
 import io.yike.identity.http.Versions;
 import io.yike.identity.membership.SubjectAccess;
 import io.yike.identity.organisation.Authorities;
@@ -29,7 +31,10 @@ import io.yike.kit.security.CurrentCaller;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
@@ -109,19 +114,43 @@ class UsersController implements UsersApi {
 
     @Override
     public ResponseEntity<UserPageJson> listUsers(
-            @Nullable UUID organisationId, @Nullable String cursor, Integer limit, @Nullable String q) {
-        List<UUID> visibleOrganisationIds = switch (authorities.requireOperatorOrOwner()) {
+            @Nullable UUID organisationId,
+            @Nullable String cursor,
+            Integer limit,
+            @Nullable String q,
+            @Nullable RoleJson role) {
+        Authority authority = authorities.requireOperatorOrOwner();
+        // A user's roles outside an owner's organisation are not the owner's business.
+        if (role != null && !(authority instanceof Authority.Operator)) {
+            throw new ProblemException(Problem.forbidden());
+        }
+        String roleName = role == null ? null : role.getValue();
+        List<UUID> visibleOrganisationIds = switch (authority) {
             case Authority.Operator() -> null;
             case Authority.Owner owner -> owner.ids();
             case Authority.None() -> List.of();
         };
         var page = Page.of(
                 limit,
-                pageSize -> users.list(visibleOrganisationIds, organisationId, q, Page.after(cursor), pageSize),
+                pageSize ->
+                        users.list(visibleOrganisationIds, organisationId, q, roleName, Page.after(cursor), pageSize),
                 user -> new Cursor(user.subject().createdAt(), user.subject().pageId()));
-        return ResponseEntity.ok(new UserPageJson()
-                .items(page.items().stream().map(UsersController::wire).toList())
-                .nextCursor(page.nextCursor()));
+        List<UserJson> items = page.items().stream().map(UsersController::wire).toList();
+        addSummaries(authority, items);
+        return ResponseEntity.ok(new UserPageJson().items(items).nextCursor(page.nextCursor()));
+    }
+
+    private void addSummaries(Authority authority, List<UserJson> bodies) {
+        if (!(authority instanceof Authority.Operator)) {
+            return;
+        }
+        Map<UUID, UserJson> byId = bodies.stream().collect(Collectors.toMap(UserJson::getId, body -> body));
+        for (Users.Summary summary : users.listSummaries(List.copyOf(byId.keySet()))) {
+            Contact contact = summary.contact();
+            Objects.requireNonNull(byId.get(summary.id()))
+                    .roles(summary.roles().stream().map(RoleJson::fromValue).toList())
+                    .maskedContact(contact == null ? null : contact.masked());
+        }
     }
 
     @Override
@@ -130,6 +159,7 @@ class UsersController implements UsersApi {
                 .filter(found -> isCaller(found) || authorities.current().mayAccess(found.organisationId()))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
         UserJson body = wire(user);
+        addSummaries(authorities.current(), List.of(body));
         if (isCaller(user)) {
             body.phone(users.findPhone(userId).orElse(null))
                     .email(users.findEmail(userId).orElse(null))
