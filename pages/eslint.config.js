@@ -1,3 +1,4 @@
+import css from '@eslint/css';
 import js from '@eslint/js';
 import compat from 'eslint-plugin-compat';
 
@@ -48,7 +49,7 @@ const browser = [
 ];
 
 export default [
-  js.configs.recommended,
+  { files: ['**/*.js'], ...js.configs.recommended },
   {
     files: ['www/**/worker.js'],
     languageOptions: {
@@ -78,7 +79,7 @@ export default [
     settings: {
       lintAllEsApis: true,
       ignoreConditionalChecks: true,
-      polyfills: ['navigator.wakeLock', 'navigator.vibrate', 'Notification'],
+      polyfills: ['navigator.wakeLock', 'navigator.vibrate', 'navigator.userActivation', 'Notification'],
     },
     rules: {
       'compat/compat': 'error',
@@ -105,5 +106,47 @@ export default [
     files: ['www/shared/browser-*.js'],
     languageOptions: { ecmaVersion: 5, sourceType: 'script', globals: { self: 'readonly' } },
     rules: { 'no-var': 'off' },
+  },
+  // All supported browsers have the styles that were Baseline in 2021. A later style needs an entry here: either they
+  // all have it (see docs/browsers.md), or a page loses only a detail without it.
+  {
+    files: ['www/**/*.css'],
+    language: 'css/css',
+    plugins: { css },
+    rules: {
+      'css/use-baseline': [
+        'error',
+        {
+          available: 2021,
+          allowAtRules: ['page'],
+          allowFunctions: ['fit-content'],
+          allowProperties: [
+            'accent-color',
+            'appearance',
+            'color-scheme',
+            'outline',
+            'page',
+            'resize',
+            'scrollbar-width',
+            'user-select',
+          ],
+          allowPropertyValues: {
+            'align-content': ['start'],
+            'align-self': ['start', 'end'],
+            'break-after': ['avoid'],
+            'font-family': ['ui-monospace'],
+            'overflow-wrap': ['anywhere'],
+          },
+          allowSelectors: ['backdrop', 'focus-visible', 'has'],
+        },
+      ],
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector: 'Declaration[property=/^flex(-basis)?$/] Identifier[name=/content$/]',
+          message: 'A flex basis by content needs Safari 16. Set the width instead.',
+        },
+      ],
+    },
   },
 ];

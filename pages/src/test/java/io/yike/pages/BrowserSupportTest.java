@@ -50,6 +50,21 @@ class BrowserSupportTest extends PageTest {
     }
 
     @Test
+    void aBrowserWithoutSomeStylesGetsANoticeAboveThePageUntilItIsClosed() {
+        Page page = browsers.open("about:blank", 390, "en-GB");
+        page.addInitScript("CSS.supports = () => false");
+        page.navigate(platform.uri() + "/store/");
+        assertThat(page.locator("html > aside")).containsText("Some screens may look wrong");
+        assertThat(page.locator("body main")).isVisible();
+
+        press(page, "Close");
+        page.reload();
+
+        assertThat(page.locator("body main")).isVisible();
+        assertThat(page.locator("html > aside")).hasCount(0);
+    }
+
+    @Test
     void eachTapRenewsTheSoundAndTheWakeLock() {
         platform.isForCourier = true;
         platform.courier.assignDelivery("");
