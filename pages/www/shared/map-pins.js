@@ -52,7 +52,7 @@ export const PINS = {
 export const coloursOf = fill =>
   fill === 'go-wash'
     ? { fill, edge: 'go-text', ink: 'go-text' }
-    : { fill, edge: 'paper', ink: fill === 'go' || fill === 'now' ? 'on' : 'paper' };
+    : { fill, edge: 'paper', ink: fill === 'go' ? 'on-go' : fill === 'now' ? 'on' : 'paper' };
 
 /**
  * A pin for a map or its legend.

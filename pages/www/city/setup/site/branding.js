@@ -4,6 +4,7 @@ import { city } from '../../../shared/city.js';
 import { isRunning, runAction } from '../../../shared/forms.js';
 import { commonTexts, errorMessage } from '../../../shared/i18n.js';
 import { html, icon, live, nothing, redraw } from '../../../shared/render.js';
+import { settledText } from '../../settled.js';
 import { branding } from '../state.js';
 import { logoFrom } from './logo.js';
 import { editorPage, errorLine, languageName, offeredLanguages, reloadWhenServed, waitingFor } from './parts.js';
@@ -120,6 +121,21 @@ function logoField(edited, saved) {
   </div>`;
 }
 
+const settledColour = settledText();
+
+/**
+ * Shows a header, a highlight and a button in a colour. The gateway derives their shades, as it will for all pages.
+ * @param {Draft} edited
+ */
+const sample = ({ colour = PINE_GREEN, name }) =>
+  html`<link rel="stylesheet" href=${`/brand-sample-${settledColour(colour).slice(1)}.css`} />
+    <div class="sample" role="img" aria-label=${texts.preview}>
+      <b class="go">${name || commonTexts.yike}</b>
+      <div class="row wrap">
+        <span class="chip">${texts.preview}</span><span class="button go push">${commonTexts.save}</span>
+      </div>
+    </div>`;
+
 /** @param {Draft} edited */
 const colourField = edited =>
   html`<div class="field">
@@ -142,6 +158,7 @@ const colourField = edited =>
           : nothing
       }
     </div>
+    ${sample(edited)}
   </div>`;
 
 /** @param {Branding} saved */

@@ -13,7 +13,7 @@ export default {
   logoTooLarge: '图片超过了 10 MB。',
   logoUnreadable: '无法读取该文件，请选择 PNG、JPEG、WebP 或 SVG 图片。',
   colour: '主题色',
-  colourHint: '用于按钮、链接和页头。为保证文字清晰，颜色会自动加深或调浅',
+  colourHint: '用于按钮、链接和页头。浅色会自动搭配深色文字',
   defaultColour: '恢复默认颜色',
   welcome: '欢迎语',
   welcomeIn: (/** @type {string} */ language) => `欢迎语（${language}）`,

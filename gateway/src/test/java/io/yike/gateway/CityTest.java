@@ -139,6 +139,7 @@ class CityTest {
         JsonNode manifest = gateway.get("/store/app.webmanifest").json();
         assertThat(page).contains("<title>&lt;A&gt; &quot;$1</title>").doesNotContain("一刻");
         assertThat(gateway.get(folder + "brand.css").body()).contains("--go:#1d4ed8", "--go-on-dark:#", "logo.png");
+        assertThat(gateway.get("/brand-sample-ffd400.css").body()).startsWith(":root .sample{--go:#ffd400");
         assertThat(gateway.get(folder + "logo.png").header("Cache-Control")).contains("immutable");
         assertThat(gateway.get("/logo.png").header("Cache-Control")).isEqualTo("no-cache");
         assertThat(gateway.get("/icon.svg").body()).contains(png);

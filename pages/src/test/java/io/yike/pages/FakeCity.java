@@ -40,10 +40,13 @@ final class FakeCity {
     }
 
     static boolean serves(String path) {
-        return path.equals("/city.json") || path.equals("/phone-numbers");
+        return path.equals("/city.json") || path.equals("/phone-numbers") || path.startsWith("/brand-sample-");
     }
 
     Reply reply(String path, Map<String, Object> request) {
+        if (path.startsWith("/brand-sample-")) {
+            return Reply.text(200, "text/css", "/* The gateway's own tests cover the shades. */");
+        }
         CityFacts facts = facts();
         if (path.equals("/phone-numbers")) {
             return facts.phoneNumbers()

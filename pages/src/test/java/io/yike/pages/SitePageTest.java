@@ -88,6 +88,8 @@ class SitePageTest extends PageTest {
         assertThat(page.locator("img.logo")).isVisible();
         page.getByLabel("What residents call").fill("Harbor");
         page.getByLabel("Colour").fill("#ffee00");
+        assertThat(page.locator("main link")).hasAttribute("href", "/brand-sample-ffee00.css");
+        assertThat(page.locator(".sample")).containsText("Harbor");
         assertThat(Browsers.obstacles(page)).isEmpty();
         press(page, "Save");
 

@@ -25,6 +25,8 @@ final class BrandedFiles {
     private static final Pattern OWN_FILE =
             Pattern.compile("(?:/([0-9a-f]{16}))?(/(?:brand\\.css|logo\\.png|app-icon\\.png))");
 
+    private static final Pattern SAMPLE = Pattern.compile("/brand-sample-([0-9a-f]{6})\\.css");
+
     private static final Pattern PRODUCT_NAME = Pattern.compile("一刻 · Yike|一刻|Yike");
 
     private static final Pattern CHINESE_TITLE = Pattern.compile("<title>[^<]*一刻[^<]*</title>");
@@ -51,7 +53,7 @@ final class BrandedFiles {
         this.brand = brand;
         String colour = brand.details().colour();
         Brand.Logo logo = brand.logo();
-        this.palette = colour == null ? null : new Palette(colour);
+        this.palette = colour == null || colour.equals(PINE_GREEN) ? null : new Palette(colour);
         String style = (palette == null ? "" : palette.css()) + (logo == null ? "" : LOGO_STYLE);
         this.fingerprint = PageFile.fingerprint(bytes(style + logo));
         own.put("/brand.css", PageFile.of("brand.css", bytes(style)));
@@ -63,7 +65,7 @@ final class BrandedFiles {
 
     /// Whether the file at this path exists only through the branding.
     static boolean isOwn(String path) {
-        return OWN_FILE.matcher(path).matches();
+        return OWN_FILE.matcher(path).matches() || SAMPLE.matcher(path).matches();
     }
 
     /// Whether the branding changes the built-in file at this path.
@@ -81,6 +83,11 @@ final class BrandedFiles {
 
     /// A page from before a change asks with an old fingerprint, and gets the current file.
     Optional<PageFiles.Found> findOwn(String path) {
+        Matcher sample = SAMPLE.matcher(path);
+        if (sample.matches()) {
+            String style = new Palette("#" + sample.group(1)).sampleCss();
+            return Optional.of(new PageFiles.Found(PageFile.of("sample.css", bytes(style)), false));
+        }
         Matcher parts = OWN_FILE.matcher(path);
         return parts.matches()
                 ? Optional.ofNullable(own.get(parts.group(2)))

@@ -10,20 +10,20 @@ import org.junit.jupiter.api.Test;
 
 class PaletteTest {
 
-    private static final Pattern VARIABLE = Pattern.compile("(?<=--go(?:-text|-wash)?:)#[0-9a-f]{6}");
+    private static final Pattern VARIABLE = Pattern.compile("(?<=--go(?:-text|-wash|-edge)?:)#[0-9a-f]{6}");
 
     /// The fixed colours are those of `look.css`: paper, ground and soft text.
     @Test
     void keepsTextReadableWithAnyColourInBothThemes() {
         for (int digits = 0; digits <= 0xfff; digits++) {
             String colour = "#%1$x%1$x%2$x%2$x%3$x%3$x".formatted(digits >> 8, digits >> 4 & 15, digits & 15);
-            List<String> shades = VARIABLE.matcher(new Palette(colour).css())
-                    .results()
-                    .map(MatchResult::group)
-                    .toList();
+            String css = new Palette(colour).css();
+            String onAction = css.replaceAll("(?s).*--on-go:(#\\w+).*", "$1");
+            List<String> shades =
+                    VARIABLE.matcher(css).results().map(MatchResult::group).toList();
 
-            assertReadable(colour, shades.subList(0, 3), "#ffffff", "#f0f3f0", "#4a5a54");
-            assertReadable(colour, shades.subList(3, 6), "#18211e", "#0e1412", "#a9b8b2");
+            assertReadable(colour, shades.subList(0, 4), onAction, "#ffffff", "#f0f3f0", "#4a5a54");
+            assertReadable(colour, shades.subList(4, 8), onAction, "#18211e", "#0e1412", "#a9b8b2");
         }
     }
 
@@ -33,19 +33,31 @@ class PaletteTest {
         assertThat(new Palette("#ff0000").action()).matches("#[cd].0000");
     }
 
-    private static void assertReadable(String colour, List<String> shades, String paper, String ground, String soft) {
+    @Test
+    void keepsALightColourAndPutsDarkTextOnIt() {
+        assertThat(new Palette("#ffd400").css()).contains("--go:#ffd400", "--on-go:#14211d");
+    }
+
+    @Test
+    void mutesTheBackgroundOfHighlightsAsTheBuiltInColoursDo() {
+        assertThat(new Palette("#0b5345").css()).containsPattern("--go-wash:#(d[ef]|e0)e[de]e[9ab]");
+    }
+
+    private static void assertReadable(
+            String colour, List<String> shades, String onAction, String paper, String ground, String soft) {
         String action = shades.get(0);
         String text = shades.get(1);
         String wash = shades.get(2);
         assertThat(List.of(
-                        contrast(action, "#ffffff"),
+                        contrast(action, onAction),
                         contrast(text, paper),
                         contrast(text, ground),
                         contrast(text, wash),
                         contrast(soft, wash)))
                 .as(colour)
                 .allMatch(ratio -> ratio >= 5);
-        assertThat(contrast(action, paper)).as(colour).isGreaterThanOrEqualTo(3);
+        String edge = shades.get(3);
+        assertThat(contrast(edge, paper)).as(colour).isGreaterThanOrEqualTo(3);
     }
 
     private static double contrast(String one, String other) {
