@@ -8,7 +8,15 @@ import { illustration, itemPicture } from './goods.js';
  * @type {Record<string, [RegExp, string][]>}
  */
 const BY_NAME = {
-  room: [[/厨房|kitchen|cozinha/i, 'kitchen/pine']],
+  room: [
+    [/厨房|kitchen|cozinha/i, 'kitchen/pine'],
+    [/浴|bath|banho/i, 'bath/sky'],
+    [/琴|音乐|music|música/i, 'music/plum'],
+    [/亲子|儿童|playroom|children|infantil/i, 'toys/rose'],
+    [/自习|阅览|图书|study|library|estudo|biblioteca/i, 'book/navy'],
+    [/露台|天台|terra[cç]/i, 'parasol/leaf'],
+    [/客厅|餐|会议|棋牌|lounge|dining|meeting|reuni|convívio/i, 'room/pine'],
+  ],
   items: [
     [/电钻|drill|berbequim/i, 'drill/gold'],
     [/梯|ladder|escad/i, 'ladder/sky'],
@@ -16,6 +24,7 @@ const BY_NAME = {
     [/轮椅|wheelchair|cadeira de rodas/i, 'wheelchair/navy'],
     [/投影|projec?tor/i, 'projector/plum'],
     [/缝纫|sewing|costura/i, 'sewing/rose'],
+    [/清洗机|清洁机|pressure washer|cleaner|lavadora/i, 'cleaner/navy'],
     [/摊|stall|banca/i, 'stall/pine'],
   ],
 };
@@ -25,7 +34,7 @@ const pictureId = ({ kind, name, secondName = '', picture }) =>
   picture ??
   `goods/${
     BY_NAME[kind]?.find(([pattern]) => pattern.test(`${name} ${secondName}`))?.[1] ??
-    (kind === 'room' ? 'room/pine' : 'box/gold')
+    (kind === 'room' ? 'door/pine' : 'box/gold')
   }`;
 
 /**

@@ -1,6 +1,6 @@
 /// A day of a facility's rooms, one row each, with the bookings as bars.
 import { now } from '../../shared/api.js';
-import { itemPicture } from '../../shared/goods.js';
+import { resourceIllustration } from '../../shared/resource-picture.js';
 import { formatTime, startOfDay } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, nothing, svg } from '../../shared/render.js';
@@ -47,11 +47,7 @@ export function roomsCard(day, rooms, bookings) {
   const row = (/** @type {import('../../types.js').Resource} */ room) => {
     const own = bookings.filter(each => each.lines.some(({ resourceId }) => resourceId === room.resourceId));
     const hours = own.reduce((sum, each) => sum + hourOf(each.end) - hourOf(each.start), 0);
-    return html`<div class="row">
-        ${itemPicture({ name: room.name, picture: room.picture ?? 'goods/room/gold' })}<b class="grow"
-          >${nameOf(room)}</b
-        >
-      </div>
+    return html`<div class="row">${resourceIllustration(room)}<b class="grow">${nameOf(room)}</b></div>
       <svg
         role="img"
         aria-label=${own.map(each => `${span(each)} ${texts.states[each.state]}`).join(texts.comma) || texts.noBookings}

@@ -54,7 +54,6 @@ const askForSlot = () =>
         kind: 'room',
         name: answers.name,
         features: ['care'],
-        picture: 'goods/chair/sky',
         rules,
       });
       await readResources();

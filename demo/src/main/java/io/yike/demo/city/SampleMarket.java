@@ -143,7 +143,7 @@ final class SampleMarket {
                 .secondName("Assisted bath")
                 .details("护理员协助洗浴，请自带换洗衣物。")
                 .secondDetails("A carer helps with the bath. Bring a change of clothes.")
-                .picture("goods/chair/sky")
+                .picture("goods/bath/sky")
                 .features(List.of("care"));
         operator.post(house + "/resources", key("care slot"), bath, ResourceJson.class)
                 .get();
@@ -163,7 +163,7 @@ final class SampleMarket {
                 .secondName("Self-service music room")
                 .details("装有智能门锁，可在预约页面开锁。")
                 .secondDetails("It has a smart lock, which you can open from your booking.")
-                .picture("goods/chair/sky")
+                .picture("goods/music/plum")
                 .lockId("music-room");
         operator.post("/v1/facilities/" + facilities.houseId() + "/resources", key("lock"), room, ResourceJson.class)
                 .get();
