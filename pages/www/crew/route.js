@@ -194,7 +194,9 @@ function noteChanges(next, hasFinishedOne) {
     .map(stop => stop.jobId);
   route.told = [...new Set([...route.told, ...changedIds])];
   if (previousIds.size && addedIds.length) route.fresh = [...route.fresh, ...addedIds];
-  if (previousIds.size && addedIds.length + changedIds.length) navigator.vibrate?.(200);
+  // A browser blocks the vibration of a page that nobody has touched yet.
+  const mayVibrate = navigator.userActivation?.hasBeenActive ?? true;
+  if (mayVibrate && previousIds.size && addedIds.length + changedIds.length) navigator.vibrate?.(200);
   const before = route.stops.find(stop => stop.jobId === route.inHand);
   if (
     before &&

@@ -111,7 +111,7 @@ function unitPicker(booking, line) {
           ><input
             type=${line.quantity > 1 ? 'checkbox' : 'radio'}
             name=${line.resourceId}
-            ?autofocus=${selected.includes(unit.unitId)}
+            ?autofocus=${selected.includes(unit.unitId) && globalThis.parent === globalThis.self}
             .checked=${selected.includes(unit.unitId)}
             ?disabled=${out.has(unit.unitId)}
             @change=${() => toggleUnit(booking, line, unit.unitId)}

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Takes pictures of the manual: `-Dyike.pictures=docs/pictures`.
+/// Takes pictures of the README and the manual: `-Dyike.pictures=docs/pictures`.
 @EnabledIfSystemProperty(named = "yike.pictures", matches = ".+")
 class PicturesIT {
 
@@ -18,6 +19,7 @@ class PicturesIT {
     private static final int PHONE = 390;
     private static final int TABLET = 1024;
     private static final int DESKTOP = 1440;
+    private static final int TOUR_HEIGHT = 900;
 
     /// The extra wait for illustrations and map tiles, which load after the text.
     private static final double SETTLE_MILLIS = 2_000;
@@ -26,6 +28,18 @@ class PicturesIT {
     void takesTheScreenshotsOfTheManual() throws Exception {
         try (var demo = RunningDemo.withSampleData()) {
             assertThat(demo.awaitSampleData()).startsWith("sample data added");
+
+            var tour = demo.open(demo.frontPage().resolve("/tour"), DESKTOP, "en-GB");
+            tour.setViewportSize(DESKTOP, TOUR_HEIGHT);
+            for (String step : List.of("ORDER", "ACCEPT_ORDER")) {
+                assertThat(tour.locator(".guide")).hasAttribute("data-step", step);
+                OneOrderIT.press(tour, "Do it for me");
+            }
+            assertThat(tour.frameLocator("#frame-courier").locator("main .go.big"))
+                    .isVisible();
+            take(tour, "tour");
+            OneOrderIT.press(tour, "Start again");
+            tour.close();
 
             var buyer = demo.visit("resident", PHONE, "en-GB");
             assertThat(buyer.locator(".tiles li").first()).isVisible();

@@ -44,4 +44,4 @@ const ICONS = { arrow: 'M5 12h14M13 6l6 6-6 6', play: 'M8 6l10 6-10 6z' };
 
 /** An icon that only the demo needs. */
 export const demoIcon = name =>
-  html`<svg class="icon ${name}" viewBox="0 0 24 24" aria-hidden="true"><path d=${ICONS[name]}></path></svg>`;
+  html`<svg class="icon" data-icon=${name} viewBox="0 0 24 24" aria-hidden="true"><path d=${ICONS[name]}></path></svg>`;

@@ -123,7 +123,7 @@ function actions({ number, isTurn, isEnd }) {
 
 const guide = step =>
   html`<header class="guide" data-step=${state.step}>
-    <a class="home" href="/?lang=${language}">${icon('mark', 'mark')}<span>${texts.yikeDemo}</span></a>
+    <a class="home" href="/?lang=${language}" aria-label=${texts.yikeDemo}>${icon('mark', 'mark')}<span>${texts.yikeDemo}</span></a>
     <div class="where">
       ${step.number > tour.stepCount ? texts.done : texts.stepOf(step.number, tour.stepCount)}
       <ol class="dots" aria-hidden="true">
