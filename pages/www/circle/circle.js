@@ -1,9 +1,9 @@
 /// A circle's public page: the outlets that it has and lacks. It needs no login, and can be printed.
 import { loadSession } from '../shared/api.js';
 import { topDown } from '../shared/top-down.js';
-import { interceptLinks, viewLink, urlState } from '../shared/url-state.js';
+import { interceptLinks, navigate, viewLink, urlState } from '../shared/url-state.js';
 import { runAction, dialogView } from '../shared/forms.js';
-import { redraw, html, icon, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
+import { redraw, html, icon, live, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
 import { startPolling } from '../shared/polling.js';
 import { languageSwitch } from '../shared/languages.js';
 import { connection, onConnectionChange, watchConnection } from '../shared/connection.js';
@@ -127,7 +127,8 @@ function circlePart(id) {
   const { version = '', kind } = urlState();
   const source = circleByKey(`${id} ${/^\d+$/.test(version) ? version : ''}`);
   const shownCircle = source.value;
-  if (!shownCircle)
+  // The choice of circles is above the map, which must not jump.
+  if (!shownCircle || !(circles().value || circles().error))
     return html`<main>
       ${
         source.error ? html`${errorNote(source.error)}<a href=${viewLink({}, {})}>${texts.allCircles}</a>` : placeholder
@@ -158,52 +159,51 @@ function circlePart(id) {
             </p>`
           : nothing
       }
-      ${overviewPart(shownCircle, isPast)}${parts.slice(0, 3)}
+      ${circleChoice(id)}${overviewPart(shownCircle, isPast)}${parts.slice(0, 3)}
     </section>
     <section class="stack">${parts.slice(3)}</section>
   </main>`;
 }
 
-function listPart() {
+/** @param {string} id */
+function circleChoice(id) {
+  const all = circles().value ?? [];
+  if (all.length < 2) return nothing;
+  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
+    navigate(viewLink({ id: event.target.value }, {}));
+  return html`<select class="noprint" aria-label=${texts.circles} @change=${choose}>
+    ${all.map(
+      ({ circleId, name, grade, basicPresent, basicOf }) =>
+        html`<option value=${circleId} .selected=${live(circleId === id)}>
+          ${localizedName(name)} · ${grade ? gradeName(grade) : texts.has(basicPresent, basicOf)}
+        </option>`,
+    )}
+  </select>`;
+}
+
+/** The page while there is no circle to show. */
+function emptyPart() {
   const source = circles();
   if (!source.value) return html`<main>${source.error ? errorNote(source.error) : placeholder}</main>`;
-  if (!source.value.length)
-    return html`<main>
-      <div class="card empty">
-        ${icon('city')}
-        <p><b>${texts.noCircles}</b></p>
-      </div>
-    </main>`;
   return html`<main>
-    <ul class="card list">
-      ${source.value.map(
-        shownCircle =>
-          html`<li>
-            <a class="grow" href=${viewLink({ id: shownCircle.circleId }, {})}
-              ><b>${localizedName(shownCircle.name)}</b
-              ><small>${texts.has(shownCircle.basicPresent, shownCircle.basicOf)}</small></a
-            ><span class="chip ${shownCircle.grade ? '' : 'off'}"
-              >${shownCircle.grade ? gradeName(shownCircle.grade) : texts.noGrade}</span
-            >
-          </li>`,
-      )}
-    </ul>
+    <div class="card empty">
+      ${icon('city')}
+      <p><b>${texts.noCircles}</b></p>
+    </div>
   </main>`;
 }
 
 function page() {
   rulebook();
-  const { id = '' } = urlState();
-  const circleId = /^[a-z][a-z0-9-]{1,39}$/.test(id) ? id : '';
+  const { id = '', kind } = urlState();
+  const firstId = circles().value?.[0]?.circleId ?? '';
+  const circleId = /^[a-z][a-z0-9-]{1,39}$/.test(id) ? id : firstId;
   const name = circleId ? localizedName(circleByKey(`${circleId} `).value?.name) : '';
   setTitle(name || texts.circles);
   return html`<header class="bar">
       ${
-        circleId
-          ? html`<a
-              class="button plain square noprint"
-              href=${viewLink(urlState().kind ? { kind: '' } : { id: '', version: '', all: '' })}
-              aria-label=${commonTexts.back}
+        kind
+          ? html`<a class="button plain square noprint" href=${viewLink({ kind: '' })} aria-label=${commonTexts.back}
               >${icon('back')}</a
             >`
           : icon('mark', 'mark')
@@ -220,7 +220,7 @@ function page() {
       </button>
       ${languageSwitch()}
     </header>
-    ${offlineNote(connection, commonTexts.lineLost)} ${circleId ? circlePart(circleId) : listPart()} ${dialogView()}`;
+    ${offlineNote(connection, commonTexts.lineLost)} ${circleId ? circlePart(circleId) : emptyPart()} ${dialogView()}`;
 }
 
 interceptLinks();

@@ -65,7 +65,7 @@ function row(item, index) {
     <b class=${classes}
       ><time datetime=${since} title="${formatDay(localDate(since))} ${formatTime(since)}">${ago(since)}</time></b
     >
-    <div class="what"><b class=${classes}>${item.title}</b>${more ? html`<small>${more}</small>` : nothing}</div>
+    <div><b class=${classes}>${item.title}</b>${more ? html`<small>${more}</small>` : nothing}</div>
     <div class="where">
       ${item.orderId ? html`<a href=${recordLink('orders', item.orderId)}>${where || texts.paidFor['order-service']}</a>` : where}${who ? html`<small>${who}</small>` : nothing}
     </div>

@@ -177,7 +177,7 @@ export function unmetPage() {
   return html`<main>
     <section class="stack" aria-label=${texts.filter}>
       <p class="figure"><b>${source.value ? listed.length : '…'}</b><span>${texts.nobodyCould}</span></p>
-      <fieldset class="row minutes">
+      <fieldset class="row">
         <legend>${texts.weeks}</legend>
         ${WEEKS.map(
           each =>

@@ -150,6 +150,8 @@ async function startCourierApp() {
     .catch(() => {})
     // The app is cached first; the service worker caches the map code as it loads.
     .then(fetchMap);
+  // In a frame of the demo's tour, the map matters more than the cache.
+  if (globalThis.parent !== globalThis.self) fetchMap();
 }
 
 addEventListener('hashchange', redraw);

@@ -76,7 +76,7 @@ export function chart(query) {
         'lost',
         slots.map(({ taken, open }) => ({ from: BASELINE - high(taken), high: high(open) })),
       )}
-      <path class="base" d="M0 72H${count * BAR_PITCH}"></path>
+      <path d="M0 72H${count * BAR_PITCH}"></path>
       ${slots.map((_, at) =>
         at % (count / 4) ? nothing : svg`<text x=${at * BAR_PITCH} y="88">${minute((first + at) * length)}</text>`,
       )}

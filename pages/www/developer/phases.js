@@ -58,7 +58,7 @@ export function phasesChart(order, entries) {
   const summary = phases
     .map(({ name, from, to }) => `${texts.parts[name]} ${formatDuration(to - from)}`)
     .join(texts.comma);
-  return html`<figure class="card chart spent">
+  return html`<figure class="card chart">
     <figcaption class="row wrap">
       <b class="grow">${texts.whereItWent}</b><span class="soft">${summary}</span>
     </figcaption>

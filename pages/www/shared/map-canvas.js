@@ -24,7 +24,12 @@ export function mapCanvas(parent, view) {
 
   return {
     place,
-    /** Clears the canvas, and returns a context that counts in the pixels of `view.toPixel`. */
+    /** Frees the canvas's memory now. Before iOS 17, a removed canvas counts towards the page's limit for some time. */
+    release: () => void Object.assign(canvas, { width: 0, height: 0 }),
+    /**
+     * Clears the canvas, and returns a context that counts in the pixels of `view.toPixel`.
+     * @returns {CanvasRenderingContext2D | null} null if the browser has no memory for it; the next painting tries again
+     */
     begin() {
       const ratio = Math.min(MAX_PIXEL_RATIO, globalThis.devicePixelRatio);
       const [marginX, marginY] = [Math.round(view.width * MARGIN), Math.round(view.height * MARGIN)];
@@ -33,7 +38,8 @@ export function mapCanvas(parent, view) {
       Object.assign(canvas.style, { width: `${width}px`, height: `${height}px` });
       painted = { zoom: view.zoom, left: view.corner[0] - marginX, top: view.corner[1] - marginY };
       place();
-      const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
+      const context = canvas.getContext('2d');
+      if (!context) return null;
       context.setTransform(ratio, 0, 0, ratio, marginX * ratio, marginY * ratio);
       return Object.assign(context, { lineJoin: 'round', lineCap: 'round' });
     },

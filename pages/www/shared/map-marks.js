@@ -53,10 +53,11 @@ export function asButton(element, onPress) {
 
 /** @param {Spot} spot */
 function markerOf(spot) {
-  const { icon: iconName, text, caption, label, name, onTap } = spot;
+  const { icon: iconName, text, caption, label, name, onTap, colour = 'go' } = spot;
   const kind = pinOf(spot);
   const element = document.createElement('span');
-  element.className = kind ? `pin-${kind}` : caption ? 'caption' : `pinned pinned-${spot.colour ?? 'go'}`;
+  if (kind) element.dataset.pin = kind;
+  else element.className = caption ? 'caption' : colour === 'go' ? 'pinned' : `pinned pinned-${colour}`;
   const content = kind ? pin(kind, spot.pin && spot.colour) : iconName ? icon(iconName) : (caption ?? text);
   render(html`${content}${label ? html`<span class="pin-label">${label}</span>` : nothing}`, element);
   if (kind) element.style.margin = `${-PINS[kind].tip}px -20px`;

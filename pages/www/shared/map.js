@@ -50,17 +50,21 @@ import { commonTexts } from './i18n.js';
  *   spots?: Spot[],
  *   isSpread?: boolean,
  *   fit?: Point[],
+ *   follow?: Point,
  *   closest?: number,
  *   onTap?: (at: Point) => void,
  *   onMove?: (centre: Point, isByUser: boolean) => void,
  * }} MapContent `fit` ignores outliers and zooms in up to `closest`. `onMove` reports the middle of the view whenever
- *   it has come to rest. `isSpread` moves spots with a text apart, so that none covers another
+ *   it has come to rest. `isSpread` moves spots with a text apart, so that none covers another.
+ *   `follow` is a moving point: the view widens to keep it in sight, unless the user has moved the map
  */
 
 /** Fitting zooms in no further than this, however close the points are. */
 const MAX_FIT_ZOOM = 17;
 /** A city that does not fit at this zoom opens on its centre, so that streets are visible. */
 const CITY_ZOOM = 14;
+/** In pixels: half the width of a pin, and the space between the zoom buttons and the map's edge. */
+const [PIN_RADIUS, ZOOM_INSET] = [20, 12];
 
 const stylesLoaded = loadStyles(new URL('map.css', import.meta.url));
 
@@ -167,6 +171,8 @@ class LiveMap {
   close() {
     this.#resizeObserver.disconnect();
     this.#gestures.stop();
+    this.#lowerCanvas.release();
+    this.#upperCanvas.release();
     this.#content = {};
     this.hasView = false;
   }
@@ -192,16 +198,30 @@ class LiveMap {
       this.#paint(false);
   }
 
+  /** The width that the zoom buttons take at the right edge; 0 if the page hides them. */
+  #zoomWidth = () => this.#zoomIn.offsetWidth;
+
+  /** @param {Point} point */
+  #isInSight(point) {
+    const { width, height } = this.#view;
+    const [x, y] = this.#view.toPixel(point);
+    return Math.min(x, y, width - this.#zoomWidth() - ZOOM_INSET - x, height - y) >= PIN_RADIUS;
+  }
+
   /** @returns {boolean} whether the view has changed */
   #fit() {
-    const { fit, spots, closest = MAX_FIT_ZOOM } = this.#content;
+    const { fit, follow, spots, closest = MAX_FIT_ZOOM } = this.#content;
     const { centre, bounds } = this.city ?? {};
     const view = this.#view;
     // Without `fit` or a city centre, the map first fits the page's markers.
     const points = fit?.length || this.hasView || centre || !this.city ? fit : spots?.map(spot => spot.at);
-    if (points?.length && points !== this.#fitted) {
+    if (points?.length && (points !== this.#fitted || (this.#isAutoFitted && follow && !this.#isInSight(follow)))) {
       this.#fitted = points;
-      view.fit(withoutOutliers(points, bounds), closest, [36, Math.min(50, view.height / 4)]);
+      const shown = [...withoutOutliers(points, bounds), ...(follow ? [follow] : [])];
+      // A single point stays in the middle, and several keep clear of the zoom buttons.
+      const shift = shown.length > 1 ? this.#zoomWidth() / 2 : 0;
+      view.fit(shown, closest, [36 + shift, Math.min(50, view.height / 4)]);
+      view.panBy([shift, 0]);
     } else if (centre && !this.hasView) {
       if (bounds)
         view.fit(
@@ -252,11 +272,12 @@ class LiveMap {
     if (withBase) {
       this.#landColour = colour('m-land');
       const lower = this.#lowerCanvas.begin();
-      this.#base.paint(lower, colour);
+      if (lower) this.#base.paint(lower, colour);
       // Raster tiles have their own names, so the extract's show only where tiles are missing.
-      if (this.#raster) this.#base.paintNames(lower, colour, pins);
+      if (lower && this.#raster) this.#base.paintNames(lower, colour, pins);
     }
     const upper = this.#upperCanvas.begin();
+    if (!upper) return;
     for (const paintLayer of ground) paintLayer(upper, view, colour);
     for (const line of lines) paintLine(upper, view, line, colour);
     if (!this.#raster) this.#base.paintNames(upper, colour, pins);

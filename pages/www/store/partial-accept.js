@@ -339,7 +339,7 @@ function linesView(offer) {
     <section class="stack">
       ${fixed.map(line => lineCard(offer, line))}
       <div class="end card">
-        <p class="row">
+        <p class="row wrap">
           <span class="grow">${texts.customerGets(pieces)}</span><b class="sum">${formatMoney(price)}</b>
         </p>
         ${

@@ -1,6 +1,7 @@
 /// The map of recycling points. The chosen point and its neighbours show the level of the chosen material's bin.
 import { distance } from '../../shared/distance.js';
 import { map } from '../../shared/map.js';
+import { html } from '../../shared/render.js';
 import { userPlace } from '../shared/place.js';
 import { texts } from './texts.js';
 
@@ -13,6 +14,9 @@ const NEAR_METRES = 1500;
 
 /** The map's content, cached until it changes, because the map redraws for every new array. */
 const shown = { pins: '', view: '', picture: /** @type {import('../../shared/map.js').MapContent} */ ({}) };
+
+/** @param {string} text */
+const label = text => html`<span>${text}</span>`;
 
 /**
  * @param {BinPin} chosen
@@ -35,10 +39,10 @@ export function binsMap(chosen, others, material) {
         ({ at, name, isFull, onTap }) =>
           /** @type {Spot} */ ({ at, name, onTap, pin: 'bin', radius: 13, colour: isFull ? 'edge' : 'soft' }),
       ),
-      ...neighbours.map(({ at, level }) => /** @type {Spot} */ ({ at, text: level, colour: 'edge' })),
+      ...neighbours.map(({ at, level }) => /** @type {Spot} */ ({ at, text: label(level), colour: 'edge' })),
       ...home.map(at => /** @type {Spot} */ ({ at, pin: 'door', radius: 14 })),
       { at: chosen.at, pin: 'bin', radius: 17, colour: chosen.isFull ? 'edge' : 'go' },
-      { at: chosen.at, text: texts.levelOf(material, chosen.level) },
+      { at: chosen.at, text: label(texts.levelOf(material, chosen.level)) },
     ];
     // A new fill level must not move a map that the user has panned.
     const view = JSON.stringify(fit);

@@ -10,7 +10,7 @@ export default {
   openNow: 'Open now',
   closedNow: 'Closed',
   alwaysOpen: 'Always open',
-  materials: { paper: 'Paper', plastic: 'Plastic', metal: 'Metal', glass: 'Glass', textiles: 'Clothes' },
+  materials: { paper: 'Paper', plastic: 'Plastic', metal: 'Metal', glass: 'Glass', textiles: 'Textiles' },
   howManyPieces: price => `Bottles or cans, ${price} each (optional)`,
   getCode: 'Get a bin code',
   codeMeans: 'Get the code at the bin: it is valid for 10 minutes.',

@@ -13,7 +13,7 @@ export default {
   openNow: 'Aberto',
   closedNow: 'Fechado',
   alwaysOpen: 'Sempre aberto',
-  materials: { paper: 'Papel', plastic: 'Plástico', metal: 'Metal', glass: 'Vidro', textiles: 'Roupa' },
+  materials: { paper: 'Papel', plastic: 'Plástico', metal: 'Metal', glass: 'Vidro', textiles: 'Têxteis' },
   howManyPieces: price => `Garrafas ou latas, ${price} cada (opcional)`,
   getCode: 'Obter código do coletor',
   codeMeans: 'Peça o código junto ao contentor: vale 10 minutos.',

@@ -192,6 +192,7 @@ export default {
 
   nothingBooked: 'No bookings yet',
   lookAround: 'Browse',
+  mayWait: 'Waiting list',
   waitingFor: 'Waiting list',
   stopWaiting: 'Leave the list',
   cameFree: 'Now available',

@@ -247,6 +247,6 @@ export const findView = only => ({
   subtitle: userPlace.address && texts.near(userPlace.address),
   back: only ? '#/' : '/resident/',
   side: myBookingsLink(),
-  layout: 'snug shared',
+  layout: 'snug',
   content: content(only),
 });

@@ -202,6 +202,7 @@ export default {
 
   nothingBooked: 'Ainda sem reservas',
   lookAround: 'Ver o que há',
+  mayWait: 'Lista de espera',
   waitingFor: 'Em lista de espera',
   stopWaiting: 'Sair da lista',
   cameFree: 'Vagou',

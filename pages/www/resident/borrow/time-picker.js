@@ -92,7 +92,7 @@ function cellButton(cell, chosen, isStartOnly, mayWait, tap) {
   const isChosen =
     !!chosen && chosen.start < cell.end && (isStartOnly ? cell.start <= chosen.start : cell.start < chosen.end);
   const note = !isChosen
-    ? !cell.isFree && (mayWait ? texts.waitingFor : texts.full)
+    ? !cell.isFree && (mayWait ? texts.mayWait : texts.full)
     : chosen.end <= cell.end && !isStartOnly
       ? texts.untilThen(shortTime(chosen.end))
       : chosen.start >= cell.start && texts.start;

@@ -191,6 +191,7 @@ export default {
 
   nothingBooked: '暂无预约',
   lookAround: '去看看',
+  mayWait: '可候补',
   waitingFor: '候补中',
   stopWaiting: '退出候补',
   cameFree: '有空位了',

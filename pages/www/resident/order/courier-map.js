@@ -149,7 +149,8 @@ function mapPart(order) {
         ...(courier ? [{ at: courier, icon: 'scooter', colour: /** @type {const} */ ('now') }] : []),
       ],
       lines: route.lines,
-      fit: fitOf(store ?? courier ?? undefined, home),
+      fit: fitOf(store ?? courier ?? undefined, home, isRiding(order)),
+      follow: courier ?? undefined,
     };
     if (courier && isRiding(order)) drawRoute(courier, home).catch(() => {});
   }
@@ -158,6 +159,7 @@ function mapPart(order) {
 
 /** @type {Point[]} */
 let fit = [];
+let wasPickedUp = false;
 /** The remaining route, and the courier position that it was computed from. */
 const route = {
   from: /** @type {Point | null} */ (null),
@@ -180,11 +182,13 @@ async function drawRoute(courier, home) {
 }
 
 /**
- * Returns the points that the map must show. The array is the same for the whole trip, so that the view does not move.
+ * Returns the points that the map must show. The array changes only at the pickup, so that the view seldom moves.
  * @param {Point | undefined} store
  * @param {Point} home
+ * @param {boolean} isPickedUp
  */
-function fitOf(store, home) {
-  if (fit.length !== (store ? 2 : 1)) fit = store ? [store, home] : [home];
+function fitOf(store, home, isPickedUp) {
+  if (fit.length !== (store ? 2 : 1) || isPickedUp !== wasPickedUp) fit = store ? [store, home] : [home];
+  wasPickedUp = isPickedUp;
   return fit;
 }

@@ -81,7 +81,7 @@ function roundPart(round) {
     ${withData(
       itemsPath(round),
       page =>
-        html`<ul class="card list lines">
+        html`<ul class="card list">
           ${itemsOf(round, page).map(item => itemRow(round, item))}
         </ul>`,
     )}

@@ -2,7 +2,8 @@
 import { html, icon, nothing } from '../../shared/render.js';
 import { lazyView } from '../../shared/lazy.js';
 import { formatMoney } from '../../shared/i18n.js';
-import { pieceCount, basketTotal } from './basket.js';
+import { pieceCount } from './basket.js';
+import { totalToPay } from './cart-total.js';
 import { belowMinimumBy } from './catalogue.js';
 import { priceTag, feeNote } from './controls.js';
 import { openSheet, sheetOf } from './sheets.js';
@@ -15,7 +16,7 @@ export const cart = lazyView(() => import('./cart.js'), none);
 
 /** The cart bar, and the sheets that browsing opens. */
 export function cartBar() {
-  const total = basketTotal();
+  const total = totalToPay();
   const product = sheetOf('item');
   const lacking = belowMinimumBy();
   const fee = pieceCount() ? feeNote() : '';

@@ -5,6 +5,7 @@ import { itemPicture } from '../../shared/goods.js';
 import { nameOf } from '../../shared/names.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { basket, saveBasket, chooseFulfilment, costOf, pieceCount, basketTotal, scope } from './basket.js';
+import { totalToPay } from './cart-total.js';
 import { belowMinimumBy, deliveryFee } from './catalogue.js';
 import { priceTag, feeNote, stepper } from './controls.js';
 import { closeSheet, sheetWithClose } from './sheets.js';
@@ -71,6 +72,7 @@ export function cartContents() {
       ${emptyCart()}`;
   const terms = basket.fulfilment === 'delivery' ? deliveryFee() : undefined;
   const lacking = belowMinimumBy();
+  const toPay = totalToPay();
   const isFreeLater = terms?.fee.amount && terms.freeAbove && total && total.amount <= terms.freeAbove.amount;
   return html`<div class="title">
       <h2>${texts.cart}</h2>
@@ -87,8 +89,9 @@ export function cartContents() {
           >`
         : nothing
     }
+    ${total && toPay && toPay.amount < total.amount ? html`<small>${texts.lessSubsidy(formatMoney({ ...total, amount: total.amount - toPay.amount }))}</small>` : nothing}
     <button class="go big end" @click=${checkOut}>
-      <span class="grow">${texts.checkOut}</span>${total ? formatMoney(total) : nothing}
+      <span class="grow">${texts.checkOut}</span>${toPay ? formatMoney(toPay) : nothing}
     </button>`;
 }
 

@@ -40,6 +40,7 @@ export default {
   addForDelivery: sum => `Add ${sum} more for delivery`,
   orderAhead: 'Order ahead',
   fee: sum => `${sum} delivery`,
+  lessSubsidy: sum => `Your subsidy pays ${sum}`,
   plusFee: sum => `plus ${sum} delivery`,
   freeDelivery: 'Free delivery',
   freeAbove: sum => `free above ${sum}`,

@@ -42,6 +42,7 @@ export default {
   addForDelivery: sum => `Faltam ${sum} para entrega`,
   orderAhead: 'Pode agendar',
   fee: sum => `Entrega ${sum}`,
+  lessSubsidy: sum => `O subsídio paga ${sum}`,
   plusFee: sum => `mais ${sum} de entrega`,
   freeDelivery: 'Entrega grátis',
   freeAbove: sum => `grátis acima de ${sum}`,

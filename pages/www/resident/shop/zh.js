@@ -34,6 +34,7 @@ export default {
   addForDelivery: (/** @type {string} */ sum) => `还差 ${sum} 起送`,
   orderAhead: '现在可预订',
   fee: (/** @type {string} */ sum) => `配送费 ${sum}`,
+  lessSubsidy: (/** @type {string} */ sum) => `补贴抵扣 ${sum}`,
   plusFee: (/** @type {string} */ sum) => `另需配送费 ${sum}`,
   freeDelivery: '免配送费',
   freeAbove: (/** @type {string} */ sum) => `商品超过 ${sum} 免配送费`,

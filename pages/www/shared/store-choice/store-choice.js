@@ -23,13 +23,23 @@ function travel({ distanceMetres = 0, travelSeconds, travelBasis, roadMetres, st
     ><small>${texts.straight(distanceMetres, minutes(straightLineSeconds ?? 0))}</small>`;
 }
 
-/** @param {Candidate} candidate */
-export function verdict({ verdict: kind, reason = '', promiseSeconds = 0, missing }) {
+/**
+ * Says that a store was chosen, or why it was not.
+ * @param {Candidate} candidate
+ * @param {Candidate[]} compared
+ */
+export function verdict({ verdict: kind, reason = '', promiseSeconds = 0, missing = [] }, compared) {
   if (kind === 'passed_over') return /** @type {Record<string, string>} */ (texts.reasons)[reason] ?? texts.skipped;
-  return [kind === 'offered' && texts.chosen, texts.total(minutes(promiseSeconds)), missing?.length && texts.lacksItems]
-    .filter(Boolean)
-    .join(' · ');
+  if (kind === 'offered') return missing.length ? `${texts.chosen} · ${texts.lacksItems}` : texts.chosen;
+  const chosen = compared.find(each => each.verdict === 'offered');
+  const isSlower = promiseSeconds > (chosen?.promiseSeconds ?? 0);
+  if (missing.length > (chosen?.missing?.length ?? 0) || (missing.length && !isSlower)) return texts.lacksItems;
+  return isSlower ? texts.slower : texts.farther;
 }
+
+/** @param {Candidate} candidate */
+const total = ({ verdict: kind, promiseSeconds = 0 }) =>
+  kind === 'passed_over' ? '' : ` · ${texts.total(minutes(promiseSeconds))}`;
 
 /**
  * The best stores, and those that were nearer than the chosen one.
@@ -56,7 +66,10 @@ function comparison(routing, isNamed) {
       ${candidates.map(
         candidate =>
           html`<li>
-            <span class="grow"> <b>${candidate.name}</b><small>${verdict(candidate)}</small>${travel(candidate)}</span>
+            <span class="grow">
+              <b>${candidate.name}</b
+              ><small>${verdict(candidate, candidates)}${total(candidate)}</small>${travel(candidate)}</span
+            >
           </li>`,
       )}
     </ul>`;

@@ -10,6 +10,8 @@ export default {
   named: '下单时已指定这家门店。',
   chosen: '已选中',
   skipped: '未选用',
+  slower: '送达较慢',
+  farther: '一样快，但距离不占优',
   lacksItems: '部分商品缺货',
   total: (/** @type {number} */ minutes) => `共约 ${minutes} 分钟`,
   away: (/** @type {number} */ metres) => `直线 ${length(metres)}`,

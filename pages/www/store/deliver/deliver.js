@@ -133,9 +133,7 @@ function card(step) {
       ${isReturning ? nothing : html`<span class="chip">${commonTexts.deliverBy(formatTime(promiseAt))}</span>`}
     </header>
     ${isReturning ? nothing : details}${rejectionNote(step)}${actions(step)}
-    <div class="row wrap">
-      ${correctionsOf(step.delivery)}${isReturning ? nothing : cancelButton(step)}
-    </div>
+    <div class="row wrap">${correctionsOf(step.delivery)}${isReturning ? nothing : cancelButton(step)}</div>
   </article>`;
 }
 

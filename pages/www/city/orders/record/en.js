@@ -51,6 +51,8 @@ export default {
   packing: 'Packing',
   courierThere: 'Courier there',
   ride: 'Ride',
+  totalTime: 'Total',
+  timesMean: 'Times are in min:s. The courier comes while the store packs.',
   result: 'Result',
 
   cancelOrder: 'Cancel order',

@@ -53,6 +53,8 @@ export default {
   packing: 'Preparação',
   courierThere: 'Estafeta na loja',
   ride: 'Percurso',
+  totalTime: 'Total',
+  timesMean: 'Tempos em min:s. O estafeta chega enquanto a loja prepara.',
   result: 'Resultado',
 
   cancelOrder: 'Cancelar encomenda',

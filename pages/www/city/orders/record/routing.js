@@ -15,14 +15,15 @@ const ROUTING_MS = 5000;
 const DECIDED_MS = 600_000;
 
 /**
+ * A column of minutes and seconds. Rounded minutes would not add up to the total.
  * @param {string} label
- * @param {'preparationSeconds' | 'courierSeconds' | 'travelSeconds'} field
+ * @param {'preparationSeconds' | 'courierSeconds' | 'travelSeconds' | 'promiseSeconds'} field
  */
-const minutesColumn = (label, field) => ({
+const timeColumn = (label, field) => ({
   label,
   isNumber: true,
   cell: (/** @type {Candidate} */ { [field]: seconds }) =>
-    seconds === undefined ? noValue : listTexts.minutes(Math.round(seconds / 60)),
+    seconds === undefined ? noValue : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`,
 });
 
 /** @param {Candidate} candidate */
@@ -43,7 +44,7 @@ export function routingCard({ orderId, number, endedAt, onlyStoreId, fulfilment 
   return dataTable({
     label: title,
     title,
-    aside: html`<small>${onlyStoreId ? choiceTexts.named : choiceTexts.rule}</small>`,
+    aside: html`<small>${onlyStoreId ? choiceTexts.named : choiceTexts.rule} ${texts.timesMean}</small>`,
     isPlain: true,
     rows,
     key: row => row.storeId,
@@ -55,11 +56,12 @@ export function routingCard({ orderId, number, endedAt, onlyStoreId, fulfilment 
         cell: row => html`<span class="cut short">${storeNameOf({ ...row, storeName: row.name })}</span>`,
       },
       { label: texts.distance, isNumber: true, cell: distance },
-      minutesColumn(texts.packing, 'preparationSeconds'),
+      timeColumn(texts.packing, 'preparationSeconds'),
       ...(fulfilment === 'pickup'
         ? []
-        : [minutesColumn(texts.courierThere, 'courierSeconds'), minutesColumn(texts.ride, 'travelSeconds')]),
-      { label: texts.result, cell: verdict },
+        : [timeColumn(texts.courierThere, 'courierSeconds'), timeColumn(texts.ride, 'travelSeconds')]),
+      timeColumn(texts.totalTime, 'promiseSeconds'),
+      { label: texts.result, cell: row => verdict(row, rows) },
     ],
   });
 }

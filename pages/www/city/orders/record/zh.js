@@ -49,6 +49,8 @@ export default {
   packing: '备货',
   courierThere: '骑手到店',
   ride: '骑行',
+  totalTime: '合计',
+  timesMean: '时间为分:秒，备货和骑手到店同时进行。',
   result: '结果',
 
   cancelOrder: '取消订单',

@@ -7,7 +7,7 @@ import { lessSubsidy } from '../../../shared/subsidy.js';
 import { localDate, formatDay, formatMoney, commonTexts } from '../../../shared/i18n.js';
 import { loadStored } from '../../offline.js';
 import { cachedGet, loadErrorOf } from '../../shared/cache.js';
-import { basket, scope } from '../basket.js';
+import { basket, costOf, scope } from '../basket.js';
 import { allowancesPath } from '../catalogue.js';
 import { texts } from './texts.js';
 
@@ -62,6 +62,16 @@ let isDeclined = false;
 
 /** The programme that the next order is placed under. */
 export const chosenProgramme = () => (isDeclined ? undefined : closest());
+
+/** @param {Allowance} allowance */
+export const goodsAmountOf = allowance =>
+  coveredLines(allowance).reduce((sum, line) => sum + (costOf(line)?.amount ?? 0), 0);
+
+/** The part of the cart's total that the programme pays, in minor units. The quote is authoritative. */
+export function cartSubsidy() {
+  const allowance = chosenProgramme();
+  return allowance ? Math.min(allowance.subsidyLeft.amount, goodsAmountOf(allowance)) : 0;
+}
 
 /** Whether it is still unknown how the cart splits into orders. */
 export const isLoadingProgrammes = () =>

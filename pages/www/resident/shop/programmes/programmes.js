@@ -10,12 +10,12 @@ import { inFours } from '../../../shared/subsidy.js';
 import { saveStored, loadStored } from '../../offline.js';
 import { cachedGet, withData } from '../../shared/cache.js';
 import { walkText } from '../../shared/walks.js';
-import { basket, chooseFulfilment, costOf, pieceCount } from '../basket.js';
+import { basket, chooseFulfilment, pieceCount } from '../basket.js';
 import { allowancesPath, itemOf, point, sellers } from '../catalogue.js';
 import { priceTag, stepper } from '../controls.js';
 import { checkOut } from '../steps.js';
 import { texts as shopTexts } from '../texts.js';
-import { chosenProgramme, coveredLines, programmeName, storeKey } from './allowances.js';
+import { chosenProgramme, goodsAmountOf, programmeName, storeKey } from './allowances.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Allowance} Allowance */
@@ -195,9 +195,6 @@ function deliveryOf(allowance, goodsAmount) {
     fee: terms && (goodsAmount > (terms.freeAbove?.amount ?? Infinity) ? { ...terms.fee, amount: 0 } : terms.fee),
   };
 }
-
-/** @param {Allowance} allowance */
-const goodsAmountOf = allowance => coveredLines(allowance).reduce((sum, line) => sum + (costOf(line)?.amount ?? 0), 0);
 
 /** @param {Allowance} allowance */
 function fulfilmentChoice(allowance) {

@@ -316,6 +316,47 @@ class MapPageTest extends PageTest {
         assertThat(browsers.complaints()).isEmpty();
     }
 
+    @Test
+    void keepsAFollowedPinInSightAndClearOfTheZoomButtons() {
+        Page page = placeForm(FakeCity.PORTO, "undefined");
+        page.getByRole(AriaRole.APPLICATION).waitFor();
+        page.evaluate("globalThis.fit = [{ lat: 41.15, lng: -8.61 }, { lat: 41.151, lng: -8.611 }]");
+        BoundingBox view = page.getByRole(AriaRole.APPLICATION).boundingBox();
+
+        for (double lng : List.of(-8.6105, -8.609, -8.608, -8.6, -8.63)) {
+            page.evaluate("""
+                    lng => {
+                      const at = { lat: 41.1495, lng };
+                      document.querySelector('yike-map').picture = { fit, follow: at, spots: [{ at, pin: 'courier' }] };
+                    }""", lng);
+
+            BoundingBox pin = page.locator("[data-pin=courier]").boundingBox();
+            assertThat(pin.x).isGreaterThanOrEqualTo(view.x);
+            assertThat(pin.x + pin.width)
+                    .isLessThanOrEqualTo(page.getByLabel("Zoom in").boundingBox().x + 1);
+        }
+    }
+
+    /// Safari before 17 limits the memory of a page's canvases, and then returns no context.
+    @Test
+    void takesTapsWithoutCanvasMemoryAndFreesItWhenRemoved() {
+        Page page = placeForm(FakeCity.PORTO, "undefined");
+        page.getByRole(AriaRole.APPLICATION).waitFor();
+        page.evaluate("""
+                () => {
+                  globalThis.canvases = [...document.querySelectorAll('yike-map canvas')];
+                  for (const canvas of canvases) canvas.getContext = () => null;
+                }""");
+
+        page.getByLabel("Zoom in").click();
+        page.getByRole(AriaRole.APPLICATION).click();
+        assertThat(number(page, "Latitude")).isCloseTo(41.16, within(0.001));
+        press(page, "Back");
+
+        assertThat(page.locator("dialog")).hasCount(0);
+        assertThat(page.evaluate("canvases.map(canvas => canvas.width).join()")).isEqualTo("0,0");
+    }
+
     /// Opens a form with nothing but a place on the operator's page.
     private Page placeForm(Map<String, String> city, String known) {
         platform.city.set(city);

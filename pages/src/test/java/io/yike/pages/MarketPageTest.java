@@ -249,6 +249,27 @@ class MarketPageTest extends PageTest {
         assertThat(platform.requests).contains("GET /v1/markets?lat=41.14&lng=-8.61&withinDays=7");
     }
 
+    @Test
+    void theCirclesPageOpensOnTheFirstCirclesMapAndOffersTheOthers() {
+        platform.login = FakePlatform.Login.OUT;
+        String circle = """
+                {'circleId': '%s', 'name': {'en': '%1$s', 'zh': '%1$s'}, 'point': {'lat': 41.14, 'lng': -8.61},
+                 'minutes': 15, 'version': 1, 'basicPresent': %d, 'basicOf': 15, 'categories': [],
+                 'versions': [{'version': 1}]}""";
+        String first = circle.formatted("bonfim", 13);
+        String second = circle.formatted("ramalde", 9);
+        get("/v1/circles", "{'items': [%s, %s]}".formatted(first, second));
+        get("/v1/circles/bonfim", first);
+        get("/v1/circles/ramalde", second);
+
+        Page page = open("/circle/");
+        assertThat(page.locator(".overview yike-map")).isVisible();
+        assertThat(page.locator(".overview h2")).containsText("13 of 15");
+
+        page.getByLabel("Areas").selectOption("ramalde");
+        assertThat(page.locator(".overview h2")).containsText("9 of 15");
+    }
+
     private static Instant at(LocalDate date, int hour) {
         return date.atTime(hour, 0).atZone(LISBON).toInstant();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -161,6 +162,30 @@ class OrdersPageTest extends PageTest {
         assertThat(api.received("POST /v1/resident-lookups").path("email").asString())
                 .isEqualTo("ana@example.org");
         assertThat(platform.requests).noneMatch(request -> request.contains("example.org"));
+    }
+
+    @Test
+    void explainsTheChoiceOfAStoreWithTimesThatAddUp() {
+        api.stub("GET " + ORDER, order("accepted", "authorised", 0).replace("'counter'", "'routed'"));
+        api.lists("/v1/orders?contacts=false&number=13&limit=5", order("accepted", "authorised", 0));
+        String candidate = """
+                {'storeId': '%s', 'name': '%1$s', 'verdict': '%s', 'distanceMetres': 300, 'preparationSeconds': 330,
+                 'courierSeconds': 60, 'travelSeconds': %d, 'promiseSeconds': %d}""";
+        api.stub(
+                "GET " + ORDER + "/routing",
+                "{'attempts': [{'candidates': [%s, %s]}]}"
+                        .formatted(
+                                candidate.formatted("s1", "offered", 40, 370),
+                                candidate.formatted("s2", "eligible", 50, 380)));
+        Page page = open("?view=orders", 1280);
+        assertThat(page.getByText("No orders on this day")).isVisible();
+        page.keyboard().press("/");
+        page.keyboard().type("#13");
+
+        page.locator("#found a").click();
+
+        assertThat(page.locator("tr.picked")).containsText(Pattern.compile("5:30\\s*1:00\\s*0:40\\s*6:10\\s*Chosen"));
+        assertThat(page.locator("tr.picked + tr")).containsText(Pattern.compile("6:20\\s*Slower"));
     }
 
     @Test

@@ -36,7 +36,7 @@ class TrackingLinkPageTest extends PageTest {
         assertThat(page.locator("h2")).hasText("Your courier is here");
         assertThat(page.locator(".digits")).hasText("724 513");
         assertThat(page.locator(".due")).containsText("42.45");
-        assertThat(page.locator("yike-map .pin-courier")).hasCount(1);
+        assertThat(page.locator("yike-map [data-pin=courier]")).hasCount(1);
         assertThat(lookups.getFirst()).isEqualTo(Map.of("token", "abc"));
         assertThat(platform.requests).noneMatch(call -> call.contains("/session"));
         assertThat(Browsers.obstacles(page)).isEmpty();
