@@ -295,6 +295,12 @@
         <version>${lit-html.version}</version>
       </dependency>
       <dependency>
+        <!-- The font of the browser tests. ScreenCheck has this version in a path. -->
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>roboto-fontface</artifactId>
+        <version>0.10.0</version>
+      </dependency>
+      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>

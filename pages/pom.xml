@@ -77,6 +77,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>roboto-fontface</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pdfbox</groupId>
       <artifactId>pdfbox</artifactId>
       <version>${pdfbox.version}</version>
@@ -115,6 +120,9 @@
             <configuration>
               <includes>
                 <include>io/yike/pages/Browsers*.class</include>
+                <include>io/yike/pages/ScreenCheck.class</include>
+                <include>io/yike/pages/ScreenGallery*.class</include>
+                <include>io/yike/pages/screen-*.js</include>
               </includes>
             </configuration>
           </execution>

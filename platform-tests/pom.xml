@@ -188,6 +188,11 @@
           <version>${axe.version}</version>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>roboto-fontface</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Not on the class path: these tests run the jars that the services have been packaged into. -->
         <dependency>
           <groupId>io.yike</groupId>

@@ -11,9 +11,6 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.impl.TargetClosedError;
 import com.microsoft.playwright.options.ReducedMotion;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +18,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -58,6 +54,9 @@ public final class Browsers implements AutoCloseable {
     private static final double TIMEOUT_MILLIS = 45_000;
     private static final int UNLOAD_ATTEMPTS = 5;
 
+    /// On real services, a page passes through states that differ from run to run.
+    private static final Duration JOURNEY_GRACE = Duration.ofSeconds(2);
+
     /// The console's messages for error responses and broken connections.
     private static final List<String> NETWORK_ERRORS =
             List.of("Failed to load resource", "An unknown error occurred when fetching the script");
@@ -65,19 +64,26 @@ public final class Browsers implements AutoCloseable {
     private final Playwright playwright;
     private final Browser browser;
     private final boolean isHeadlessShell;
+    private final String screenCheck;
 
-    /// Policy violations, script errors and 403 responses. Other error responses and broken connections are left out,
-    /// because pages must handle them.
+    /// Policy violations, script errors, 403 responses and the faults that [ScreenCheck] finds. Other error responses
+    /// and broken connections are left out, because pages must handle them.
     private final List<String> complaints = new CopyOnWriteArrayList<>();
 
     private volatile Consumer<Response> responseListener = _ -> {};
 
     public Browsers() {
+        this(JOURNEY_GRACE);
+    }
+
+    /// @param grace how long a layout fault must last to count, on a screen that the test does not act on
+    Browsers(Duration grace) {
         Optional<Path> program = program();
         Assumptions.assumeTrue(
                 program.isPresent(),
                 "SKIPPED: there is no Chromium or Chrome on the PATH, and YIKE_BROWSER names none");
         isHeadlessShell = program.orElseThrow().toString().matches(".*headless.shell");
+        screenCheck = ScreenCheck.script(grace, ScreenGallery.IS_ON);
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
@@ -132,11 +138,15 @@ public final class Browsers implements AutoCloseable {
                         context.addInitScript("localStorage.setItem('%s', '%s')".formatted(setting[0], setting[1])));
         context.addInitScript(
                 "{ const now = Date.now; Date.now = () => now() + %d }".formatted(CLOCK_OFFSET.toMillis()));
+        context.addInitScript(screenCheck);
+        String test = ScreenGallery.currentTest();
         Page page = context.newPage();
         page.setDefaultTimeout(TIMEOUT_MILLIS);
         page.onConsoleMessage(message -> {
             if (message.type().equals("error") && NETWORK_ERRORS.stream().noneMatch(message.text()::startsWith)) {
                 complaints.add(message.text());
+            } else if (message.text().startsWith(ScreenGallery.MESSAGE)) {
+                ScreenGallery.save(test, message.text());
             }
         });
         page.onPageError(complaints::add);
@@ -153,6 +163,7 @@ public final class Browsers implements AutoCloseable {
 
     /// Returns the page's WCAG violations and horizontal overflow, one line each.
     public static List<String> obstacles(Page page) {
+        checkScreen(page);
         // AxeBuilder would load the script again for every check, and a second time in a new tab.
         if (page.evaluate("typeof axe").equals("undefined")) {
             page.evaluate("() => { " + axe() + "\n}");
@@ -164,17 +175,14 @@ public final class Browsers implements AutoCloseable {
     }
 
     private static String axe() {
-        try (InputStream script = Objects.requireNonNull(Browsers.class.getResourceAsStream("/axe.min.js"))) {
-            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new String(ScreenCheck.resource("/axe.min.js"), StandardCharsets.UTF_8);
     }
 
     /// Closes all windows. An open page keeps polling and drawing, which slows down every later test.
     public void closeWindows() {
         for (BrowserContext context : browser.contexts()) {
             try {
+                context.pages().forEach(Browsers::checkScreen);
                 if (!isHeadlessShell) {
                     context.pages().forEach(this::unload);
                 }
@@ -182,6 +190,15 @@ public final class Browsers implements AutoCloseable {
             } catch (TargetClosedError _) {
                 // Playwright fails on a routed request, such as for a map tile, that arrives while the page closes.
             }
+        }
+    }
+
+    /// Checks the screen now, in case the test leaves it before it has come to rest.
+    static void checkScreen(Page page) {
+        try {
+            page.evaluate("globalThis.checkScreen?.()");
+        } catch (PlaywrightException _) {
+            // The page is navigating.
         }
     }
 
@@ -205,5 +222,8 @@ public final class Browsers implements AutoCloseable {
     public void close() {
         browser.close();
         playwright.close();
+        if (ScreenGallery.IS_ON) {
+            ScreenGallery.writeIndex();
+        }
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The base of the browser tests. Each test gets its own fake platform, and fails if an API request or
-/// response violates its contract.
+/// response violates its contract, or if a screen has a layout fault.
 @Tag("extended")
 @Tag("release")
 abstract class PageTest {
@@ -37,7 +37,7 @@ abstract class PageTest {
     @RegisterExtension
     static final BeforeAllCallback BROWSER = context -> browsers = context.getRoot()
             .getStore(ExtensionContext.Namespace.GLOBAL)
-            .computeIfAbsent(Browsers.class, _ -> new Browsers(), Browsers.class);
+            .computeIfAbsent(Browsers.class, _ -> new Browsers(Duration.ZERO), Browsers.class);
 
     @BeforeEach
     void open() {
