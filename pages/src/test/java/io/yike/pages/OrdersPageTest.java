@@ -166,8 +166,8 @@ class OrdersPageTest extends PageTest {
 
     @Test
     void explainsTheChoiceOfAStoreWithTimesThatAddUp() {
-        api.stub("GET " + ORDER, order("accepted", "authorised", 0).replace("'counter'", "'routed'"));
         api.lists("/v1/orders?contacts=false&number=13&limit=5", order("accepted", "authorised", 0));
+        api.stub("GET " + ORDER, order("accepted", "authorised", 0).replace("'counter'", "'routed'"));
         String candidate = """
                 {'storeId': '%s', 'name': '%1$s', 'verdict': '%s', 'distanceMetres': 300, 'preparationSeconds': 330,
                  'courierSeconds': 60, 'travelSeconds': %d, 'promiseSeconds': %d}""";

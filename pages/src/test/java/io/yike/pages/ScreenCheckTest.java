@@ -115,6 +115,7 @@ class ScreenCheckTest extends PageTest {
                 route -> route.fulfill(
                         new Route.FulfillOptions().setContentType("text/html").setBody(PAGE + body)));
         page.navigate(platform.uri() + "/made-up");
+        page.evaluate("document.fonts.ready.then(() => {})");
         return page;
     }
 

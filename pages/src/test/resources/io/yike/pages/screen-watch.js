@@ -43,6 +43,8 @@ function watchScreens({ selectedClasses, graceMillis, savesScreens }) {
 
   /** @param {boolean} isStep whether the user acts on this screen */
   function check(isStep) {
+    // A change of this same task has not been delivered yet.
+    if (observer.takeRecords().length) hasChanged = true;
     // A browser's own view of a picture or of plain text has no stylesheet.
     if (!(hasChanged || suspects.size) || hasLostStyles || !document.styleSheets.length || !innerWidth) return;
     if (!isSettled()) return checkLater(RETRY_MS);
@@ -82,11 +84,12 @@ function watchScreens({ selectedClasses, graceMillis, savesScreens }) {
     });
   };
 
-  new MutationObserver(changes => {
+  const observer = new MutationObserver(changes => {
     hasChanged = true;
     // A ticking countdown or a moving pin waits for the next step.
     if (changes.some(change => change.type !== 'characterData' && change.attributeName !== 'style')) checkLater();
-  }).observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
+  });
+  observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
 
   for (const step of ['pointerdown', 'keydown', 'beforeinput', 'beforeunload'])
     addEventListener(step, () => check(true), true);
