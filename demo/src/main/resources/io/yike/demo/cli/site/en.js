@@ -250,7 +250,7 @@ export default {
     binCode: 'Bin code',
     enterBinCode: 'Enter your bin code',
     binMeans: 'This bin is simulated. To get a code, open Recycle in the resident’s app.',
-    materials: { paper: 'Paper', plastic: 'Plastic', metal: 'Metal', glass: 'Glass', textiles: 'Clothes' },
+    materials: { paper: 'Paper', plastic: 'Plastic', metal: 'Metal', glass: 'Glass', textiles: 'Textiles' },
     percentFull: percent => `${percent}% full`,
     refusals: { wrong_code: 'Wrong code for this bin', code_locked: 'Too many wrong codes. Try again in 10 minutes' },
     doorOpen: 'The door is open',

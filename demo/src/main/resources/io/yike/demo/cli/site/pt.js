@@ -251,7 +251,7 @@ export default {
     binCode: 'Código do contentor',
     enterBinCode: 'Marque o seu código',
     binMeans: 'Este contentor é simulado. Para obter um código, abra Reciclar na aplicação do residente.',
-    materials: { paper: 'Papel', plastic: 'Plástico', metal: 'Metal', glass: 'Vidro', textiles: 'Roupa' },
+    materials: { paper: 'Papel', plastic: 'Plástico', metal: 'Metal', glass: 'Vidro', textiles: 'Têxteis' },
     percentFull: percent => `${percent}% cheio`,
     refusals: {
       wrong_code: 'Código errado para este contentor',
