@@ -53,14 +53,15 @@ class EventTypesTest {
     }
 
     /// Events about erasure, mandates, credit payments and appliance take-back are internal; the requesting client
-    /// reads their progress from the API. So are the events behind the city's map and an order's times. A sandbox
-    /// event only wraps another event of a test order.
+    /// reads their progress from the API. So are the events behind the city's map, an order's times and a store's
+    /// compensation. A sandbox event only wraps another event of a test order.
     private static boolean isInternal(String type) {
         return type.endsWith("listed.v1")
                 || type.equals("store.demand_unmet.v1")
                 || type.equals("booking.turned_away.v1")
                 || type.equals("delivery.retimed.v1")
                 || type.equals("store.hours_changed.v1")
+                || type.equals("store.bag_restocked.v1")
                 || type.startsWith("resident.")
                 || type.startsWith("mandate.")
                 || type.startsWith("credit.")
