@@ -242,7 +242,7 @@ class HostileInputIT {
                 bad(item("\"onHand\":5", "\"onHand\":1000001"), "onHand", "out_of_range"),
                 bad(item("\"onHand\":5", "\"onHand\":9999999999"), "onHand", "out_of_range"),
                 bad(item("\"onHand\":5", "\"onHand\":1e400"), "onHand", "malformed"),
-                bad(item("\"onHand\":5", "\"reserved\":5"), "reserved", "unknown_field"),
+                bad(item("\"onHand\":5", "\"onhand\":5"), "onhand", "unknown_field"),
                 bad(item("\"Milk\"", "\"\\u0000\""), "name", "malformed"),
                 bad(item("\"Milk\"", "\"" + "a".repeat(201) + "\""), "name", "too_long"),
                 bad(item("2026-01-01T00:00:00Z", "yesterday"), "countedAt", "malformed"),
