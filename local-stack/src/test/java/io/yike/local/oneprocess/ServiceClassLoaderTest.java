@@ -27,9 +27,8 @@ class ServiceClassLoaderTest {
     /// After only some services are rebuilt, their copy of a library differs from the others' in its timestamps.
     @Test
     void findsAGeneratedClassInAnotherCopyOfItsLibrary(@TempDir Path own, @TempDir Path copy) throws Exception {
-        Path file = copy.resolve(getClass().getName().replace('.', '/') + ".class");
-        Files.createDirectories(file.getParent());
-        Files.createFile(file);
+        Path folder = copy.resolve(getClass().getPackageName().replace('.', '/'));
+        Files.createFile(Files.createDirectories(folder).resolve(getClass().getSimpleName() + ".class"));
 
         try (var loader = new ServiceClassLoader("order-service", List.of(own, copy))) {
             assertThat(loader.loadClass(getClass().getName())).isSameAs(getClass());
