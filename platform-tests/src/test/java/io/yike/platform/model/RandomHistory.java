@@ -52,7 +52,7 @@ final class RandomHistory {
                 staff::changeBag);
         addForSale(2, sale -> canProceed(sale) && sale.is("offered"), staff::decline);
         addForSale(1, sale -> canProceed(sale) && sale.is("accepted", "ready"), staff::cancel);
-        addForSale(3, sale -> sale.is("accepted") && sale.shop.equals(district.kiosk), staff::passOn);
+        addForSale(3, this::isAcceptedAtKiosk, staff::passOn);
         addForSale(1, sale -> sale.is("placed") && sale.isForLater(), staff::declineHeld);
         addForSale(
                 10,
@@ -101,6 +101,9 @@ final class RandomHistory {
                 settle();
             }
         }
+        for (int tries = 0; tries < 6 && !district.covered.contains("passing on"); tries++) {
+            orderAndPassOn();
+        }
         finishOrders();
         for (Resident resident : List.copyOf(district.leaving)) {
             if (!district.erased.contains(resident)) {
@@ -148,6 +151,26 @@ final class RandomHistory {
                 settle();
             }
         }
+    }
+
+    /// Sends an order to the kiosk while the grocer pauses, because few orders get there by chance.
+    private void orderAndPassOn() {
+        if (Boolean.TRUE.equals(district.kiosk.profile.get("autoAccept"))) {
+            passTime();
+            staff.reopen(district.kiosk);
+            staff.pause(district.grocer);
+            settle();
+            buyers.order(Kind.INSTANT);
+            settle();
+            staff.reopen(district.grocer);
+            settle();
+            district.anySale(this::isAcceptedAtKiosk).ifPresent(staff::passOn);
+            settle();
+        }
+    }
+
+    private boolean isAcceptedAtKiosk(Sale sale) {
+        return sale.is("accepted") && sale.shop.equals(district.kiosk);
     }
 
     /// Takes several steps with one delivery, some of which go wrong.
