@@ -113,7 +113,8 @@ class StatementPageTest extends PageTest {
     @Test
     void showsAnEmptyStatementInYenAndRefusesAnImpossibleRange() {
         platform.city.set(FakeCity.KYOTO);
-        var ledger = new FakeLedger(platform, "JPY", "Asia/Tokyo");
+        // The page counts days in the store's time zone, not in the city's.
+        var ledger = new FakeLedger(platform, "JPY", "Asia/Shanghai");
         ledger.account(STORE, -1500, 0);
         ledger.statement(STORE, -1200, 0, Map.of(), List.of());
         Page page = browsers.open(platform.uri() + "/store/#/sales", 320, "en", "size=eldest");
