@@ -81,7 +81,7 @@ class MistakesJourneyIT {
         store.evaluate("id => location.hash = '#/history/' + id", orderId);
         press(store, "Refund");
         dialog(store).getByRole(AriaRole.CHECKBOX).first().check();
-        press(store, "One less: Jasmine tea");
+        ShoppingJourneyIT.button(dialog(store), "One less: Jasmine tea").click();
         press(store, "Refund " + yuan(tea));
 
         long earned = tea + commission / 2;
