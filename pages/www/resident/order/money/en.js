@@ -87,5 +87,6 @@ export default {
     cannot_pay: 'The order was not paid on delivery.',
     goods_damaged: 'The items were damaged on the way.',
     vehicle_broken: 'The courier’s vehicle broke down.',
+    bag_lost: 'The order was lost on the way.',
   },
 };

@@ -93,5 +93,6 @@ export default {
     cannot_pay: 'A encomenda não foi paga na entrega.',
     goods_damaged: 'Os artigos danificaram-se no transporte.',
     vehicle_broken: 'O veículo do estafeta avariou.',
+    bag_lost: 'A encomenda perdeu-se pelo caminho.',
   },
 };

@@ -84,5 +84,6 @@ export default {
     cannot_pay: '收货时未能完成付款。',
     goods_damaged: '商品在配送途中损坏。',
     vehicle_broken: '骑手的车辆发生故障。',
+    bag_lost: '商品在配送途中丢失。',
   },
 };
