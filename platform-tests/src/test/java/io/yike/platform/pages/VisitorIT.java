@@ -169,7 +169,7 @@ class VisitorIT {
 
         Page front = demo.open(demo.frontPage(), 1440, "en-GB");
         windows.add(front);
-        assertThat(front.getByRole(AriaRole.STATUS)).containsText(Pattern.compile("\\d{3} \\d{3} at the store"));
+        assertThat(front.locator(".note[role=status]")).containsText(Pattern.compile("\\d{3} \\d{3} at the store"));
         tap(clerk.locator("main"), "Decline");
         clerk.getByRole(AriaRole.DIALOG).getByText("Too busy").click();
     }
@@ -186,7 +186,7 @@ class VisitorIT {
         bin.getByLabel("Bin code").pressSequentially(code);
         button(bin, "Put in").click();
 
-        assertThat(bin.getByRole(AriaRole.STATUS)).containsText("¥1.60 credit");
+        assertThat(bin.locator(".display")).containsText("¥1.60 credit");
         assertThat(Browsers.obstacles(bin)).isEmpty();
         assertThat(phone.locator("main")).containsText("Added to your credit");
     }
