@@ -165,7 +165,7 @@ public class PublishArrivalTimes {
         return estimates;
     }
 
-    /// Skips a delivery that is being changed or was planned anew since it was read. The next round sees its change.
+    /// Skips a delivery that is being changed or was replanned since it was read. The next round sees its change.
     private void publish(List<Estimate> estimates, Instant now) {
         jdbc.sql("""
                         WITH moved AS (

@@ -75,7 +75,7 @@ public record Corrections(Delivery delivery) {
                 : corrected(before, request);
     }
 
-    /// Whether the delivery has reached this state anew since that time. Clients may keep only milliseconds.
+    /// Whether the delivery has reached this state again since that time. Clients may keep only milliseconds.
     public boolean wasRepeated(DeliveryStatus step, Instant takenAt) {
         return delivery.state().status() == step && delivery.state().at().toEpochMilli() > takenAt.toEpochMilli();
     }
