@@ -30,9 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A new city that `yike init` and `yike serve` of this checkout run in a temporary folder. PostgreSQL counts
-/// statements
-/// and the JVMs log their pauses; all else is the default.
-/// Closing it stops the city and deletes the data.
+/// statements and the JVMs log their pauses; all else is the default. Closing it stops the city and deletes the data.
 ///
 /// @param supervisor the process of `yike serve`
 record ServedCity(DataFolder data, Settings settings, Process supervisor) implements AutoCloseable {

@@ -231,7 +231,7 @@ public record Pickup(
 
     /// Returns the terms of a cancellation at this moment, which the resident sees before cancelling.
     public CancelTerms cancelTerms(PickupRules rules, Instant now) {
-        Money none = Money.zero(price.currency());
+        Money none = zero();
         return switch (state) {
             case PickupState.Held _ -> new CancelTerms(true, none, none, null);
             case PickupState.Booked _ -> {
@@ -358,7 +358,7 @@ public record Pickup(
     /// ended.
     public Money refund(PickupState.NotCollectedReason reason, Instant arrivedAt) {
         return switch (reason) {
-            case NO_ACCESS -> arrivedAt.isAfter(end) ? paid() : Money.zero(price.currency());
+            case NO_ACCESS -> arrivedAt.isAfter(end) ? paid() : zero();
             case REFUSED, LAPSED -> paid();
         };
     }
@@ -457,10 +457,7 @@ public record Pickup(
 
     /// Returns the trade-in credit for the collected lines.
     public Money earned() {
-        return lines.stream()
-                .filter(line -> line.refused() == null)
-                .map(Line::credit)
-                .reduce(Money.zero(price.currency()), Money::plus);
+        return acceptedLines().stream().map(Line::credit).reduce(zero(), Money::plus);
     }
 
     /// Whether no line was refused.
