@@ -3271,7 +3271,7 @@ components:
               value: {type: 'urn:yike:problem:parent_has_bookings', title: The room has upcoming bookings, status: 409, code: parent_has_bookings, fields: [{field: 'parentId', code: parent_has_bookings}]}
     ResourceRefused:
       description: |-
-        `parent_unknown`: the parent room is not in this facility. `parent_not_a_room`: the parent and its parts must be rooms. `rules_invalid`. `blackout_invalid`. `pricing_invalid`: there is no price, a price is not in the city's currency, or a later refund tier is higher than an earlier one. `lock_taken`: only facilities that the caller does not keep use this `lockId`. `idempotency_key_reused`. `visit_not_possible`: a resource with the feature `visit` must be of the kind `items`, has no deposit, lock, stalls or self-service, and an edit neither adds nor removes that feature.
+        `parent_unknown`: the parent room is not in this facility. `parent_not_a_room`: the parent and its parts must be rooms. `rules_invalid`. `blackout_invalid`. `pricing_invalid`: there is no price, a price is not in the city's currency, or a later refund tier is higher than an earlier one. `lock_taken`: only facilities that the caller does not keep use this `lockId`. `idempotency_key_reused`. `visit_not_possible`: a service at home must be of the kind `items`, and has no deposit, lock, stalls or self-service. An edit can neither remove its feature `visit` nor add `visitMetres` to another resource.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -4170,7 +4170,7 @@ components:
         approvalHours: {type: integer, format: int32, minimum: 1, maximum: 720, description: 'Hours within which the keeper must approve a booking, at the latest by its start. An undecided booking is refused. Default: no approval is required.'}
         overnight: {type: boolean, default: false, description: 'Whether the resource may be kept while the facility is closed. A booking must still start and end while it is open. Default: false.'}
         selfService: {type: boolean, description: 'Whether the resource is used without staff or a lock. A paid or free booking then starts by itself instead of becoming a no-show. In an edit, omit it to keep the current value. Default: false.'}
-        visitMetres: {type: integer, format: int32, minimum: 100, maximum: 50000, description: 'How far from the facility a service at home is offered, in metres of straight line. Required with the feature `visit`, and not allowed without it. In an edit, omit it to keep the current value.'}
+        visitMetres: {type: integer, format: int32, minimum: 100, maximum: 50000, description: 'How far from the facility a service at home is offered, in metres of straight line. It makes the resource a service at home, and requires the feature `visit`. In an edit, omit it to keep the current value.'}
     Kept:
       type: object
       additionalProperties: false
@@ -4180,7 +4180,7 @@ components:
         group: {$ref: '#/components/schemas/Group'}
         percent: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'Reserved share of each day, in percent.'}
         untilHoursBefore: {type: integer, format: int32, minimum: 1, maximum: 720, description: Hours before a booking's start at which the reservation ends.}
-    Feature: {type: string, minLength: 1, maxLength: 40, pattern: '^[a-z][a-z0-9_]*$', example: step_free, description: 'An equipment or accessibility feature, such as a projector. `stall` marks items as the stalls of a market, `care` marks a room as a care slot, and `visit` marks items as the workers of a service at home.'}
+    Feature: {type: string, minLength: 1, maxLength: 40, pattern: '^[a-z][a-z0-9_]*$', example: step_free, description: 'An equipment or accessibility feature, such as a projector. `stall` marks items as the stalls of a market, `care` marks a room as a care slot, and `visit` together with `rules.visitMetres` marks items as the workers of a service at home.'}
     PhotoReference: {type: string, minLength: 1, maxLength: 200, pattern: '^[^\x00-\x1F]*$', description: A reference to a photo in the object store.}
     NewResource:
       type: object
@@ -4319,7 +4319,7 @@ components:
         visit: {$ref: '#/components/schemas/NewVisit'}
     NewVisit:
       type: object
-      description: Where the worker goes. Required for a resource with the feature `visit`, which must be the only line. Each date of a series gets a copy. To change it, book again.
+      description: Where the worker goes. Required for a service at home (a resource with `rules.visitMetres`), which must be the only line. Each date of a series gets a copy. To change it, book again.
       additionalProperties: false
       required: [point, address]
       properties:
@@ -4699,6 +4699,7 @@ components:
         photoId: {type: string, format: uuid, description: The ID of the first photo.}
         features: {type: array, items: {$ref: '#/components/schemas/Feature'}, description: Equipment and accessibility features.}
         pricing: {$ref: '#/components/schemas/Pricing', description: The prices. Absent if the resource is free.}
+        visitMetres: {type: integer, format: int32, description: 'How far from the facility a service at home is offered, in metres. Absent for any other resource.'}
         distanceMetres: {type: integer, format: int32, description: 'Straight-line distance in metres, if a location was given.'}
         free: {$ref: '#/components/schemas/TimeWindow', description: 'The first free time that matches, if a time range was given.'}
     FoundList:

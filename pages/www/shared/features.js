@@ -1,6 +1,6 @@
-// The resource features that mark a room as a care slot, and an item as a market stall or a service at home.
+// Whether a resource is a market stall, a care slot or a service at home.
 
-/** @typedef {{kind: string, features?: string[]} | undefined} MaybeResource */
+/** @typedef {{kind: string, features?: string[], visitMetres?: number, rules?: {visitMetres?: number}} | undefined} MaybeResource */
 
 /** @param {MaybeResource} resource */
 export const isStall = resource => resource?.kind === 'items' && Boolean(resource.features?.includes('stall'));
@@ -9,4 +9,4 @@ export const isStall = resource => resource?.kind === 'items' && Boolean(resourc
 export const isCareSlot = resource => resource?.kind === 'room' && Boolean(resource.features?.includes('care'));
 
 /** @param {MaybeResource} resource */
-export const isHomeService = resource => resource?.kind === 'items' && Boolean(resource.features?.includes('visit'));
+export const isHomeService = resource => Boolean((resource?.rules ?? resource)?.visitMetres);

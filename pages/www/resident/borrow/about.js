@@ -57,9 +57,9 @@ const points = (rows, classes = '') =>
   </ul>`;
 
 /** @param {Resource} resource */
-function equipmentPart({ features }) {
+function equipmentPart({ features, rules }) {
   const names = /** @type {Record<string, string>} */ (texts.features);
-  const shown = features.filter(each => each !== 'care' && each !== 'visit');
+  const shown = features.filter(each => each !== 'care' && !(each === 'visit' && rules.visitMetres));
   return shown.length
     ? part(
         texts.equipment,

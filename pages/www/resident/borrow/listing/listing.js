@@ -41,7 +41,7 @@ export function findResources(query, range) {
   const visits = hasVisits ? search(query, range, '&feature=visit') : { items: [] };
   const others = search(query, range, '');
   return hasVisits !== undefined && visits.items && others.items
-    ? { items: [...visits.items, ...others.items] }
+    ? { items: [...visits.items.filter(isHomeService), ...others.items] }
     : { failure: others.failure ?? visits.failure };
 }
 

@@ -39,7 +39,8 @@ class VisitBookingIT extends AtHome {
         firm.unit(service, "1");
         String search = "/v1/resources?lng=12&lat=";
 
-        assertThat(asAnn.get(search + "12.025&feature=visit&q=cleaning").body()).contains(service.toString());
+        assertThat(asAnn.get(search + "12.025&feature=visit&q=cleaning").body())
+                .contains(service.toString(), "\"visitMetres\":3000");
         assertThat(asAnn.get(search + "12.025&feature=visit&q=保洁").body()).contains(service.toString());
         assertThat(asAnn.get(search + "12.03&feature=visit&withinMetres=50000").body())
                 .doesNotContain(service.toString());
@@ -83,18 +84,45 @@ class VisitBookingIT extends AtHome {
         assertRefused(service("pricing", Map.of("deposit", yuan(100))), "pricing.deposit");
         assertRefused(service("lockId", "door-" + UUID.randomUUID()), "lockId");
         assertRefused(service("kind", "room"), "kind");
-        assertThat(service("rules", TestFacility.rules()).code()).isEqualTo("rules_invalid");
         assertThat(service("features", List.of()).code()).isEqualTo("rules_invalid");
 
         ApiClient editor = keeper.withHeader("If-Match", "\"1\"");
         Map<String, Object> edit = cleaningService();
         edit.remove("kind");
-        assertRefused(editor.put("/v1/resources/" + facility.items("Drill", 0), edit), "features");
+        assertRefused(editor.put("/v1/resources/" + facility.items("Drill", 0), edit), "rules.visitMetres");
         edit.put("features", List.of());
         assertRefused(editor.put("/v1/resources/" + cleaning, edit), "features");
         edit.putAll(Map.of("features", List.of("visit"), "rules", TestFacility.rules()));
         assertThat(ok(editor.put("/v1/resources/" + cleaning, edit)).text("/rules/visitMetres"))
                 .isEqualTo("3000");
+    }
+
+    /// Clients of earlier releases could use any word as a feature.
+    @Test
+    void theFeatureWithoutARadiusIsAnOrdinaryTag() {
+        TestFacility library =
+                TestFacility.open(api, profile -> profile.put("location", Map.of("lat", 13.0, "lng", 13.0)));
+        Map<String, Object> tagged = TestFacility.resource("items", "Audio guide");
+        tagged.put("features", List.of("visit"));
+        UUID guide = library.create(tagged);
+        library.unit(guide, "1");
+        Map<String, Object> room = TestFacility.resource("room", "Visitors' room");
+        room.put("features", List.of("visit"));
+        library.create(room);
+
+        for (String filter : List.of("kind=items", "feature=visit")) {
+            assertThat(asAnn.get("/v1/resources?lng=13&lat=13&" + filter).body())
+                    .contains(guide.toString())
+                    .doesNotContain("visitMetres");
+        }
+        ApiResponse loan = ok(asAnn.post("/v1/bookings", TestFacility.booking(hours(0), hours(1), guide)));
+        assertThat(loan.json().has("visit")).isFalse();
+
+        tagged.remove("kind");
+        ApiClient editor = keeper.withHeader("If-Match", "\"1\"");
+        assertThat(ok(editor.put("/v1/resources/" + facility.items("Drill", 0), tagged))
+                        .text("/features/0"))
+                .isEqualTo("visit");
     }
 
     @Test

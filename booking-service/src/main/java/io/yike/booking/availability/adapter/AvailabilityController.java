@@ -146,6 +146,7 @@ class AvailabilityController implements AvailabilityApi {
                 .photoId(found.resource().profile().photoIds().stream()
                         .findFirst()
                         .orElse(null))
+                .visitMetres(found.resource().profile().rules().visitMetres())
                 .distanceMetres(found.metres())
                 .free(
                         free == null

@@ -6,35 +6,33 @@ import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Resource.Profile;
 import io.yike.booking.wire.Refusals;
 
-/// Refuses what a resource with the feature `visit` cannot have.
+/// Refuses what a service at home cannot have. Without `visitMetres`, the feature `visit` is a tag like any other.
 final class HomeServiceChecks {
 
     private HomeServiceChecks() {}
 
     static void checkNew(Kind kind, Profile profile) {
-        boolean isVisit = profile.features().contains(Resource.VISIT);
-        if (isVisit != (profile.rules().visitMetres() != null)) {
+        if (profile.rules().visitMetres() == null) {
+            return;
+        }
+        if (!profile.features().contains(Resource.VISIT)) {
             throw Refusals.unprocessable(
-                    "rules_invalid", "The feature visit and visitMetres require each other", "rules.visitMetres");
+                    "rules_invalid", "visitMetres requires the feature visit", "rules.visitMetres");
         }
-        if (isVisit) {
-            Pricing pricing = profile.pricing();
-            refuseIf(kind != Kind.ITEMS, "kind");
-            refuseIf(profile.features().contains(Resource.STALL), "features");
-            refuseIf(pricing != null && pricing.deposit().isPositive(), "pricing.deposit");
-            refuseIf(profile.lockId() != null, "lockId");
-            refuseIf(profile.rules().selfService(), "rules.selfService");
-        }
+        Pricing pricing = profile.pricing();
+        refuseIf(kind != Kind.ITEMS, "kind");
+        refuseIf(profile.features().contains(Resource.STALL), "features");
+        refuseIf(pricing != null && pricing.deposit().isPositive(), "pricing.deposit");
+        refuseIf(profile.lockId() != null, "lockId");
+        refuseIf(profile.rules().selfService(), "rules.selfService");
     }
 
     /// A resource stays a service at home or stays none, because its bookings have an address or have none.
     static void checkEdit(Resource previous, Profile profile) {
-        boolean hasFeature = profile.features().contains(Resource.VISIT);
         if (previous.isVisit()) {
-            refuseIf(!hasFeature, "features");
+            refuseIf(!profile.features().contains(Resource.VISIT), "features");
             checkNew(previous.kind(), profile);
         } else {
-            refuseIf(hasFeature && !previous.profile().features().contains(Resource.VISIT), "features");
             refuseIf(profile.rules().visitMetres() != null, "rules.visitMetres");
         }
     }

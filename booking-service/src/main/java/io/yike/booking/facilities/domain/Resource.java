@@ -32,7 +32,7 @@ public record Resource(
     /// The feature that makes a room a care slot, such as a bath or a haircut.
     public static final String CARE = "care";
 
-    /// The feature that makes items the workers of a service at the resident's home.
+    /// The feature of a service at the resident's home, by which searches find it. See [#isVisit()].
     public static final String VISIT = "visit";
 
     public Resource {
