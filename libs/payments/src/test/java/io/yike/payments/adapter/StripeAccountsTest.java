@@ -53,6 +53,13 @@ class StripeAccountsTest {
         assertThat(check(error(500, ""))).isInstanceOf(AccountStatus.Unknown.class);
     }
 
+    @Test
+    void acceptsNoAccountWithAWrongKey() {
+        assertThat(check(error(401, "api_key_expired")))
+                .isEqualTo(new AccountStatus.Unknown("HTTP 401 api_key_expired"));
+        assertThat(check(error(401, ""))).isInstanceOf(AccountStatus.Unknown.class);
+    }
+
     private AccountStatus check(ResponseDefinitionBuilder response) {
         STRIPE.stubFor(get("/v1/accounts/" + STORE).willReturn(response));
         return stripe.checkAccount(STORE);

@@ -21,7 +21,8 @@ final class StripeAccounts {
     static AccountStatus check(String id, StripeApi api) {
         try {
             Result result = api.get("/v1/accounts/" + Texts.encode(id), null);
-            if (!result.response().isRejection()) {
+            // After a 401 the key itself is wrong, so the account is unknown.
+            if (!result.response().declines(result.error())) {
                 return status(id, result.success());
             }
             // A restricted key can take payments without the permission to read accounts.
