@@ -26,6 +26,15 @@ test('missing pieces do not count towards the minimum', async () => {
   assert.equal(lacking({ sku: 'rice', quantity: 1 }, { sku: 'milk', quantity: 1 }), 4000);
 });
 
+test('missing pieces lose their share of the discount', async () => {
+  const { reducedText } = await terms();
+  const quote = (...missing) => ({ goodsTotal: yuan(6000), lines: LINES, missing });
+
+  assert.match(reducedText(VOUCHER, quote({ sku: 'milk', quantity: 1 })), /the discount is about ¥8\.33\.$/);
+  assert.equal(reducedText(VOUCHER, quote()), '');
+  assert.equal(reducedText(undefined, quote({ sku: 'milk', quantity: 1 })), '');
+});
+
 test("only a store's own coupon applies to alcohol and tobacco", async () => {
   const { obstacleText } = await terms();
   const quote = { goodsTotal: yuan(6000), ageRestricted: true };

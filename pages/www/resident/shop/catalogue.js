@@ -1,7 +1,7 @@
 /// The products, stores and delivery fee at the resident's address. None of it needs a login.
 import { now } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
-import { nameOf } from '../../shared/names.js';
+import { nameOf, storeNameIn } from '../../shared/names.js';
 import { formatTime, localDate, formatDay, language, addDays, formatMoney, commonTexts } from '../../shared/i18n.js';
 import { me } from '../shared/frame.js';
 import { cachedGet } from '../shared/cache.js';
@@ -104,6 +104,13 @@ export function sellerName(storeId) {
   const seller = sellers()?.find(each => each.storeId === storeId);
   return seller && nameOf(seller);
 }
+
+/**
+ * Names a quote's store, also while the list of stores is loading.
+ * @param {import('../../types.js').Quote | null | undefined} quote
+ */
+export const quotedStoreName = (quote, storeId = quote?.storeId ?? '') =>
+  sellerName(storeId) ?? storeNameIn(quote ?? undefined);
 
 /**
  * Returns the delivery fee from the cart's store, or else from the best-ranked store.

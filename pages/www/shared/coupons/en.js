@@ -6,6 +6,7 @@ export default {
   voucher: 'Voucher',
   offer: (amount, minimum) => `${amount} off ${minimum}`,
   add: (lacking, amount) => `Add ${lacking} for ${amount} off`,
+  reduced: sum => `If the missing items are not replaced, you do not pay for them, and the discount is about ${sum}.`,
   ageRestricted: 'A voucher does not apply to an order with alcohol or tobacco',
   left: count => `${count} left`,
   festival: 'Festival',

@@ -8,6 +8,7 @@ export default {
   voucher: 'Vale',
   offer: (amount, minimum) => `${amount} de desconto em ${minimum}`,
   add: (lacking, amount) => `Junte ${lacking} para ${amount} de desconto`,
+  reduced: sum => `Se os artigos em falta não forem substituídos, não os paga e o desconto fica em cerca de ${sum}.`,
   ageRestricted: 'O vale não se aplica a encomendas com álcool ou tabaco',
   left: count => `${count === 1 ? 'Resta' : 'Restam'} ${count}`,
   festival: 'Festival',

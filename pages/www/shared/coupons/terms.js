@@ -20,16 +20,32 @@ export const kindOf = ({ voucher }) => (voucher ? texts.voucher : texts.coupon);
 export const offerText = ({ amount, minimum }) => texts.offer(formatMoney(amount), formatMoney(minimum));
 
 /**
+ * The price of the pieces that the store does not have, in minor units. The quote's totals include them.
+ * @param {Quote} quote
+ */
+const missingAmount = ({ lines = [], missing = [] }) =>
+  missing.reduce((sum, { sku, quantity }) => {
+    const line = lines.find(each => each.sku === sku);
+    return sum + (line ? line.unitPrice.amount * Math.min(quantity, line.quantity) : 0);
+  }, 0);
+
+/**
  * What the goods lack for the minimum, in minor units. Pieces that the store does not have do not count.
  * @param {Terms} terms
  * @param {Quote} quote
  */
-export function lackingAmount({ minimum }, { goodsTotal, lines = [], missing = [] }) {
-  const unavailable = missing.reduce((sum, { sku, quantity }) => {
-    const line = lines.find(each => each.sku === sku);
-    return sum + (line ? line.unitPrice.amount * Math.min(quantity, line.quantity) : 0);
-  }, 0);
-  return Math.max(0, minimum.amount - goodsTotal.amount + unavailable);
+export const lackingAmount = ({ minimum }, quote) =>
+  Math.max(0, minimum.amount - quote.goodsTotal.amount + missingAmount(quote));
+
+/**
+ * Says what is left of the discount if the missing pieces are not replaced, because each piece has its share of it.
+ * @param {Terms | undefined} terms
+ * @param {Quote} quote
+ * @returns {string} empty if the whole discount applies
+ */
+export function reducedText(terms, quote) {
+  const lost = terms && Math.round((terms.amount.amount * missingAmount(quote)) / quote.goodsTotal.amount);
+  return lost ? texts.reduced(formatMoney({ ...terms.amount, amount: terms.amount.amount - lost })) : '';
 }
 
 /**

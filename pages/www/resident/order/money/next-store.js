@@ -1,6 +1,6 @@
 // Offers the same goods from the next store when an order was restricted to one store that did not accept it.
 import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, now } from '../../../shared/api.js';
-import { lessCoupon, obstacleText } from '../../../shared/coupons/terms.js';
+import { lessCoupon, obstacleText, reducedText } from '../../../shared/coupons/terms.js';
 import { redraw, html, nothing } from '../../../shared/render.js';
 import { formatTime, formatMoney, commonTexts } from '../../../shared/i18n.js';
 import { lineNameOf, storeNameIn } from '../../../shared/names.js';
@@ -150,7 +150,7 @@ function offerCard(order, quote) {
       }
     </h2>
     ${lacking.length ? html`<p class="bad">${texts.nextStoreLacks(lacking.join(commonTexts.comma))}</p>` : nothing}
-    ${returned ? html`<p>${coupon ? couponTexts.appliesThere(formatMoney(coupon.amount)) : couponTexts.notThere}</p>` : nothing}
+    ${returned ? html`<p>${coupon ? couponTexts.appliesThere(formatMoney(coupon.amount)) : couponTexts.notThere} ${reducedText(coupon, quote)}</p>` : nothing}
     ${order.payment?.checkout ? html`<p class="soft">${texts.nextStoreMeans}</p>` : nothing} ${actionError()}
     <button class="go" ?disabled=${actionState.isBusy} @click=${() => placeOrder(order, quote, coupon)}>
       ${texts.orderThere(formatMoney(lessCoupon(total, coupon)))}

@@ -1,5 +1,6 @@
 /// Checkout: address, time, payment, goods and total on one screen, each to be changed here.
 import { html, icon, live, nothing } from '../../../shared/render.js';
+import { reducedText } from '../../../shared/coupons/terms.js';
 import { nameOf } from '../../../shared/names.js';
 import { formatPhone } from '../../../shared/phone.js';
 import { UserError, formatTime, formatMoney, commonTexts } from '../../../shared/i18n.js';
@@ -10,7 +11,7 @@ import { agentScript } from '../../shared/frame.js';
 import { errorNote } from '../../shared/cache.js';
 import { basket, saveBasket, costOf, isPrepaid, pieceCount, scope } from '../basket.js';
 import { cartLines, emptyCart, fulfilmentSwitch } from '../cart.js';
-import { sellerName } from '../catalogue.js';
+import { quotedStoreName } from '../catalogue.js';
 import { currentAddress, deliveryPlace } from '../addresses.js';
 import {
   chosenProgramme,
@@ -24,7 +25,7 @@ import { sellerCard } from '../seller/seller.js';
 import { openSheet, sheetOf, sheetWithClose } from '../sheets.js';
 import { minimumOrderPart, minimumOrderScript, noCarrierCard } from './alternatives.js';
 import { couponBillRow, couponRow, couponSheet, couponWarning } from './coupon.js';
-import { totalOf } from './coupon-choice.js';
+import { appliedCoupon, totalOf } from './coupon-choice.js';
 import { invoiceSheet, note, noteSheet, substitutesName, substitutesSheet } from './extras.js';
 import { handOverName, handOverSheet, hasHandOverChoice } from './hand-over.js';
 import { isAtMachine } from './machines.js';
@@ -84,7 +85,7 @@ function placeRow(quote) {
     <button class="entry" ?disabled=${!store} @click=${() => openSheet('seller', store)}>
       ${rowContent(
         'shop',
-        store ? texts.pickUpAt(sellerName(store) ?? quote?.storeName ?? '') : texts.nearestStore,
+        store ? texts.pickUpAt(quotedStoreName(quote, store)) : texts.nearestStore,
         isAtMachine(quote) ? texts.atMachine : texts.near(deliveryPlace()?.address ?? ''),
       )}
     </button>
@@ -141,8 +142,9 @@ function quotedTotal(line) {
  * @param {Quote} quote
  * @param {import('../../../types.js').Money} total
  */
-const bill = (quote, total) =>
-  html`<dl class="bill">
+function bill(quote, total) {
+  const reduced = reducedText(appliedCoupon(quote), quote);
+  return html`<dl class="bill">
       ${
         subsidyRow(quote) ??
         html`<div>
@@ -164,7 +166,9 @@ const bill = (quote, total) =>
         <dd>${formatMoney(total)}</dd>
       </div>
     </dl>
+    ${reduced ? html`<small>${reduced}</small>` : nothing}
     ${orderLines().some(line => line.grams) ? html`<small>${texts.weighed}</small>` : nothing}`;
+}
 
 /** @param {Quote | null} quote */
 function goodsCard(quote) {
@@ -172,13 +176,13 @@ function goodsCard(quote) {
   const missing = programmeRuleText(quote)
     ? []
     : orderLines().filter(line => quote?.missing?.some(({ sku }) => sku === line.sku));
-  const storeName = (store && sellerName(store)) ?? quote?.storeName;
+  const storeName = quotedStoreName(quote);
   const total = totalOf(quote);
   const pieces = commonTexts.pieces(pieceCount(orderLines()));
   return html`<section class="card">
     <div class="title">
       <h2>
-        ${isSplit() ? texts.firstOrder(programmeName(chosenProgramme())) : (storeName ?? texts.goods)}<small
+        ${isSplit() ? texts.firstOrder(programmeName(chosenProgramme())) : storeName || texts.goods}<small
           >${isSplit() && storeName ? `${storeName} · ${pieces}` : pieces}</small
         >
       </h2>

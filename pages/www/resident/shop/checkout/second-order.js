@@ -5,7 +5,7 @@ import { formatMoney } from '../../../shared/i18n.js';
 import { formatMoment, unserviceableText } from '../../orders.js';
 import { basket, costOf } from '../basket.js';
 import { cartLines } from '../cart.js';
-import { sellerName } from '../catalogue.js';
+import { quotedStoreName } from '../catalogue.js';
 import { chosenProgramme, laterLines, programmeName } from '../programmes/allowances.js';
 import { laterQuoteRequest } from './quote.js';
 import { texts } from './texts.js';
@@ -72,10 +72,7 @@ function summary(quote) {
 export function secondOrderCard() {
   if (!isSplit()) return nothing;
   const quote = previewQuote();
-  const facts = [
-    quote?.storeId && (sellerName(quote.storeId) ?? quote.storeName),
-    quote?.promiseAt && formatMoment(quote.promiseAt),
-  ];
+  const facts = [quotedStoreName(quote), quote?.promiseAt && formatMoment(quote.promiseAt)];
   return html`<section class="card second">
     <h2>${texts.secondOrder}<small>${facts.filter(Boolean).join(' · ')}</small></h2>
     ${cartLines(costOf, laterLines())}${summary(quote)}<small>${texts.restStays}</small>

@@ -84,6 +84,21 @@ class CouponPageTest extends PageTest {
         assertOrdered("s1", "k1", 5400);
     }
 
+    /// The list of stores does not have this one.
+    @Test
+    void namesTheQuotedStoreInEnglishAndSaysWhatAMissingPieceCostsOfTheDiscount() {
+        api.lists("/v1/coupons", coupon("available", "s9"));
+        api.stub("POST /v1/quotes", quote("s9", 9000, 400).replace("'Store s9'", """
+                '晨光超市', 'storeSecondName': 'Morning Market', 'missing': [{'sku': 'rice', 'quantity': 1}],
+                'lines': [{'sku': 'rice', 'quantity': 3, 'unitPrice': %s}]""".formatted(yuan(3000))));
+        Page phone = checkOutTwoBags();
+        press(phone, "Add one more: Rice");
+
+        assertThat(phone.locator("main")).containsText("the discount is about ¥6.67.");
+        assertThat(phone.locator("main")).containsText("Morning Market");
+        check(phone, "coupon-missing");
+    }
+
     @Test
     void asksForTheStoresOwnCampaignsInACityWithMany() {
         platform.handlers.put(
