@@ -129,7 +129,7 @@ export function decideClaim(claim, isGranted, reload) {
   const isTicked = itemId =>
     lines.length ? lines.includes(parseInt(itemId)) : !amount && (reason !== 'late' || itemId === 'delivery_fee');
   if (isGranted)
-    return refundOrder({ orderId }, reload, {
+    return refundOrder({ orderId, platformId: order()?.platformId }, reload, {
       title: texts.grantRefund,
       intro: () => summary(false),
       reason,

@@ -38,6 +38,7 @@ export default {
     fleet: 'Fleet',
     courier: 'Courier',
     platform: 'Platform',
+    sponsor: 'Sponsor',
     facility: 'Facility',
     credit: 'Customer’s credit',
     crew: 'Crew',

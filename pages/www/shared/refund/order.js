@@ -13,16 +13,17 @@ import { texts } from './texts.js';
 
 /**
  * Opens the refund dialog for an order, or shows why it cannot be refunded.
- * @param {Pick<Order, 'orderId' | 'number'>} order
+ * @param {Pick<Order, 'orderId' | 'number' | 'platformId'>} order
  * @param {Reload} reload
  * @param {Partial<import('./refund.js').Options>} [options]
  */
-export const refundOrder = ({ orderId, number }, reload, options) =>
+export const refundOrder = ({ orderId, number, platformId }, reload, options) =>
   runAction('refund', () =>
     openRefund({
       path: `/v1/orders/${orderId}`,
       title: number ? texts.refundOrder(number) : undefined,
       reasons: texts.orderReasons,
+      platformId,
       reload,
       ...options,
     }),

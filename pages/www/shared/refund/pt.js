@@ -40,6 +40,7 @@ export default {
     fleet: 'Frota',
     courier: 'Estafeta',
     platform: 'Plataforma',
+    sponsor: 'Patrocinador',
     facility: 'Espaço',
     credit: 'Crédito do cliente',
     crew: 'Equipa',

@@ -6,7 +6,7 @@ import { openFormDialog } from '../forms.js';
 import { currencySign, errorMessage, formatMoney, toMajor, UserError } from '../i18n.js';
 import { inLanguage } from '../names.js';
 import { html, icon, live, nothing, redraw } from '../render.js';
-import { partyLabel, roleName } from './parties.js';
+import { roleName, shareLabel } from './parties.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').RefundPreview} Preview */
@@ -24,6 +24,7 @@ import { texts } from './texts.js';
  * @property {number} [amount] the amount to start with, in minor units
  * @property {Record<string, string>} [itemNames] by id, for items that the service does not name
  * @property {import('./parties.js').PartyName} [partyName]
+ * @property {string} [platformId] of the platform that placed the order
  */
 
 /** The pause in typing after which the preview is requested. */
@@ -34,7 +35,7 @@ const TYPING_MS = 300;
  * @param {Options} options
  */
 export async function openRefund(options) {
-  const { path, reasons, reload, partyName } = options;
+  const { path, reasons, reload } = options;
   const firstReason = options.reason ?? Object.keys(reasons)[0] ?? '';
   /** @type {(body: object) => Promise<Preview>} */
   const readPreview = body => requestJson('POST', `${path}/refund-previews`, { body });
@@ -177,7 +178,7 @@ export async function openRefund(options) {
         ${shares.map(
           share =>
             html`<div>
-              <dt>${(share.amount.amount > 0 ? texts.bears : texts.getsBack)(partyLabel(share.party, partyName))}</dt>
+              <dt>${(share.amount.amount > 0 ? texts.bears : texts.getsBack)(shareLabel(share, options))}</dt>
               <dd><b>${formatMoney({ amount: Math.abs(share.amount.amount), currency })}</b></dd>
             </div>`,
         )}

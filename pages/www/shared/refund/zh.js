@@ -36,6 +36,7 @@ export default {
     fleet: '车队',
     courier: '骑手',
     platform: '平台',
+    sponsor: '出资方',
     facility: '共享设施',
     credit: '居民余额',
     crew: '清运队',
