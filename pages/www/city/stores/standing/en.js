@@ -27,6 +27,7 @@ export default {
   ordersUnderWay: 'Orders on their way',
   areDelivered: 'Their delivery continues',
   openRounds: 'Open group buys',
+  openClaims: 'Open refund requests',
   storeOwes: 'The store owes',
   storeIsOwed: 'The store is owed',
   logins: 'Logins',
@@ -35,12 +36,14 @@ export default {
     waiting: 'They go to another store, or end free of charge',
     accepted: 'The store can finish them, unless you cancel them',
     rounds: 'They are cancelled free of charge',
+    claims: 'Decide them under Needs attention. A refund can change the balance',
     balance: 'Settle it under Money',
   },
   ifSold: {
     waiting: 'The new owner will be their seller',
     accepted: 'They keep the former seller',
     rounds: 'The new owner will supply them',
+    claims: 'Decide them first under Needs attention. A later refund is in the new owner’s statement',
     balance: 'Settle it with the former owner first, or it passes to the new one',
   },
 };

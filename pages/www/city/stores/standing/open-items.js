@@ -1,4 +1,4 @@
-/// What is still open at a store: orders, group buys, money and logins.
+/// What is still open at a store: orders, group buys, refund requests, money and logins.
 import { fetchAll, requestJson } from '../../../shared/api.js';
 import { formatMoney } from '../../../shared/i18n.js';
 import { html, nothing } from '../../../shared/render.js';
@@ -15,6 +15,9 @@ import { texts } from './texts.js';
  * @property {import('../../../types.js').Money} payable
  * @property {import('../../../types.js').Membership[]} logins
  */
+
+/** How many orders are requested in parallel. */
+const BATCH = 6;
 
 /** @param {Order} order */
 const hasLeft = ({ delivery }) => ['picked_up', 'at_dropoff', 'returning'].includes(delivery?.state ?? '');
@@ -46,11 +49,30 @@ export async function readOpenItems(id) {
 }
 
 /**
+ * Counts the store's open refund requests. A request does not name its store, so each one's order is read.
+ * @param {string} id
+ */
+export async function countOpenClaims(id) {
+  /** @type {import('../../../types.js').RefundClaim[]} */
+  const claims = await fetchAll('/v1/refund-claims?state=open');
+  let count = 0;
+  while (claims.length) {
+    /** @type {Order[]} */
+    const orders = await Promise.all(
+      claims.splice(0, BATCH).map(({ orderId }) => requestJson('GET', `/v1/orders/${orderId}`)),
+    );
+    count += orders.filter(order => order.storeId === id).length;
+  }
+  return count;
+}
+
+/**
  * Lists the items, each with what the change does to it.
  * @param {OpenItems} open
+ * @param {number} claims the open refund requests
  * @param {typeof texts.ifClosed} effects
  */
-export function openItemList({ offered, accepted, underWay, later, rounds, payable, logins }, effects) {
+export function openItemList({ offered, accepted, underWay, later, rounds, payable, logins }, claims, effects) {
   const row = (/** @type {string} */ label, /** @type {string} */ effect, /** @type {string | number} */ value) =>
     value
       ? html`<li>
@@ -64,6 +86,7 @@ export function openItemList({ offered, accepted, underWay, later, rounds, payab
     row(texts.acceptedOrders, effects.accepted, accepted.length),
     row(texts.ordersUnderWay, texts.areDelivered, underWay.length),
     row(texts.openRounds, effects.rounds, rounds.length),
+    row(texts.openClaims, effects.claims, claims),
     row(payable.amount < 0 ? texts.storeOwes : texts.storeIsOwed, effects.balance, balance),
     row(texts.logins, texts.loginsMean, logins.length),
   ];

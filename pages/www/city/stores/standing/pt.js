@@ -29,6 +29,7 @@ export default {
   ordersUnderWay: 'Pedidos a caminho',
   areDelivered: 'A entrega continua',
   openRounds: 'Compras em grupo abertas',
+  openClaims: 'Pedidos de reembolso em aberto',
   storeOwes: 'A loja deve',
   storeIsOwed: 'A loja tem a receber',
   logins: 'Acessos',
@@ -37,12 +38,14 @@ export default {
     waiting: 'Passam para outra loja, ou terminam sem custos',
     accepted: 'A loja pode concluí-los, se não os cancelar',
     rounds: 'São canceladas sem custos',
+    claims: 'Decida-os em Requer atenção. Um reembolso pode alterar o saldo',
     balance: 'Acerte-o nas contas',
   },
   ifSold: {
     waiting: 'O vendedor será o novo dono',
     accepted: 'Mantêm o vendedor anterior',
     rounds: 'O novo dono fornece-as',
+    claims: 'Decida-os primeiro em Requer atenção. Um reembolso posterior entra no extrato do novo dono',
     balance: 'Acerte-o primeiro com o dono anterior, ou passa para o novo',
   },
 };

@@ -23,6 +23,7 @@ export default {
   ordersUnderWay: '配送中的订单',
   areDelivered: '继续配送',
   openRounds: '进行中的团购',
+  openClaims: '待处理的退款申请',
   storeOwes: '门店应付',
   storeIsOwed: '门店应收',
   logins: '登录账号',
@@ -31,12 +32,14 @@ export default {
     waiting: '转给其他门店，或免费结束',
     accepted: '如不取消，门店可以继续完成',
     rounds: '将被免费取消',
+    claims: '请在“待处理”中处理，退款可能改变余额',
     balance: '请在账务页面结清',
   },
   ifSold: {
     waiting: '销售方将是新店主',
     accepted: '销售方仍是原店主',
     rounds: '由新店主供货',
+    claims: '请先在“待处理”中处理，之后的退款会记入新店主的对账单',
     balance: '请先与原店主结清，否则会转给新店主',
   },
 };

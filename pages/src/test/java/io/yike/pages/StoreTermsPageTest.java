@@ -312,7 +312,8 @@ class StoreTermsPageTest extends PageTest {
 
         press(page, "Suspend");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
-        assertThat(dialog.locator("li b")).hasText(new String[] {"2", "1", "1", "1", "€12.50", "1"});
+        assertThat(dialog.locator("li b")).hasText(new String[] {"2", "1", "1", "1", "1", "€12.50", "1"});
+        assertThat(dialog).containsText("Open refund requests");
         dialog.getByLabel("Reason").fill("Mice");
         dialog.getByText("Cancel the accepted orders").click();
         screenshot(page, "store-suspend");
@@ -372,6 +373,9 @@ class StoreTermsPageTest extends PageTest {
         api.stub(
                 "GET /v1/memberships",
                 "{'items': [{'id': 'm1', 'role': 'store', 'subjectKind': 'user', 'subjectId': 'u1'}]}");
+        api.lists("/v1/refund-claims", "{'claimId': 'c1', 'orderId': 'o5'}", "{'claimId': 'c2', 'orderId': 'o6'}");
+        api.stub("GET /v1/orders/o5", "{'orderId': 'o5', 'storeId': '%s'}".formatted(FakeStore.ID));
+        api.stub("GET /v1/orders/o6", "{'orderId': 'o6', 'storeId': 's2'}");
         api.stub("GET /v1/accounts/store:" + FakeStore.ID, "{'payable': {'amount': 1250, 'currency': 'EUR'}}");
     }
 
