@@ -1,7 +1,6 @@
 /// Builds CSV files and offers them for download.
-import { commonTexts } from './i18n.js';
+import { DECIMAL_MARK } from './i18n.js';
 
-export const DECIMAL_MARK = (0.5).toLocaleString(commonTexts.language).includes(',') ? ',' : '.';
 /** Where the decimal mark is a comma, spreadsheets expect semicolons between cells. */
 export const SEPARATOR = DECIMAL_MARK === ',' ? ';' : ',';
 

@@ -151,12 +151,14 @@ export const currencySign = (currency = city.currency) =>
   moneyFormat(currency)
     .formatToParts(0)
     .find(part => part.type === 'currency')?.value ?? currency;
+export const DECIMAL_MARK = (0.5).toLocaleString(commonTexts.language).includes(',') ? ',' : '.';
 /**
- * Converts minor units to the text of an input field, such as `12.50`.
+ * Converts minor units to the text of an input field, such as `12.50` or `12,50`.
  * @param {number} amount
  * @param {string} [currency]
  */
-export const toMajor = (amount, currency) => (amount / 10 ** digitsOf(currency)).toFixed(digitsOf(currency));
+export const toMajor = (amount, currency) =>
+  (amount / 10 ** digitsOf(currency)).toFixed(digitsOf(currency)).replace('.', DECIMAL_MARK);
 /** @param {Money} price */
 export const formatMoney = ({ amount, currency }) => moneyFormat(currency).format(amount / 10 ** digitsOf(currency));
 

@@ -1,5 +1,5 @@
 /// The page for an order with missing goods: the clerk reduces, removes or substitutes lines.
-import { fromGrams, scaleField, toGrams } from './weight-input.js';
+import { scaleField, scaleText, toGrams } from './weight-input.js';
 import { ApiError, requestWithRetry } from '../shared/api.js';
 import { countdownDial, redraw, html, icon, nothing, showToast } from '../shared/render.js';
 import { pricePerWeight, priceOfWeight, weight } from '../shared/weights.js';
@@ -221,7 +221,7 @@ function lineCard(offer, line) {
                     >${scaleField.label}<input
                       inputmode=${scaleField.mode}
                       autocomplete="off"
-                      .value=${typed ?? String(fromGrams(grams) || '')}
+                      .value=${typed ?? scaleText(grams)}
                       @input=${(/** @type {Event & {target: HTMLInputElement}} */ event) =>
                         set({ grams: toGrams(event.target.value), typed: event.target.value })}
                   /></label>`

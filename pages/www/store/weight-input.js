@@ -1,4 +1,5 @@
 /// The units in which a store types weights: pounds, or else grams on the scale and kilograms in the stock.
+import { DECIMAL_MARK } from '../shared/i18n.js';
 import { shownGrams, usesPounds } from '../shared/weights.js';
 import { texts } from './texts.js';
 
@@ -26,3 +27,9 @@ export function fromGrams(grams, unit = SCALE_GRAMS) {
   const short = (grams / unit).toFixed(2);
   return Number(toGrams(short, unit) === grams ? short : (grams / unit).toFixed(3));
 }
+
+/**
+ * Returns the text of a field for a scale's weight; empty for 0.
+ * @param {number} grams
+ */
+export const scaleText = grams => String(fromGrams(grams) || '').replace('.', DECIMAL_MARK);

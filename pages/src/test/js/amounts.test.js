@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { KYOTO, PORTO, visit } from './visit.js';
 
+const GERMAN = { numberLocale: 'de-DE' };
+
 async function moneyIn(city, language) {
   const load = visit({ city, language });
   const { toMinor, toMajor } = await load('shared/amounts.js');
@@ -41,8 +43,15 @@ test('writes yuan without the facts of a city', async () => {
   for (const language of ['zh-CN', 'en']) assert.equal((await moneyIn({}, language)).write(1200, 'CNY'), '¥12.00');
 });
 
+test("fills a field with the reader's decimal mark", async () => {
+  assert.equal((await moneyIn({ ...PORTO, ...GERMAN })).toMajor(239), '2,39');
+  assert.equal((await moneyIn(PORTO, 'pt')).toMajor(123_450), '1234,50');
+  assert.equal((await moneyIn(PORTO, 'en')).toMajor(239), '2.39');
+});
+
 test('reads back every amount that it puts into a field', async () => {
-  for (const city of [PORTO, KYOTO, { currency: 'KWD', currencyDigits: 3 }]) {
+  const dinar = { currency: 'KWD', currencyDigits: 3 };
+  for (const city of [PORTO, KYOTO, dinar, { ...PORTO, ...GERMAN }, { ...dinar, ...GERMAN }]) {
     const { read, toMajor } = await moneyIn(city);
     for (let amount = 0; amount < 1e12; amount = Math.ceil(amount * 1.07) + 1)
       assert.equal(read(toMajor(amount)), String(amount));

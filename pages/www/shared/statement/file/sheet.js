@@ -1,7 +1,7 @@
 /// CSV files for bookkeepers, in the form that a spreadsheet expects in the reader's language.
 import { requestJson, sleep, UnavailableError } from '../../api.js';
-import { csvLine, DECIMAL_MARK, SEPARATOR } from '../../csv.js';
-import { digitsOf } from '../../i18n.js';
+import { csvLine, SEPARATOR } from '../../csv.js';
+import { DECIMAL_MARK, digitsOf } from '../../i18n.js';
 import { texts as statementTexts } from '../texts.js';
 
 const ATTEMPTS = 4;
