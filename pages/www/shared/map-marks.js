@@ -112,6 +112,23 @@ function freeOffset([x, y], taken) {
 }
 
 /**
+ * Hides each element whose content overlaps that of a later, visible one.
+ * @param {HTMLElement[]} elements
+ */
+function hideOverlapping(elements) {
+  /** @type {DOMRect[]} */
+  const shown = [];
+  for (const element of [...elements].reverse()) {
+    const box = (element.firstElementChild ?? element).getBoundingClientRect();
+    const overlaps = shown.some(
+      ({ left, right, top, bottom }) => left < box.right && box.left < right && top < box.bottom && box.top < bottom,
+    );
+    element.style.visibility = overlaps ? 'hidden' : '';
+    if (!overlaps) shown.push(box);
+  }
+}
+
+/**
  * @param {HTMLElement} pane
  * @param {import('./map-view.js').MapView} view
  * @param {(offset: Pixel) => void} panBy
@@ -177,6 +194,7 @@ export function spotLayer(pane, view, panBy) {
       }
       for (const dot of dots) dot.pixel = view.toPixel(dot.spot.at);
       place();
+      hideOverlapping(markers.filter(({ spot }) => spot.isOptional).map(({ element }) => element));
       return taken;
     },
 

@@ -30,10 +30,11 @@ import { commonTexts } from './i18n.js';
  *   label?: string,
  *   name?: string,
  *   radius?: number,
+ *   isOptional?: boolean,
  *   onTap?: () => void,
  * }} Spot a pin, an icon or a text as short as one marks what matters. Dots, and pins with a `radius`, are small:
  *   there may be thousands. A `caption` is a few words that lie below the other spots, and a `label` is a
- *   few words under a pin
+ *   few words under a pin. A spot with `isOptional` is hidden while it would overlap a later one
  * @typedef {{
  *   points: Point[],
  *   strokes?: Point[][],

@@ -151,7 +151,7 @@ const toastView = () =>
  * @param {string} [more] additional CSS classes
  */
 export const countdownDial = (fraction, digits, unit, more = '') =>
-  html` <p class="dial ${more}" role="timer">
+  html` <p class="dial ${more} ${`${digits}`.length > 2 ? 'long' : ''}" role="timer">
     <svg aria-hidden="true">
       <use href="${ICONS}#arc"></use>
       <use

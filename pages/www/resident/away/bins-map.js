@@ -39,10 +39,12 @@ export function binsMap(chosen, others, material) {
         ({ at, name, isFull, onTap }) =>
           /** @type {Spot} */ ({ at, name, onTap, pin: 'bin', radius: 13, colour: isFull ? 'edge' : 'soft' }),
       ),
-      ...neighbours.map(({ at, level }) => /** @type {Spot} */ ({ at, text: label(level), colour: 'edge' })),
+      ...neighbours.map(
+        ({ at, level }) => /** @type {Spot} */ ({ at, text: label(level), colour: 'edge', isOptional: true }),
+      ),
       ...home.map(at => /** @type {Spot} */ ({ at, pin: 'door', radius: 14 })),
       { at: chosen.at, pin: 'bin', radius: 17, colour: chosen.isFull ? 'edge' : 'go' },
-      { at: chosen.at, text: label(texts.levelOf(material, chosen.level)) },
+      { at: chosen.at, text: label(texts.levelOf(material, chosen.level)), isOptional: true },
     ];
     // A new fill level must not move a map that the user has panned.
     const view = JSON.stringify(fit);

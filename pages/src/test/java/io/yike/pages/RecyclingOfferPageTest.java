@@ -79,6 +79,24 @@ class RecyclingOfferPageTest extends PageTest {
     }
 
     @Test
+    void theMapHidesALevelThatWouldOverlapAnother() {
+        recycling.offers("{'points': true, 'dropOffs': true}");
+        String point = FakeRecycling.point();
+        recycling.lists(
+                "/v1/recycling-points",
+                point,
+                point.replace("gate", "near").replace("Praça", "Rua").replace("-8.606", "-8.6058"),
+                point.replace("gate", "far").replace("Praça", "Travessa").replace("-8.606", "-8.598"));
+
+        Page phone = open("");
+
+        assertThat(phone.locator(".bins-map .pinned > span")).hasCount(3);
+        assertThat(phone.locator(".bins-map .pinned > span:visible")).hasCount(2);
+        assertThat(phone.locator(".bins-map .pinned > span").last()).isVisible();
+        screenshot(phone, "bins-close-together");
+    }
+
+    @Test
     void aVisitorKeepsTheirAnswersAcrossTheLoginAndBooksInOneTap() {
         offerPickups();
         platform.login = FakePlatform.Login.OUT;

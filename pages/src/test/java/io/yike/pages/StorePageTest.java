@@ -44,6 +44,37 @@ class StorePageTest extends PageTest {
         assertThat(platform.store.find(offer)).containsEntry("state", "ready");
     }
 
+    @Test
+    void theDigitsOfACountdownKeepClearOfItsArc() {
+        Page page = store("");
+        assertThat(page.getByText("暂无新订单")).isVisible();
+
+        Object touching = page.evaluate("""
+                async () => {
+                  const { countdownDial, html } = await import('/shared/render.js');
+                  const { render } = await import('/lib/lit/lit-html.js');
+                  const cards = [888, '8:88'].map(digits => html`<div class="card now">
+                    <header class="head"><h3>1</h3>${countdownDial(1, digits, 's')}</header></div>`);
+                  const main = document.querySelector('main');
+                  render([cards, countdownDial(1, 888, '', 'lone')], main.appendChild(document.createElement('div')));
+                  const context = document.createElement('canvas').getContext('2d');
+                  return [...main.querySelectorAll('.dial b')].filter(digits => {
+                    const { fontWeight, fontSize, fontFamily } = getComputedStyle(digits);
+                    context.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+                    const ink = context.measureText(digits.textContent);
+                    const range = new Range();
+                    range.selectNodeContents(digits);
+                    const [text, dial] = [range, digits.parentElement].map(each => each.getBoundingClientRect());
+                    const top = text.top + ink.fontBoundingBoxAscent - ink.actualBoundingBoxAscent;
+                    // The arc's centre is the bottom left corner, and its inner radius 86% of the width.
+                    return Math.hypot(text.right - dial.left, dial.bottom - top) > 0.86 * dial.width - 2;
+                  }).map(digits => `${digits.parentElement.className} ${digits.textContent}`).join();
+                }""");
+
+        screenshot(page, "countdowns");
+        assertThat(touching).isEqualTo("");
+    }
+
     /// The bell stops as soon as the clerk responds.
     @Test
     void ringsUntilItIsAnswered() {
