@@ -93,7 +93,7 @@ export function emptyParts() {
   };
 }
 
-export async function readProfile() {
+async function readProfile() {
   const response = await sendRequest('GET', `/v1/facilities/${facilityState.id}`);
   facilityState.etag = response.headers.get('ETag') ?? '';
   const profile = /** @type {Facility} */ (await response.json());

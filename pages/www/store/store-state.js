@@ -88,7 +88,7 @@ async function poll(load, intervalMs) {
   }
 }
 
-export async function readProfile() {
+async function readProfile() {
   const response = await sendRequest('GET', `/v1/stores/${storeState.id}`);
   storeState.etag = response.headers.get('ETag') ?? '';
   setProfile(await response.json());

@@ -19,7 +19,7 @@ export const ORDERS = {
   transfers: '/v1/transfers',
 };
 /** @type {Ledger} */
-export const RECYCLING = {
+const RECYCLING = {
   name: 'recycling',
   service: 'recycling-service',
   kind: 'crew',

@@ -20,7 +20,7 @@ import { texts } from './texts.js';
 const PROFILE_SECONDS = 300;
 
 /** @type {(id: string) => import('../../shared/polling.js').Polled<import('../../types.js').ResidentProfile>} */
-export const profileOf = polledByKey(id => requestJson('GET', `/v1/residents/${id}`), PROFILE_SECONDS);
+const profileOf = polledByKey(id => requestJson('GET', `/v1/residents/${id}`), PROFILE_SECONDS);
 
 /** @param {string} id */
 function moneyCards(id) {

@@ -20,7 +20,7 @@ let showsAll = false;
 const attempts = new Map();
 
 /** @param {Campaign} campaign */
-export const couponOf = ({ campaignId }) => myCoupons().find(coupon => coupon.campaignId === campaignId);
+const couponOf = ({ campaignId }) => myCoupons().find(coupon => coupon.campaignId === campaignId);
 
 /** @param {Campaign} campaign */
 export const canTake = campaign => campaign.state === 'running' && campaign.left > 0 && !couponOf(campaign);

@@ -125,7 +125,7 @@ function codePath({ orderId, state, fulfilment, delivery, locker }) {
  * @param {string} id
  * @returns {TrackedOrder | null}
  */
-export function trackedOrder(id) {
+function trackedOrder(id) {
   const storageName = `order ${id}`;
   /** @type {TrackedOrder | null} */
   const stored = loadStored(storageName);

@@ -22,13 +22,6 @@ const MINUTE = 60_000;
  */
 export const weekday = day => formatDate(day, { weekday: 'short' });
 
-/**
- * Returns the day of the month, with the month unless it is the current one.
- * @param {string} day
- */
-export const dayNumber = day =>
-  day.slice(0, 7) === localDate(now()).slice(0, 7) ? String(Number(day.slice(8))) : shortDate(day);
-
 /** @param {string} day */
 export const shortDate = day => formatDate(day);
 

@@ -40,7 +40,7 @@ export const lineName = line =>
  * What the buyer pays for the line.
  * @param {OrderLine} line
  */
-export const linePrice = line => ({
+const linePrice = line => ({
   ...line.unitPrice,
   amount: packed(line).reduce((sum, part) => sum + (part.total?.amount ?? part.unitPrice.amount * part.quantity), 0),
 });

@@ -160,7 +160,7 @@ export function listedRows(table) {
  * A search field whose text is the URL parameter `search`.
  * @param {string} label
  */
-export const searchField = label =>
+const searchField = label =>
   html`<label class="find"
     >${icon('search')}<input
       type="search"
@@ -173,7 +173,7 @@ export const searchField = label =>
   /></label>`;
 
 /** @param {Omit<Filter<unknown>, 'test'>} filter */
-export const filterSelect = ({ name, label, options }) =>
+const filterSelect = ({ name, label, options }) =>
   html`<select
     aria-label=${label}
     @change=${(/** @type {Event & {target: HTMLSelectElement}} */ event) =>

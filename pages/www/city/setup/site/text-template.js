@@ -56,7 +56,7 @@ function probe(write, values) {
  * @param {(...values: unknown[]) => unknown} write
  * @returns {Variant[] | null}
  */
-export function variantsOf(write) {
+function variantsOf(write) {
   /** @type {{suffix: string, values: unknown[]}[]} */
   let cases = [{ suffix: '', values: [] }];
   for (let at = 0; at < write.length; at++)

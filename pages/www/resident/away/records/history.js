@@ -49,8 +49,7 @@ const weighInRow = weighIn =>
  * @param {Pickup} pickup
  * @returns {Certificate | undefined} undefined while loading, and for an agent, who may not read it
  */
-export const certificateOf = pickup =>
-  me.isAgent ? undefined : cachedGet(`/v1/pickups/${pickup.pickupId}/certificate`);
+const certificateOf = pickup => (me.isAgent ? undefined : cachedGet(`/v1/pickups/${pickup.pickupId}/certificate`));
 
 /**
  * @param {Certificate} certificate

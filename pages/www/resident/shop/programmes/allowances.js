@@ -49,7 +49,7 @@ const storeOf = allowance =>
   );
 
 /** @param {Allowance} allowance */
-export const coveredLines = ({ goods }) =>
+const coveredLines = ({ goods }) =>
   basket.lines.filter(line => !line.grams && goods.some(({ sku }) => sku === line.sku));
 
 /** Returns the programme that covers the most cart lines. None for a machine, or a round with its own. */

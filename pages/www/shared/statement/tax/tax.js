@@ -17,7 +17,7 @@ export const kindText = ({ kind }) => nameOf(texts.kinds, kind);
  * Names a line's kind and rate, such as `Goods, 7%`.
  * @param {TaxLine} line
  */
-export const taxLabel = line => `${kindText(line)}${commonTexts.comma}${rateText(line)}`;
+const taxLabel = line => `${kindText(line)}${commonTexts.comma}${rateText(line)}`;
 
 /** @type {(lines: TaxLine[], field: 'gross' | 'tax') => number} */
 const sum = (lines, field) => lines.reduce((total, line) => total + line[field], 0);
