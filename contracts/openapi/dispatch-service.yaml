@@ -2221,7 +2221,7 @@ components:
         createdAt: {type: string, format: date-time, description: When the delivery was created.}
         changedAt: {type: string, format: date-time, description: When the delivery last changed.}
         number: {type: integer, format: int32, minimum: 1, description: "The order's short number, which starts at 1 each day in each store. Absent for orders of earlier releases."}
-        ageRestricted: {type: boolean, description: 'True if the bag has alcohol or tobacco. The courier must check the recipient''s age, and only the recipient''s code is accepted as proof. Otherwise absent.'}
+        ageRestricted: {type: boolean, description: 'True if the bag has goods with an age limit, such as alcohol or tobacco. The courier must check the recipient''s age, and only the recipient''s code is accepted as proof. Otherwise absent.'}
         ageChecked: {type: boolean, description: True if the courier reported an age check at the handover. Otherwise absent.}
         items: {type: array, items: {$ref: '#/components/schemas/BagItem'}, description: 'The contents of the bag. Empty once the delivery has ended, and for orders of earlier releases.'}
         courierName: {type: string, description: The assigned courier's name. Shown only to the store and operators. Absent if the store delivers.}

@@ -4163,7 +4163,7 @@ components:
         total: {$ref: '#/components/schemas/Money', description: Absent if not serviceable.}
         createdAt: {type: string, format: date-time, description: When the quote was made.}
         expiresAt: {type: string, format: date-time, description: When the quote expires.}
-        ageRestricted: {type: boolean, description: 'True if the basket has alcohol or tobacco. Ask the buyer to confirm their age, and offer neither a locker nor leaving the bag at the door. Otherwise absent.'}
+        ageRestricted: {type: boolean, description: 'True if the basket has goods with an age limit, such as alcohol or tobacco. Ask the buyer to confirm their age, and offer neither a locker nor leaving the bag at the door. Otherwise absent.'}
     QuotedLine:
       type: object
       required: [sku, quantity, unitPrice]
@@ -4520,7 +4520,7 @@ components:
         endedAt: {type: string, format: date-time, description: When the order reached a final state. Absent until then.}
         agreedPromiseAt: {type: string, format: date-time, description: 'The time that the buyer agreed to: that of the quote, or else the earliest that the order showed. Cancelling is free once it has passed or moved by more than the city''s tolerance. Present once a store has accepted.'}
         number: {type: integer, format: int32, minimum: 1, description: "The order's short number, which starts at 1 each day in each store. Absent until a store accepts, and for orders of earlier releases."}
-        ageRestricted: {type: boolean, description: 'True if the bag has alcohol or tobacco, and is therefore handed over only in person, after an age check. Otherwise absent.'}
+        ageRestricted: {type: boolean, description: 'True if the bag has goods with an age limit, such as alcohol or tobacco, and is therefore handed over only in person, after an age check. Otherwise absent.'}
         unattended: {type: boolean, description: 'True if a vending machine or a micro-market has accepted the order. Show the pickup code from acceptance on: the order becomes `ready` only after the buyer has entered it. Otherwise absent.'}
         storePoint: {$ref: '#/components/schemas/GeoPoint', description: The location of the store. Present once it has accepted.}
         ageConfirmed: {type: boolean, description: True if the buyer confirmed being of legal age when ordering. Otherwise absent.}
@@ -5669,7 +5669,7 @@ components:
         campaignId: {type: string, format: uuid, description: The campaign that issued it.}
         title: {type: string, description: The campaign's title.}
         secondTitle: {type: string, description: 'The title in a second language, if any.'}
-        voucher: {type: boolean, description: 'Whether the city or a sponsor pays, and not the store. A voucher does not apply to alcohol or tobacco.'}
+        voucher: {type: boolean, description: 'Whether the city or a sponsor pays, and not the store. A voucher does not apply to goods with an age limit.'}
         amount: {$ref: '#/components/schemas/Money', description: The amount off the goods.}
         minimum: {$ref: '#/components/schemas/Money', description: 'The least that the goods must cost before the coupon, without those that the quote lists as missing.'}
     Coupon:
@@ -5680,7 +5680,7 @@ components:
         campaignId: {type: string, format: uuid, description: The campaign that issued it.}
         title: {type: string, description: The campaign's title.}
         secondTitle: {type: string, description: 'The title in a second language, if any.'}
-        voucher: {type: boolean, description: 'Whether the city or a sponsor pays, and not the store. A voucher does not apply to alcohol or tobacco.'}
+        voucher: {type: boolean, description: 'Whether the city or a sponsor pays, and not the store. A voucher does not apply to goods with an age limit.'}
         amount: {$ref: '#/components/schemas/Money', description: The amount off the goods.}
         minimum: {$ref: '#/components/schemas/Money', description: 'The least that the goods must cost before the coupon, without those that the quote lists as missing.'}
         storeIds: {type: array, items: {type: string, format: uuid}, description: "The stores that take the coupon now: the campaign's, without those that have reached `usesPerStore`."}

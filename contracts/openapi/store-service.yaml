@@ -3059,7 +3059,7 @@ components:
         readyAt: {type: string, format: date-time, description: 'When the order is expected to be ready or, in state `ready`, when it became ready.'}
         promiseAt: {type: string, format: date-time, description: The time promised to the buyer.}
         number: {type: integer, format: int32, minimum: 1, description: "The order's short number, which starts at 1 each day in each store. Absent until the offer is accepted."}
-        ageRestricted: {type: boolean, description: 'True if the bag has alcohol or tobacco. Otherwise absent.'}
+        ageRestricted: {type: boolean, description: 'True if the bag has goods with an age limit, such as alcohol or tobacco. Otherwise absent.'}
         roundId: {type: string, format: uuid, description: 'The round of the order, if any. Such an offer is accepted automatically when the round goes ahead, and does not count against `loadCap`.'}
     ComingOrder:
       type: object
@@ -3314,7 +3314,7 @@ components:
           description: The best store and some nearer stores that were skipped or, if none qualifies, the stores that came closest.
           maxItems: 60
           items: {$ref: '#/components/schemas/Candidate'}
-        ageRestricted: {type: boolean, description: 'True if `lines` has alcohol or tobacco. Otherwise absent.'}
+        ageRestricted: {type: boolean, description: 'True if `lines` has goods with an age limit, such as alcohol or tobacco. Otherwise absent.'}
     AssortmentItem:
       type: object
       required: [sku, name, price, storeId, storeName, distanceMetres, otherStores]

@@ -82,7 +82,7 @@ groups:
       - alert: YikeWebhooksGivenUp
         expr: sum(increase(yike_webhook_deliveries_total{outcome="given_up"}[1h])) > 0
         labels: {severity: warn}
-        annotations: {summary: '{{ $value }} webhook deliveries failed permanently after a day of retries', runbook: docs/operate/monitoring.md#yikewebhooksgivenup}
+        annotations: {summary: '{{ $value }} webhook deliveries failed permanently after all retries', runbook: docs/operate/monitoring.md#yikewebhooksgivenup}
       - alert: YikeRefundsStuck
         expr: max by (service) (yike_refunds_stuck) > 0
         labels: {severity: warn}

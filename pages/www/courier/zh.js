@@ -29,7 +29,7 @@ export default {
   bringTo: (/** @type {string} */ name) => (name ? `送给 ${name}` : '配送中'),
   collect: (/** @type {string} */ sum) => `货到付款，应收 ${sum}`,
   collectByCard: (/** @type {string} */ sum) => `货到刷卡，应收 ${sum}`,
-  keptOpen: '附近没有其他骑手，此单会为你保留。',
+  keptOpen: '附近没有其他骑手，此单会为您保留。',
   nextStops: (/** @type {string} */ places) => `后续：${places}`,
   atStore: '我已到店',
   atDoor: '我已到达',

@@ -150,7 +150,7 @@ export default {
   stateMeans: {
     busy: 'No new orders. Pending orders stay.',
     paused: 'No new orders. Pending orders go to another store, or are lost.',
-    closed: 'The store is shown as closed.',
+    closed: 'Shown as closed. Pending orders go to another store, or are lost.',
   },
   outsideHours: 'Outside opening hours',
   stateUntil: (state, time) => `${state} until ${time}`,

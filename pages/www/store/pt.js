@@ -152,7 +152,7 @@ export default {
   stateMeans: {
     busy: 'Sem novas encomendas. As pendentes mantêm-se.',
     paused: 'Sem novas encomendas. As pendentes passam para outra loja ou perdem-se.',
-    closed: 'A loja aparece como fechada.',
+    closed: 'Aparece como fechada. As pendentes passam para outra loja ou perdem-se.',
   },
   outsideHours: 'Fora do horário',
   stateUntil: (state, time) => `${state} até ${time}`,

@@ -138,7 +138,7 @@ export default {
   stateMeans: {
     busy: '暂不接收新订单，待接订单不受影响',
     paused: '暂不接收新订单，待接订单转派其他门店或取消',
-    closed: '停止营业',
+    closed: '停止营业，待接订单转派其他门店或取消',
   },
   outsideHours: '非营业时间',
   stateUntil: (/** @type {string} */ state, /** @type {string} */ time) => `${state}至 ${time}`,

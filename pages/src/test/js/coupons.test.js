@@ -39,7 +39,7 @@ test("only a store's own coupon applies to alcohol and tobacco", async () => {
   const { obstacleText } = await terms();
   const quote = { goodsTotal: yuan(6000), ageRestricted: true };
 
-  assert.match(obstacleText(VOUCHER, quote), /alcohol or tobacco/);
+  assert.match(obstacleText(VOUCHER, quote), /goods with an age limit/);
   assert.equal(obstacleText({ ...VOUCHER, voucher: false }, quote), '');
 });
 

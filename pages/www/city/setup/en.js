@@ -183,7 +183,7 @@ export default {
   minimumGoods: 'Goods for at least',
   minimumGoodsHint: '0 means no minimum',
   atTheDoor: 'Payment at the door',
-  atTheDoorMeans: 'Checkout offers only the ways that are on. Pickups can always be paid in cash at the store.',
+  atTheDoorMeans: 'Checkout offers only the methods that are on. Pickups can always be paid in cash at the store.',
   cashAtDoor: 'Cash',
   cardAtDoor: 'Card or phone',
   cardAtDoorHint: 'Turn this on only if everyone who delivers carries a terminal',

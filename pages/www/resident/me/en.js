@@ -36,9 +36,9 @@ export default {
   helpWhy: 'Call us, authorise a helper or report a problem',
   callUs: 'Call us',
   callUsWhy: 'Tell us what you need, and we will arrange it.',
-  letThem: 'Let a relative or an agent order for you',
+  letThem: 'Let an agent order for you',
   letThemHow:
-    'Give them your phone number and read out the verification code that you receive. They can then order, book and arrange pickups for you.',
+    'City staff can make a relative or a carer an agent. Give the agent your phone number and read out the verification code that you receive. They can then order, book and arrange pickups for you.',
   letThemEnd: 'You can revoke this at any time under “Me”.',
   whatIsWrong: 'Having a problem?',
   wrongOrder: 'With an order',

@@ -38,9 +38,9 @@ export default {
   helpWhy: 'Ligar, pedir ajuda a alguém, comunicar um problema',
   callUs: 'Ligue-nos',
   callUsWhy: 'Diga do que precisa e nós tratamos.',
-  letThem: 'Peça a um familiar ou assistente',
+  letThem: 'Peça a um assistente',
   letThemHow:
-    'Dê-lhe o seu número de telemóvel e leia-lhe os seis dígitos que vai receber. Poderá então comprar, reservar e pedir recolhas por si.',
+    'Os serviços da cidade podem registar um familiar ou cuidador como assistente. Dê-lhe o seu número de telemóvel e leia-lhe os seis dígitos que vai receber. Poderá então comprar, reservar e pedir recolhas por si.',
   letThemEnd: 'Pode revogar a autorização em «Perfil».',
   whatIsWrong: 'Qual é o problema?',
   wrongOrder: 'Algo que comprei',

@@ -8,7 +8,7 @@ export default {
   yourCircle: '我的一刻钟生活圈',
   mapOfPlaces: '列表中各网点的地图',
   all: (/** @type {number} */ count) => `全部 ${count} 类`,
-  nearest: '离你最近',
+  nearest: '离您最近',
   found: (/** @type {number} */ count) => `找到 ${count} 家`,
   openUntil: (/** @type {string} */ time) => `营业至 ${time}`,
   allDay: '24 小时营业',

@@ -7,7 +7,7 @@ export default {
   offer: (amount, minimum) => `${amount} off ${minimum}`,
   add: (lacking, amount) => `Add ${lacking} for ${amount} off`,
   reduced: sum => `If the missing items are not replaced, you do not pay for them, and the discount is about ${sum}.`,
-  ageRestricted: 'A voucher does not apply to an order with alcohol or tobacco',
+  ageRestricted: 'A voucher does not apply to goods with an age limit',
   left: count => `${count} left`,
   festival: 'Festival',
 };

@@ -9,7 +9,7 @@ export default {
   offer: (amount, minimum) => `${amount} de desconto em ${minimum}`,
   add: (lacking, amount) => `Junte ${lacking} para ${amount} de desconto`,
   reduced: sum => `Se os artigos em falta não forem substituídos, não os paga e o desconto fica em cerca de ${sum}.`,
-  ageRestricted: 'O vale não se aplica a encomendas com álcool ou tabaco',
+  ageRestricted: 'O vale não se aplica a artigos com limite de idade',
   left: count => `${count === 1 ? 'Resta' : 'Restam'} ${count}`,
   festival: 'Festival',
 };

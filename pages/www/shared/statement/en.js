@@ -90,7 +90,7 @@ export default {
     return: 'Returned',
     trip: 'Trip without hand-over',
     prepayment: 'Paid in advance',
-    payment_change: 'Way of paying corrected',
+    payment_change: 'Payment method corrected',
     late_collection: 'Collected later',
     unpaid: 'Unpaid',
     refund: 'Refund',

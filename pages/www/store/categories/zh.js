@@ -2,7 +2,7 @@
 export default {
   categories: '商品分类',
   appliesToAll: '限制适用于该分类的所有商品，包括以后添加的商品。',
-  noCategories: '你的商品还没有分类。',
+  noCategories: '您的商品还没有分类。',
   restriction: '销售限制',
   restrictionOf: (/** @type {string} */ name) => `${name}的销售限制`,
   picture: '图片',

@@ -14,7 +14,7 @@ export default {
   handOver: '交给顾客',
   backInStore: '商品已带回店里',
   withoutCode: '顾客没有收货码',
-  noPosition: '无法获取位置。开启定位后，顾客才能看到你的位置，你也才能报告无人收货。',
+  noPosition: '无法获取位置。开启定位后，顾客才能看到您的位置，您也才能报告无人收货。',
   none: '没有需要本店配送的订单',
   toBoard: '返回订单',
 };

@@ -123,7 +123,7 @@ export default {
     passed_on: 'The store passed the order on',
     sent_again: 'The bag goes out again',
     paid_otherwise: 'Paid in another way',
-    payment_corrected: 'The way of paying was corrected',
+    payment_corrected: 'The payment method was corrected',
     store_hours_changed: 'The store changed its hours',
     at_pickup_undone: 'The arrival at the store was undone',
     picked_up_undone: 'The pickup was undone',

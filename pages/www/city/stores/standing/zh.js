@@ -3,7 +3,7 @@ export default {
   title: '转让与停业',
   actions: { suspended: '暂停经营', retired: '永久停业', active: '恢复经营' },
   meanings: {
-    suspended: '在你恢复之前，门店不能接单，也不能自行恢复营业。居民会看到门店暂停营业。',
+    suspended: '在您恢复之前，门店不能接单，也不能自行恢复营业。居民会看到门店暂停营业。',
     retired: '门店永久停业，不再出现在“附近”中。订单、收据和对账单都会保留。',
     active: '门店将在营业时间内重新接单。',
   },

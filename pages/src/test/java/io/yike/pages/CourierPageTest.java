@@ -58,7 +58,7 @@ class CourierPageTest extends PageTest {
         platform.courier.offer();
         Page page = openCourierApp();
         assertThat(page.getByText("应收 ¥12.40")).isVisible();
-        assertThat(page.getByText("此单会为你保留")).isVisible();
+        assertThat(page.getByText("此单会为您保留")).isVisible();
         assertThat(page.getByRole(AriaRole.TIMER)).hasCount(0);
         assertThat(Browsers.obstacles(page)).isEmpty();
 

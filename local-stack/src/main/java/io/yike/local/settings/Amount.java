@@ -44,7 +44,7 @@ public enum Amount {
             "pickups.assisted",
             "20",
             "4",
-            "Bulky pickups: fetching from inside a home.");
+            "Bulky pickups: the fee if the resident cannot help to carry.");
 
     private final String name;
     private final String owner;

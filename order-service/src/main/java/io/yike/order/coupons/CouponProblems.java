@@ -23,7 +23,7 @@ public final class CouponProblems {
             case WRONG_STORE -> notUsable(reason, "The store does not take part in the campaign");
             case STORE_LIMIT_REACHED -> notUsable(reason, "The store has taken as many coupons as the campaign allows");
             case PROGRAMME -> notPossible(reason, "An order under a programme takes no coupon");
-            case AGE_RESTRICTED -> notPossible(reason, "A voucher does not apply to a basket with alcohol or tobacco");
+            case AGE_RESTRICTED -> notPossible(reason, "A voucher does not apply to goods with an age limit");
             case OWN_STAFF -> notPossible(reason, "A store's own staff cannot use a voucher there");
         };
     }
