@@ -48,23 +48,13 @@ class CounterJourneyIT extends Journey {
         sendStoreEvent(
                 "store.counter_reserved.v1",
                 orderId,
-                Map.of(
-                        "orderId",
+                counterReserved(
                         orderId,
-                        "storeId",
                         STORE,
-                        "storePoint",
-                        Map.of("lat", 31.2310, "lng", 121.4740),
-                        "lines",
                         List.of(
                                 Map.of("line", 1, "sku", "tea", "quantity", 2, "storeUnitPrice", yuan(650)),
                                 Map.of("line", 2, "sku", "water", "quantity", 6, "storeUnitPrice", yuan(200))),
-                        "storeTotal",
-                        yuan(2500),
-                        "readyAt",
-                        secondsFromNow(300),
-                        "promiseAt",
-                        secondsFromNow(720)));
+                        yuan(2500)));
         JsonNode accepted = published.await("order.accepted.v1", orderId);
         reportPacked(orderId);
         UUID deliveryId = UUID.randomUUID();

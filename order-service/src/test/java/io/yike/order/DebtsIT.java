@@ -129,14 +129,11 @@ class DebtsIT extends MoneyJourney {
         sendStoreEvent(
                 "store.counter_reserved.v1",
                 orderId,
-                Map.of(
-                        "orderId", orderId,
-                        "storeId", STORE,
-                        "storePoint", Map.of("lat", 31.2310, "lng", 121.4740),
-                        "lines", List.of(Map.of("line", 1, "sku", "tea", "quantity", 2, "storeUnitPrice", yuan(5400))),
-                        "storeTotal", yuan(10_800),
-                        "readyAt", secondsFromNow(300),
-                        "promiseAt", secondsFromNow(720)));
+                counterReserved(
+                        orderId,
+                        STORE,
+                        List.of(Map.of("line", 1, "sku", "tea", "quantity", 2, "storeUnitPrice", yuan(5400))),
+                        yuan(10_800)));
         published.await("order.accepted.v1", orderId);
 
         byStore(

@@ -397,6 +397,18 @@ abstract class Journey {
                 Map.of("courierId", COURIER, "fleetId", FLEET, "proof", "recipient_code"));
     }
 
+    /// Returns the data of `store.counter_reserved.v1`.
+    protected Map<String, Object> counterReserved(UUID orderId, UUID storeId, List<?> lines, Object storeTotal) {
+        return Map.of(
+                "orderId", orderId,
+                "storeId", storeId,
+                "storePoint", Map.of("lat", 31.2310, "lng", 121.4740),
+                "lines", lines,
+                "storeTotal", storeTotal,
+                "readyAt", secondsFromNow(300),
+                "promiseAt", secondsFromNow(720));
+    }
+
     protected static Map<String, Object> toLockerWithChoice() {
         return with(delivery(), "locker", Map.of("facilityId", LOCKER, "size", "small", "ifFull", "ask"));
     }

@@ -112,14 +112,11 @@ abstract class ProgrammeJourney extends RoundJourney {
         sendStoreEvent(
                 "store.counter_reserved.v1",
                 orderId,
-                Map.of(
-                        "orderId", orderId,
-                        "storeId", STORE,
-                        "storePoint", Map.of("lat", 31.2310, "lng", 121.4740),
-                        "lines", List.of(Map.of("line", 1, "sku", sku, "quantity", 1, "storeUnitPrice", price)),
-                        "storeTotal", price,
-                        "readyAt", secondsFromNow(300),
-                        "promiseAt", secondsFromNow(720)));
+                counterReserved(
+                        orderId,
+                        STORE,
+                        List.of(Map.of("line", 1, "sku", sku, "quantity", 1, "storeUnitPrice", price)),
+                        price));
         return settled(orderId, "order.completed");
     }
 

@@ -46,18 +46,16 @@ class StoreDeliveryIT extends MoneyJourney {
         sendStoreEvent(
                 "store.counter_reserved.v1",
                 orderId,
-                Map.of(
-                        "orderId", orderId,
-                        "storeId", STORE,
-                        "storePoint", Map.of("lat", 31.2310, "lng", 121.4740),
-                        "lines",
+                with(
+                        counterReserved(
+                                orderId,
+                                STORE,
                                 List.of(
                                         Map.of("line", 1, "sku", "tea", "quantity", 2, "storeUnitPrice", yuan(650)),
                                         Map.of("line", 2, "sku", "water", "quantity", 6, "storeUnitPrice", yuan(200))),
-                        "storeTotal", yuan(2500),
-                        "readyAt", secondsFromNow(300),
-                        "promiseAt", secondsFromNow(720),
-                        "ownDelivery", "optional"));
+                                yuan(2500)),
+                        "ownDelivery",
+                        "optional"));
 
         assertThat(event("order.accepted.v1", orderId).path("ownDelivery").asString())
                 .isEqualTo("optional");

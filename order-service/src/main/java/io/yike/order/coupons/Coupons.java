@@ -51,42 +51,26 @@ public class Coupons {
     }
 
     public Optional<Coupon> find(UUID id) {
-        return jdbc.sql(SELECT + "where k.id = :id")
-                .param("id", id)
-                .query(Row.to(Coupons::coupon))
-                .optional();
+        return findWhere("k.id = ?", id);
     }
 
     Optional<Coupon> find(UUID campaignId, UUID residentId) {
-        return jdbc.sql(SELECT + "where k.resident_id = :resident and k.campaign_id = :campaign")
-                .param("resident", residentId)
-                .param("campaign", campaignId)
-                .query(Row.to(Coupons::coupon))
-                .optional();
+        return findWhere("k.resident_id = ? and k.campaign_id = ?", residentId, campaignId);
     }
 
     /// Finds the coupon whose latest code this is. The code may have expired.
     public Optional<Coupon> findByCode(String digits) {
-        return jdbc.sql(SELECT + "where k.code = :code")
-                .param("code", digits)
-                .query(Row.to(Coupons::coupon))
-                .optional();
+        return findWhere("k.code = ?", digits);
     }
 
     /// Locks a coupon until the transaction ends.
     Optional<Coupon> findLocked(UUID id) {
-        return jdbc.sql(SELECT + "where k.id = :id for update of k")
-                .param("id", id)
-                .query(Row.to(Coupons::coupon))
-                .optional();
+        return findWhere("k.id = ? for update of k", id);
     }
 
     /// Like [#findByCode], and locks the coupon until the transaction ends.
     Optional<Coupon> findLockedByCode(String digits) {
-        return jdbc.sql(SELECT + "where k.code = :code for update of k")
-                .param("code", digits)
-                .query(Row.to(Coupons::coupon))
-                .optional();
+        return findWhere("k.code = ? for update of k", digits);
     }
 
     /// Lists the coupons of these residents, newest first.
@@ -122,6 +106,13 @@ public class Coupons {
                         .param("staffOf", code.staffOf().toArray(UUID[]::new))
                         .update()
                 == 1;
+    }
+
+    private Optional<Coupon> findWhere(String condition, Object... values) {
+        return jdbc.sql(SELECT + "where " + condition)
+                .params(values)
+                .query(Row.to(Coupons::coupon))
+                .optional();
     }
 
     private static Coupon coupon(Row row) throws SQLException {

@@ -20,7 +20,6 @@ import io.yike.order.ordering.domain.OrderRefusal;
 import io.yike.order.recipients.CorrectHandOver.CorrectionResult;
 import io.yike.order.wire.Wire;
 import java.time.Clock;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.springframework.http.ResponseEntity;
@@ -87,9 +86,7 @@ class RecipientController implements RecipientsApi {
                 orderId, corrected, request.getAddress(), version -> EntityTag.matches(ifMatch, version))) {
             case CorrectionResult.Corrected(OrderContacts.HandOver details) -> handOver(details);
             case CorrectionResult.Forbidden(OrderRefusal refusal) -> throw Decisions.problem(refusal);
-            case CorrectionResult.Stale _ ->
-                throw new ProblemException(
-                        new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
+            case CorrectionResult.Stale _ -> throw new ProblemException(Problem.stale("resource"));
         };
     }
 

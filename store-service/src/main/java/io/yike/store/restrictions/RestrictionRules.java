@@ -5,7 +5,6 @@ import io.yike.store.registering.domain.Restriction;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -86,11 +85,6 @@ public final class RestrictionRules {
                 ofCity == null ? ofStore : ofCity,
                 isTobacco && tobaccoAtCounterOnly,
                 isForAdults);
-    }
-
-    /// The licence that the operator's list requires for a category.
-    public Optional<Licence> licenceOf(String category) {
-        return Optional.ofNullable(required(listed(category)));
     }
 
     /// The licences that no item needs.

@@ -13,7 +13,6 @@ import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Converts places, money and enum values between JSON and the domain, and builds common errors.
@@ -63,8 +62,7 @@ public final class Wire {
 
     /// Returns the 412 problem for a request whose `If-Match` is out of date.
     public static ProblemException stale() {
-        return new ProblemException(
-                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
+        return new ProblemException(Problem.stale("resource"));
     }
 
     public static ProblemException refused(String field, String code, String title) {

@@ -35,15 +35,15 @@ class RestrictionRulesTest {
 
     @Test
     void anEntryWithASeparatorMatchesTheWholeCategory() {
-        assertThat(portugal.licenceOf("Beer & Snacks")).contains(Licence.ALCOHOL);
-        assertThat(portugal.licenceOf("Snacks")).isEmpty();
-        assertThat(portugal.licenceOf("Wine > Glasses")).isEmpty();
+        assertThat(portugal.of(null, "Beer & Snacks").ofCategory()).isEqualTo(Licence.ALCOHOL);
+        assertThat(portugal.of(null, "Snacks").ofCategory()).isNull();
+        assertThat(portugal.of(null, "Wine > Glasses").ofCategory()).isNull();
     }
 
     @Test
     void anExceptionForOnePartLeavesTheOthersRestricted() {
-        assertThat(portugal.licenceOf("Rice cooking wine")).isEmpty();
-        assertThat(portugal.licenceOf("Cooking wine, red wine")).contains(Licence.ALCOHOL);
+        assertThat(portugal.of(null, "Rice cooking wine").ofCategory()).isNull();
+        assertThat(portugal.of(null, "Cooking wine, red wine").ofCategory()).isEqualTo(Licence.ALCOHOL);
     }
 
     @Test

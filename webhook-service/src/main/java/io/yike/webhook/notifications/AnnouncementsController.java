@@ -100,8 +100,7 @@ class AnnouncementsController implements AnnouncementsApi {
                 ? announcements.replace(announcementId, version, read(edit), operator)
                 : Optional.empty();
         steps.wakeAfterCommit();
-        return respond(saved.orElseThrow(() -> new ProblemException(
-                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null))));
+        return respond(saved.orElseThrow(() -> new ProblemException(Problem.stale("resource"))));
     }
 
     @Override

@@ -276,8 +276,7 @@ class EndpointsController implements EndpointsApi {
     }
 
     private static ProblemException stale() {
-        return new ProblemException(
-                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
+        return new ProblemException(Problem.stale("resource"));
     }
 
     private static ProblemException tooManyEndpoints() {

@@ -226,8 +226,7 @@ class CouriersController implements CouriersApi {
     }
 
     private static ProblemException stale() {
-        return new ProblemException(
-                new Problem(412, "stale", "The resource has changed since it was read", null, List.of(), null));
+        return new ProblemException(Problem.stale("resource"));
     }
 
     private static ProblemException deliveryUnderWay() {

@@ -11,7 +11,6 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -111,8 +110,7 @@ public final class EditableTariff<T> extends Loop {
         if (isSaved(terms, latest)) {
             return latest;
         }
-        throw new ProblemException(
-                new Problem(412, "stale", "The tariff has changed since it was read", null, List.of(), null));
+        throw new ProblemException(Problem.stale("tariff"));
     }
 
     /// A page of the audit log, newest first.

@@ -57,6 +57,13 @@ public record Problem(
         return new Problem(404, "not_found", "The resource was not found", null, List.of(), null);
     }
 
+    /// Returns the 412 problem for a request whose `If-Match` is out of date.
+    ///
+    /// @param resource its name in the title, such as `campaign`
+    public static Problem stale(String resource) {
+        return new Problem(412, "stale", "The " + resource + " has changed since it was read", null, List.of(), null);
+    }
+
     /// 409: the request conflicts with the current state.
     public static Problem conflict(String code, String title, FieldProblem... fields) {
         return new Problem(409, code, title, null, List.of(fields), null);

@@ -124,8 +124,7 @@ class ProgrammesController implements ProgrammesApi {
                     after.period() == before.period() ? "platformId" : "period");
         }
         if (!EntityTag.matches(ifMatch, before.version()) || !programmes.save(after)) {
-            throw new ProblemException(
-                    new Problem(412, "stale", "The programme has changed since it was read", null, List.of(), null));
+            throw new ProblemException(Problem.stale("programme"));
         }
         return respond(ResponseEntity.ok(), after);
     }
