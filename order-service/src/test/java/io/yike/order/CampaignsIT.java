@@ -84,6 +84,23 @@ class CampaignsIT extends CouponJourney {
     }
 
     @Test
+    void refusesAnUnknownStoreAndPausesWithoutStoreService() {
+        String campaign = campaign(vouchers());
+        List<UUID> withTypo = List.of(STORE, UUID.randomUUID());
+        stores.stubFor(get(urlPathEqualTo("/v1/stores/" + withTypo.getLast()))
+                .willReturn(aResponse().withStatus(404)));
+
+        assertThat(creating(asOperator(), with(vouchers(), "storeIds", withTypo)))
+                .isEqualTo("store_unknown storeIds[1]");
+        assertThat(editing(campaign, "storeIds", withTypo).code()).isEqualTo("store_unknown");
+
+        stores.stubFor(get(urlPathEqualTo("/v1/stores/" + STORE))
+                .willReturn(aResponse().withStatus(503)));
+        expect(200, editing(campaign, "paused", true));
+        expect(201, api.as(store).post("/v1/campaigns", storesCoupons()));
+    }
+
+    @Test
     void createsACampaignOncePerKey() {
         String key = "campaign-" + platformId;
         ApiClient retrying = asOperator().withHeader("Idempotency-Key", key);

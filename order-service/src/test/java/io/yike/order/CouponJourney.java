@@ -5,6 +5,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathMatching;
 
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,6 +34,11 @@ abstract class CouponJourney extends ProgrammeJourney {
 
     protected final UUID linId = UUID.randomUUID();
     protected final Caller lin = residentWith(linId);
+
+    @BeforeEach
+    void everyStoreExists() {
+        stores.stubFor(get(urlPathMatching("/v1/stores/[^/]+")).willReturn(okJson("{\"name\": \"Corner shop\"}")));
+    }
 
     protected static Caller residentWith(UUID id) {
         return Tokens.caller(Role.RESIDENT, "resident:" + id);
@@ -153,14 +160,8 @@ abstract class CouponJourney extends ProgrammeJourney {
         sendStoreEvent(
                 "store.counter_reserved.v1",
                 orderId,
-                Map.of(
-                        "orderId", orderId,
-                        "storeId", STORE,
-                        "storePoint", NEARBY,
-                        "lines", List.of(without(RICE, "outcome"), without(MILKS, "outcome")),
-                        "storeTotal", yuan(6000),
-                        "readyAt", secondsFromNow(300),
-                        "promiseAt", secondsFromNow(720)));
+                counterReserved(
+                        orderId, STORE, List.of(without(RICE, "outcome"), without(MILKS, "outcome")), yuan(6000)));
         return settled(orderId, "order.completed");
     }
 

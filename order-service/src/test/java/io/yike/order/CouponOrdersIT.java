@@ -198,6 +198,20 @@ class CouponOrdersIT extends CouponJourney {
         assertThat(couponState(lin)).isEqualTo("available");
     }
 
+    @Test
+    void appliesToALockerOrderAndReturnsWhenItIsCancelled() {
+        Map<String, Object> order = orderWith(lin, couponOf(lin, campaign(vouchers())));
+
+        ApiResponse placed = expect(201, placing(with(order, "locker", Map.of("facilityId", LOCKER, "size", "small"))));
+
+        assertThat(placed.text("/total/amount")).isEqualTo("5400");
+        assertThat(api.as(lin).get("/v1/orders/" + idOf(placed)).text("/locker/state"))
+                .isEqualTo("wanted");
+        assertThat(couponState(lin)).isEqualTo("used");
+        expect(200, cancelling(lin, idOf(placed)));
+        assertThat(couponState(lin)).isEqualTo("available");
+    }
+
     private ApiResponse placing(Map<String, Object> order) {
         return api.as(lin).post("/v1/orders", order);
     }

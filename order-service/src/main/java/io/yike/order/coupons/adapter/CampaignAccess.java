@@ -37,8 +37,7 @@ class CampaignAccess {
     }
 
     /// Returns a campaign that the caller may change. A sponsor cannot change its campaign.
-    Campaign editable(UUID campaignId) {
-        Caller caller = organiser();
+    Campaign editable(Caller caller, UUID campaignId) {
         return get(campaignId, campaign -> isOrganiser(caller, campaign));
     }
 

@@ -39,6 +39,7 @@ class CampaignsController implements CampaignsApi {
     private final Campaigns campaigns;
     private final CampaignReports reports;
     private final CampaignAccess access;
+    private final CampaignStores stores;
     private final Idempotency idempotency;
     private final TransactionTemplate transactions;
     private final OrderSettings settings;
@@ -49,6 +50,7 @@ class CampaignsController implements CampaignsApi {
             Campaigns campaigns,
             CampaignReports reports,
             CampaignAccess access,
+            CampaignStores stores,
             Idempotency idempotency,
             TransactionTemplate transactions,
             OrderSettings settings,
@@ -57,6 +59,7 @@ class CampaignsController implements CampaignsApi {
         this.campaigns = campaigns;
         this.reports = reports;
         this.access = access;
+        this.stores = stores;
         this.idempotency = idempotency;
         this.transactions = transactions;
         this.settings = settings;
@@ -67,6 +70,7 @@ class CampaignsController implements CampaignsApi {
     @Override
     public ResponseEntity<CampaignJson> createCampaign(String idempotencyKey, NewCampaignJson request) {
         Caller caller = access.organiser();
+        stores.requireKnown(caller, request.getStoreIds(), List.of());
         return idempotency.once("createCampaign", idempotencyKey, request, CampaignJson.class, () -> {
             Campaign campaign = CampaignForms.campaign(ids.next(), request, caller, settings, clock.instant());
             campaigns.add(campaign);
@@ -103,21 +107,22 @@ class CampaignsController implements CampaignsApi {
 
     @Override
     public ResponseEntity<CampaignJson> editCampaign(String ifMatch, UUID campaignId, CampaignEditJson request) {
-        UUID id = access.editable(campaignId).id();
+        Caller caller = access.organiser();
+        Campaign read = access.editable(caller, campaignId);
+        stores.requireKnown(caller, request.getStoreIds(), read.settings().storeIds());
         transactions.executeWithoutResult(_ -> {
-            Campaign before = campaigns.lock(id, clock.instant());
+            Campaign before = campaigns.lock(campaignId, clock.instant());
             Campaign.Settings edited = CampaignForms.settings(request, before);
             // A retried request finds its settings saved.
             if (edited.equals(before.settings())) {
                 return;
             }
             if (!EntityTag.matches(ifMatch, before.version())) {
-                throw new ProblemException(
-                        new Problem(412, "stale", "The campaign has changed since it was read", null, List.of(), null));
+                throw new ProblemException(Problem.stale("campaign"));
             }
-            campaigns.save(id, edited);
+            campaigns.save(campaignId, edited);
         });
-        return getCampaign(id);
+        return getCampaign(campaignId);
     }
 
     @Override
