@@ -3868,7 +3868,7 @@ components:
       description: >-
         `amount_too_large`: `amount` is more than half of `minimum`, or `minimum` is above the largest possible order. `currency_mismatch`.
         `range_not_possible`: `until` is before `from` or today, or more than 366 days after `from`, or `from` is more than 366 days ahead.
-        `store_unknown`: the caller does not act for the store. `one_store_only`: a campaign that a store pays for has that
+        `store_unknown`: a store does not exist, or the caller does not act for it. `one_store_only`: a campaign that a store pays for has that
         store and no other. `payer_not_possible`: only an operator can make the city or a sponsor pay. `quantity_below_taken`: `detail` gives the least
         quantity. `idempotency_key_reused`.
       content:
@@ -4105,7 +4105,7 @@ components:
         sku: {$ref: '#/components/schemas/Sku'}
         name: {type: string, minLength: 1, maxLength: 200, description: The display name of the item.}
         quantity: {type: integer, format: int32, minimum: 1, maximum: 999, description: The number of units ordered.}
-        unitPrice: {$ref: '#/components/schemas/Price', description: "For platforms: the unit price that the buyer pays; required unless `total` is set. For residents: the maximum unit price; default: the store's price. Counter orders always use the store's price."}
+        unitPrice: {$ref: '#/components/schemas/Price', description: "For platforms: the unit price that the buyer pays; required unless `total` is set. For residents: the maximum unit price; default: the store's price. Counter orders use the store's price. During a special price, one that is paid already and has no quote can name the regular price instead."}
         total: {$ref: '#/components/schemas/Price', description: 'Platforms only. The line total when it is not quantity times unit price, for example 3 for 10.00. `unitPrice` can then be omitted. If fewer units are supplied, the total is prorated.'}
         storePriceAtMost: {$ref: '#/components/schemas/Price', description: "Platforms only. The maximum unit price that a store may charge. A store is skipped (`price_higher`) if its total over all lines with this limit exceeds the total of the limits. Default: the city's limit, which is twice `unitPrice` plus 2000 minor units unless configured otherwise."}
         substitution: {$ref: '#/components/schemas/Substitution', description: 'Default: `allowed`.'}

@@ -3240,7 +3240,7 @@ components:
         weightGrams: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'Only in a request: the weight in grams of an item that is sold by weight. `quantity` must be 1, and `unitPrice` is for the whole weight. Without it, only items sold by the piece match.'}
         unitPrice:
           $ref: '#/components/schemas/Price'
-          description: 'Only in a request: the maximum that the buyer pays per unit. Stores with a higher total for these lines are skipped (`price_higher`).'
+          description: 'Only in a request: the maximum that the buyer pays per unit. Stores with a higher total for these lines are skipped (`price_higher`). With `storeId`: what the buyer has paid at the counter. If that is the regular price, the special price does not apply.'
         defaultUnitPrice:
           $ref: '#/components/schemas/Price'
           description: 'Only in a request, on a line without `unitPrice`: the city''s maximum per unit. The lines with this field are compared as a separate total. Default: no limit.'

@@ -29,14 +29,11 @@ class PaidAlreadyIT extends MoneyJourney {
         sendStoreEvent(
                 "store.counter_reserved.v1",
                 orderId,
-                Map.of(
-                        "orderId", orderId,
-                        "storeId", shopId,
-                        "storePoint", Map.of("lat", 31.2310, "lng", 121.4740),
-                        "lines", List.of(Map.of("line", 1, "sku", "rice", "quantity", 1, "storeUnitPrice", yuan(3000))),
-                        "storeTotal", yuan(3000),
-                        "readyAt", secondsFromNow(300),
-                        "promiseAt", secondsFromNow(720)));
+                counterReserved(
+                        orderId,
+                        shopId,
+                        List.of(Map.of("line", 1, "sku", "rice", "quantity", 1, "storeUnitPrice", yuan(3000))),
+                        yuan(3000)));
         JsonNode accepted = published.await("order.accepted.v1", orderId).path("data");
 
         handedOver(orderId, null, 400, 0);
@@ -52,6 +49,21 @@ class PaidAlreadyIT extends MoneyJourney {
         assertThat(fen(money(orderId), "kept")).isEqualTo(3400);
         assertThat(provider.findAll(anyRequestedFor(anyUrl())))
                 .noneMatch(call -> (call.getUrl() + call.getBodyAsString()).contains(orderId.toString()));
+    }
+
+    /// store-service then keeps the regular price of an item with a special price.
+    @Test
+    void sendsTheCountersOwnPriceToStoreServiceOnlyIfTheBuyerHasPaidIt() {
+        Map<String, Object> unpaid = with(with(counter(), "storeId", shopId), "payment", Map.of("method", "cash"));
+        assertThat(api.as(counterCaller).post("/v1/orders", unpaid).status()).isEqualTo(201);
+        paidAtTheCounter();
+
+        assertThat(stores.findAll(anyRequestedFor(anyUrl())))
+                .map(call -> call.getBodyAsString())
+                .filteredOn(body -> body.contains(shopId.toString()))
+                .satisfiesExactly(
+                        body -> assertThat(body).doesNotContain("unitPrice"),
+                        body -> assertThat(body).contains("\"unitPrice\":{\"amount\":3000"));
     }
 
     @Test

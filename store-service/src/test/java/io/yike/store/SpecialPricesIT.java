@@ -15,6 +15,8 @@ import io.yike.store.inventory.SetSpecialPrice;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -189,6 +191,58 @@ class SpecialPricesIT {
     }
 
     @Test
+    void aCounterSaleThatWasPaidAtTheRegularPriceKeepsIt() {
+        pos.put(path + "/items/pork", Map.of("name", "Pork", "price", money(3_000), "unit", "weight", "onHand", 9_000));
+        reduce(shop, "pork", 2_000, until);
+        index.catchUp();
+
+        assertThat(counterTotals(1_000, 1_500)).containsOnly(2_500);
+        assertThat(counterTotals(900, 1_000)).containsOnly(1_900);
+        assertThat(counterTotals(1_200, 1_600)).containsOnly(1_900);
+    }
+
+    @Test
+    void aRoundKeepsTheSpecialPriceAtWhichItsGoodsWereHeld() {
+        UUID roundId = UUID.randomUUID();
+        Instant start = clock.instant().plus(Duration.ofDays(1));
+        UUID order = orderMilk(Map.of(
+                "fulfilment",
+                "pickup",
+                "pricedBy",
+                "store",
+                "onlyStoreId",
+                shop,
+                "roundId",
+                roundId,
+                "window",
+                Map.of("start", start, "end", start.plus(Duration.ofHours(2)))));
+        city.awaitRouting(order, "scheduled");
+
+        pos.delete(path + "/items/milk/special-price");
+        city.sendEvent(
+                "round.closed.v1",
+                roundId,
+                1,
+                Map.of(
+                        "roundId",
+                        roundId,
+                        "storeId",
+                        shop,
+                        "title",
+                        "Milk",
+                        "state",
+                        "going_ahead",
+                        "orders",
+                        1,
+                        "closedAt",
+                        clock.instant()));
+
+        assertThat(storeTotal(UUID.fromString(
+                        city.awaitRouting(order, "accepted").path("offerId").asString())))
+                .isEqualTo("1800");
+    }
+
+    @Test
     void theDeadlineRestoresTheRegularPriceButHeldGoodsKeepTheirs() {
         Instant start = clock.instant().plus(Duration.ofHours(3));
         UUID order = UUID.randomUUID();
@@ -316,6 +370,38 @@ class SpecialPricesIT {
         city.sendEvent("order.placed.v1", orderId, 1, placed);
         city.authorise(orderId, clock.instant().plus(Duration.ofMinutes(10)));
         return orderId;
+    }
+
+    /// Sells one milk and 500 g of pork that were paid at these prices, and returns the totals of the check and of
+    /// the reservation.
+    private List<Integer> counterTotals(int milk, int pork) {
+        List<Map<String, Object>> lines = List.of(
+                Map.of("sku", "milk", "quantity", 1, "unitPrice", money(milk)),
+                Map.of("sku", "pork", "quantity", 1, "unitPrice", money(pork), "weightGrams", 500));
+        List<Map<String, Object>> ordered = new ArrayList<>();
+        for (Map<String, Object> line : lines) {
+            ordered.add(new HashMap<>(line));
+            ordered.getLast().putAll(Map.of("line", ordered.size(), "substitution", "refused"));
+        }
+        ApiResponse checked = api.as(Tokens.service())
+                .post("/v1/serviceability", Map.of("fulfilment", "pickup", "storeId", shop, "lines", lines));
+        UUID order = orderMilk(Map.of(
+                "kind",
+                "counter",
+                "storeId",
+                shop,
+                "pricedBy",
+                "store",
+                "paymentMethod",
+                "provider",
+                "lines",
+                ordered));
+        return List.of(
+                checked.json().at("/storeTotal/amount").asInt(),
+                published
+                        .await("store.counter_reserved.v1", order)
+                        .at("/data/storeTotal/amount")
+                        .asInt());
     }
 
     private String storeTotal(UUID offerId) {

@@ -83,6 +83,23 @@ class UnattendedStoreIT {
     }
 
     @Test
+    void sellsAtItsSpecialPrice() {
+        city.pos(machine)
+                .put(
+                        "/v1/stores/" + machine + "/items/cola/special-price",
+                        Map.of(
+                                "price",
+                                StoreFixtures.money(250),
+                                "until",
+                                clock.instant().plusSeconds(600).toString()));
+
+        JsonNode accepted = published.await("store.offer_accepted.v1", orderCola(true, PREPAID_PICKUP));
+
+        assertThat(accepted.at("/data/storeId").asString()).isEqualTo(machine.toString());
+        assertThat(accepted.at("/data/lines/0/storeUnitPrice/amount").asInt()).isEqualTo(250);
+    }
+
+    @Test
     void neverGetsADelivery() {
         Map<String, Object> delivery = Map.of("paymentMethod", "provider");
 

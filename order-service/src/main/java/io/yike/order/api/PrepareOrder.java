@@ -119,6 +119,10 @@ class PrepareOrder {
                 CouponRequests.check(coupon, buyer, requested, request.getQuoteId() != null, programme != null);
                 toPrice = requested.forCoupon();
             }
+            if (requested.kind() == Kind.COUNTER
+                    && Boolean.TRUE.equals(request.getPayment().getPaidAlready())) {
+                toPrice = toPrice.paidInAdvance();
+            }
             OrderDraft draft = OrderForms.draft(request, buyer, price(toPrice, buyer, request), requested.stores());
             boolean isResident = buyer.role() == Buyer.Role.RESIDENT;
             Set<UUID> employers = isResident ? Wire.partyIds(chainStores.expand(caller), Role.STORE) : Set.of();

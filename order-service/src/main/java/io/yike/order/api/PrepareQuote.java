@@ -73,7 +73,9 @@ class PrepareQuote {
             RequestedBasket checked = BasketProblems.requireValid(checkBasket.check(rounds.of(
                     barcodes.resolve(input, request.getRoundId(), request.getProgrammeId(), request.getCard()),
                     request.getRoundId())));
-            RequestedBasket requested = Boolean.TRUE.equals(request.getPrepaid()) ? checked.paidInAdvance() : checked;
+            RequestedBasket requested = Boolean.TRUE.equals(request.getPrepaid()) && checked.storeId() == null
+                    ? checked.paidInAdvance()
+                    : checked;
             Buyer buyer = buyers.of(caller, requested, request.getPlatformId(), request.getResidentId());
             boolean test = Boolean.TRUE.equals(request.getTest());
             if (test && !sandbox.mayTest(buyer.platformId())) {

@@ -22,7 +22,9 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.payments.Money;
+import io.yike.store.inventory.Items;
 import io.yike.store.ranking.Candidate;
+import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.ItemName;
 import io.yike.store.ranking.Need;
 import io.yike.store.ranking.PassedOverReason;
@@ -55,9 +57,11 @@ import org.springframework.web.bind.annotation.RestController;
 class ServiceabilityController implements ServiceabilityApi {
 
     private final CheckServiceability checkServiceability;
+    private final Items items;
     private final CurrentCaller currentCaller;
 
-    ServiceabilityController(CheckServiceability checkServiceability, CurrentCaller currentCaller) {
+    ServiceabilityController(CheckServiceability checkServiceability, Items items, CurrentCaller currentCaller) {
+        this.items = items;
         this.checkServiceability = checkServiceability;
         this.currentCaller = currentCaller;
     }
@@ -154,7 +158,7 @@ class ServiceabilityController implements ServiceabilityApi {
         return question.getStoreId() == null ? question.getOnlyStoreId() : question.getStoreId();
     }
 
-    private static ServiceabilityJson wire(Serviceable result, ServiceabilityQuestionJson question) {
+    private ServiceabilityJson wire(Serviceable result, ServiceabilityQuestionJson question) {
         List<PricedLineJson> lines = new ArrayList<>();
         Money total = null;
         boolean ageRestricted = false;
@@ -170,7 +174,9 @@ class ServiceabilityController implements ServiceabilityApi {
             }
             ageRestricted |= item.restriction().isAgeRestricted();
             Integer grams = line.getWeightGrams();
-            Money price = grams == null ? item.price() : new Weight(grams, item.price()).price();
+            Money itemPrice =
+                    question.getStoreId() == null ? item.price() : counterPrice(result.indexedStore(), line, item);
+            Money price = grams == null ? itemPrice : new Weight(grams, itemPrice).price();
             ItemName secondName = item.label().secondName();
             lines.add(new PricedLineJson(line.getSku(), line.getQuantity() - missingQuantity, money(price))
                     .name(item.label().name().full())
@@ -178,7 +184,7 @@ class ServiceabilityController implements ServiceabilityApi {
                     .picture(item.label().picture())
                     .category(item.label().category())
                     .weightGrams(grams)
-                    .pricePerKg(grams == null ? null : money(item.price())));
+                    .pricePerKg(grams == null ? null : money(itemPrice)));
             Money sum = price.times(line.getQuantity() - missingQuantity);
             total = total == null ? sum : total.plus(sum);
         }
@@ -206,6 +212,18 @@ class ServiceabilityController implements ServiceabilityApi {
                 .missing(result.first().missing().isEmpty() ? null : CandidateWire.missing(result.first()))
                 .storeTotal(money(Objects.requireNonNull(total)))
                 .candidates(result.candidates().stream().map(CandidateWire::of).toList());
+    }
+
+    /// Returns an item's price per piece or kilogram at the counter. The index has no regular prices, so the item is
+    /// read if the buyer has paid already.
+    private Money counterPrice(IndexedStore store, WantedLineJson line, ShelfItem indexed) {
+        PriceJson paid = line.getUnitPrice();
+        return paid == null
+                ? indexed.price()
+                : items.find(store.store().id(), store.skuOf(line.getSku()))
+                        .map(item -> item.priceIfPaid(
+                                new Money(paid.getAmount(), paid.getCurrency()), line.getWeightGrams()))
+                        .orElse(indexed.price());
     }
 
     private static Need need(WantedLineJson line) {

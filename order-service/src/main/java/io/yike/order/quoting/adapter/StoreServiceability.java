@@ -214,7 +214,8 @@ class StoreServiceability implements Serviceability {
         Money buyerPrice = line.buyerPrice();
         Money explicitLimit = requested.pricedBy() == PricedBy.PLATFORM ? line.storePriceAtMost() : buyerPrice;
         if (requested.storeId() != null) {
-            return json;
+            // A point of sale that knows no special prices may have taken the regular price.
+            return requested.prepaid() && buyerPrice != null ? json.unitPrice(price(buyerPrice)) : json;
         }
         if (explicitLimit != null) {
             return json.unitPrice(price(explicitLimit));

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param destination the delivery point, or the resident's location for a pickup; null only for counter pickups
 /// @param window null for as soon as possible
 /// @param underProgramme whether the store's kept items can be bought without a round
-/// @param prepaid whether the buyer has said that they pay in advance, which a vending machine requires
+/// @param prepaid whether the buyer has said that they pay in advance, which a vending machine requires; at a
+///     counter, whether they have paid the lines' prices already
 public record RequestedBasket(
         PricedBy pricedBy,
         Kind kind,

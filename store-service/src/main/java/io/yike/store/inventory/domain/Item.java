@@ -3,6 +3,7 @@ package io.yike.store.inventory.domain;
 import io.yike.payments.Money;
 import io.yike.store.ranking.Codes;
 import io.yike.store.ranking.ItemName;
+import io.yike.store.ranking.Weight;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,15 @@ public record Item(
     /// Returns the price that the store's point of sale, files and scale know.
     public Money regularPrice() {
         return description.price();
+    }
+
+    /// Returns the price of a counter sale that is paid already. A point of sale that knows no special prices takes the
+    /// regular one, and the books must show that.
+    ///
+    /// @param paid what the buyer paid for one piece, or for `grams`
+    public Money priceIfPaid(Money paid, @Nullable Integer grams) {
+        Money regular = regularPrice();
+        return paid.equals(grams == null ? regular : new Weight(grams, regular).price()) ? regular : price();
     }
 
     /// Whether a routed order can reserve this many more pieces.

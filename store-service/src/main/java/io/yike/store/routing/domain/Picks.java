@@ -125,13 +125,20 @@ public final class Picks {
         return excess > 0;
     }
 
-    private static Money price(Pick pick, Map<String, Item> shelf) {
+    private Money price(Pick pick, Map<String, Item> shelf) {
         Item item = pick.item(shelf);
         if (item == null) {
             return pick.line().unitPrice();
         }
         Integer grams = pick.line().grams();
-        return grams == null ? item.price() : new Weight(grams, item.price()).price();
+        return grams == null ? itemPrice(pick, item) : new Weight(grams, itemPrice(pick, item)).price();
+    }
+
+    /// Returns the item's price per piece or kilogram for this order.
+    private Money itemPrice(Pick pick, Item item) {
+        return order.counterStoreId() == null || order.paidAtHandOver()
+                ? item.price()
+                : item.priceIfPaid(pick.line().unitPrice(), pick.line().grams());
     }
 
     private List<OfferedLine> lines(
@@ -148,7 +155,7 @@ public final class Picks {
             Weight weight = null;
             if (grams != null) {
                 weight = item != null && price.equals(current)
-                        ? new Weight(grams, item.price())
+                        ? new Weight(grams, itemPrice(pick, item))
                         : Weight.ofTotalPrice(grams, price);
             }
             lines.add(new OfferedLine(
