@@ -4155,7 +4155,7 @@ components:
           items: {$ref: '#/components/schemas/QuotedLine'}
         missing:
           type: array
-          description: If no store has everything, the items missing at the store that would get the first offer. Includes only lines that allow substitution. The total is reduced accordingly.
+          description: If no store has everything, the items missing at the store that would get the first offer. Includes only lines that allow substitution. The total of the goods still includes them, because they may be replaced. The buyer pays only for what is packed.
           items: {$ref: '#/components/schemas/MissingLine'}
         goodsTotal: {$ref: '#/components/schemas/Money', description: 'The total of the goods, after any discount.'}
         subsidy: {$ref: '#/components/schemas/Money', description: 'Only under a programme. The subsidy as of now, already deducted from `goodsTotal`. A quote does not reserve it, so send `totalAtMost` with the order.'}
