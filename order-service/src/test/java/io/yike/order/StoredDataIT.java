@@ -1,19 +1,31 @@
 package io.yike.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.testing.StoredDataTest;
 import io.yike.kit.testing.Tokens;
+import io.yike.order.ordering.Orders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.transaction.support.TransactionTemplate;
 
 class StoredDataIT extends StoredDataTest {
+
+    @Autowired
+    private Orders orders;
+
+    @Autowired
+    private TransactionTemplate transaction;
+
     @Test
     void detectsAMigrationThatCorruptsValues(@TempDir Path migrations) throws IOException, SQLException {
         Files.writeString(migrations.resolve("V999999__corrupt.sql"), """
@@ -39,6 +51,29 @@ class StoredDataIT extends StoredDataTest {
     @Test
     void readsEveryOrder() {
         readsEach("SELECT id::text FROM orders", "/v1/orders/%s");
+    }
+
+    /// A refund or a capture saves an ended order, whose stored JSON lacks the fields of later releases.
+    @Test
+    void savesEveryEndedOrderAndKeepsItsEnd() {
+        var ended = jdbc.sql("SELECT id, detail::text FROM orders WHERE ended_at IS NOT NULL")
+                .query(Row.to(row -> Map.entry(row.uuid("id"), row.text("detail"))))
+                .list();
+        assertThat(ended).isNotEmpty();
+
+        for (var order : ended) {
+            transaction.executeWithoutResult(_ -> {
+                var _ = orders.save(orders.findLocked(order.getKey()).orElseThrow(), List.of());
+            });
+
+            assertThat(jdbc.sql("SELECT detail::text FROM orders WHERE id = ?")
+                            .param(order.getKey())
+                            .query(String.class)
+                            .single())
+                    .isEqualTo(order.getValue());
+        }
+        var moveTheEnd = jdbc.sql("UPDATE orders SET ended_at = now() WHERE ended_at IS NOT NULL");
+        assertThatThrownBy(moveTheEnd::update).hasMessageContaining("has ended");
     }
 
     @Test
