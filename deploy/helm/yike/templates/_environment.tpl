@@ -29,6 +29,8 @@ that a migration needs.
   {{- $callees = without (keys $values.services) "gateway" }}
 {{- else if eq $service "dispatch-service" }}
   {{- $callees = append $callees "booking-service" }}
+{{- else if eq $service "webhook-service" }}
+  {{- $callees = concat $callees (list "booking-service" "recycling-service" "city-service") }}
 {{- end }}
 {{- range $callees }}
   {{- $url := include "yike.url" (dict "root" $.root "service" .) }}
