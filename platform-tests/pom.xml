@@ -17,7 +17,7 @@
     <!-- One test here may start a whole platform several times. -->
     <test.timeout>1200</test.timeout>
     <!-- These tests have their own switch, so that -DskipITs skips only the other modules' tests. -->
-    <platform.skip>false</platform.skip>
+    <platform.skip>${skipTests}</platform.skip>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
   </properties>
 
