@@ -1,12 +1,45 @@
 package io.yike.recycling;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.jdbc.Row;
+import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.StoredDataTest;
+import io.yike.kit.testing.Tokens;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StoredDataIT extends StoredDataTest {
     @Test
     void readsEveryPickup() {
         readsEach("SELECT pickup_id::text FROM pickup", "/v1/pickups/%s");
+    }
+
+    /// The custody entries of release 1 are slightly later than their stops.
+    @Test
+    void aCorrectionReversesTheCustodyEntriesOfEveryStop() {
+        var stops = jdbc.sql("SELECT stop_id, grams FROM stop WHERE state = 'finished' ORDER BY finished_at")
+                .query(Row.to(row -> Map.entry(row.uuid("stop_id"), row.number("grams"))))
+                .list();
+        assertThat(stops).isNotEmpty();
+
+        for (var stop : stops) {
+            long before = stock();
+
+            ApiResponse corrected = api.as(Tokens.operator())
+                    .post(
+                            "/v1/stops/" + stop.getKey() + "/corrections",
+                            Map.of("outcome", "no_access", "reason", "Wrong button"));
+
+            assertThat(corrected.status()).as(corrected.body()).isEqualTo(200);
+            assertThat(before - stock()).isEqualTo(stop.getValue());
+        }
+    }
+
+    private long stock() {
+        return jdbc.sql("SELECT sum(grams)::bigint FROM custody_stock WHERE holder_kind IN ('crew', 'plant')")
+                .query(Long.class)
+                .single();
     }
 
     @Test

@@ -148,7 +148,7 @@ public class CorrectStop {
         Stop corrected = correction.corrected(
                 new Loaded(report.loadedGrams(), report.outcome().loads() ? litres : 0));
         Holder point = new Holder(Holder.Kind.POINT, Objects.requireNonNull(stop.pointId()));
-        List<CustodyEntry> wrong = recordCustody.entriesOfVisit(point, null, correction.finishedAt());
+        List<CustodyEntry> wrong = entriesOf(correction, point);
         List<CustodyEntry.Goods> right = loads.goodsOfPoint(corrected);
         if (!recordCustody.canReplace(correction.holder(), wrong, right)) {
             return new StopAnswer.Denied(StopAnswer.StopRefusal.STOCK_INSUFFICIENT);
@@ -182,7 +182,7 @@ public class CorrectStop {
             Pickup expected = booked.withLines(report.outcome().applyTo(booked.lines()));
             Stop corrected = correction.corrected(Loaded.of(expected.acceptedLines()));
             Holder resident = new Holder(Holder.Kind.RESIDENT, before.residentId());
-            List<CustodyEntry> wrong = recordCustody.entriesOfVisit(resident, pickupId, correction.finishedAt());
+            List<CustodyEntry> wrong = entriesOf(correction, resident);
             if (corrected.grams() > correction.freeGrams()) {
                 return new StopAnswer.Denied(StopAnswer.StopRefusal.WEIGHT_EXCEEDS_VEHICLE);
             }
@@ -201,6 +201,13 @@ public class CorrectStop {
             }
         }
         return answer instanceof PickupAnswer.Denied denied ? new StopAnswer.DeniedByPickup(denied) : done(stop);
+    }
+
+    private List<CustodyEntry> entriesOf(Correction correction, Holder origin) {
+        Stop stop = correction.stop();
+        Instant at = correction.finishedAt();
+        return recordCustody.entriesOfVisit(
+                origin, stop.pickupId(), stop.crewId(), at, stops.reportWrittenBefore(stop.crewId(), at));
     }
 
     /// Records the right goods before it reverses the wrong ones, so that the holder's stock never becomes negative.

@@ -134,6 +134,20 @@ public class Stops {
                 .optional();
     }
 
+    /// Returns a time before which the report of a finished stop was completely written: that of the crew's next
+    /// report, and at most a minute after this one.
+    Instant reportWrittenBefore(UUID crewId, Instant finishedAt) {
+        return jdbc.sql("""
+                SELECT coalesce(min(finished_at), :latest) AS until FROM stop
+                WHERE crew_id = :crewId AND finished_at > :at AND finished_at < :latest
+                """)
+                .param("crewId", crewId)
+                .param("at", Row.utc(finishedAt))
+                .param("latest", Row.utc(finishedAt.plusSeconds(60)))
+                .query(Row.to(row -> row.instant("until")))
+                .single();
+    }
+
     /// Where the load of a finished stop is.
     ///
     /// @param crewId the crew that carries or carried it

@@ -122,10 +122,15 @@ public class Custody {
     }
 
     /// Returns the entries of one visit to a resident or point, except those that were reversed.
-    public List<CustodyEntry> listOfVisit(Holder giver, @Nullable UUID pickupId, Instant at) {
+    ///
+    /// Entries have the time at which their stop was finished. Release 1 gave them a slightly later one, so the crew's
+    /// entries before `until` count too.
+    public List<CustodyEntry> listOfVisit(
+            Holder giver, @Nullable UUID pickupId, UUID crewId, Instant at, Instant until) {
         return withDetails(jdbc.sql("""
                 SELECT * FROM custody_entry e
-                WHERE giver_kind = :kind AND giver_id = :id AND at = :at AND pickup_id IS NOT DISTINCT FROM :pickupId::uuid
+                WHERE giver_kind = :kind AND giver_id = :id AND pickup_id IS NOT DISTINCT FROM :pickupId::uuid
+                  AND (at = :at OR (taker_id = :crewId AND at > :at AND at < :until))
                   AND NOT EXISTS (
                       SELECT FROM custody_parent p JOIN custody_entry child USING (entry_id)
                       WHERE p.parent_id = e.entry_id AND child.taker_kind = e.giver_kind)
@@ -133,7 +138,9 @@ public class Custody {
                 """)
                 .param("kind", WireValues.wireValue(giver.kind()))
                 .param("id", giver.id())
+                .param("crewId", crewId)
                 .param("at", Row.utc(at))
+                .param("until", Row.utc(until))
                 .param("pickupId", pickupId, Types.OTHER)
                 .query(Row.to(Custody::entry))
                 .list());

@@ -39,8 +39,12 @@ public class RecordCustody {
     }
 
     /// Returns the entries of one visit that a correction would reverse.
-    public List<CustodyEntry> entriesOfVisit(Holder giver, @Nullable UUID pickupId, Instant at) {
-        return custody.listOfVisit(giver, pickupId, at);
+    ///
+    /// @param at when the crew finished the stop
+    /// @param until the time before which all entries of the stop were written
+    public List<CustodyEntry> entriesOfVisit(
+            Holder giver, @Nullable UUID pickupId, UUID crewId, Instant at, Instant until) {
+        return custody.listOfVisit(giver, pickupId, crewId, at, until);
     }
 
     /// Whether the holder's stock allows replacing the wrong entries with the right goods. It is locked until the
