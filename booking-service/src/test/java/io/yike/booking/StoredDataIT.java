@@ -34,6 +34,15 @@ class StoredDataIT extends StoredDataTest {
     }
 
     @Test
+    void recognisesANewFacilityOfRelease4() {
+        String body = """
+                {"name":"House","location":{"lat":31.2304,"lng":121.4737,"datum":"wgs84"},"zone":"Asia/Shanghai",\
+                "hours":{"weekly":[{"day":"monday","from":"09:00","to":"17:00"}],"exceptions":[]},"retired":false}""";
+
+        hashesAsRelease4("/v1/facilities", body, body);
+    }
+
+    @Test
     void readsEveryFacility() {
         readsEach("SELECT id::text FROM facility", "/v1/facilities/%s");
     }

@@ -77,6 +77,17 @@ class StoredDataIT extends StoredDataTest {
     }
 
     @Test
+    void recognisesARefundRequestOfRelease4() {
+        String id = jdbc.sql("SELECT min(order_id::text) FROM payment WHERE method = 'cash' AND state = 'captured'")
+                .query(String.class)
+                .single();
+        String body = """
+                {"reason":"other","fault":"store","amount":{"amount":100,"currency":"CNY"}}""";
+
+        hashesAsRelease4("/v1/orders/" + id + "/refunds", body, "[\"%s\",%s]".formatted(id, body));
+    }
+
+    @Test
     void showsTheMoneyOfEveryOrder() {
         readsEach("SELECT id::text FROM orders", "/v1/orders/%s/money");
     }

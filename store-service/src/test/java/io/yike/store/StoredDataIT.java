@@ -3,6 +3,7 @@ package io.yike.store;
 import io.yike.kit.testing.StoredDataTest;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class StoredDataIT extends StoredDataTest {
@@ -21,6 +22,19 @@ class StoredDataIT extends StoredDataTest {
     @Test
     void readsEveryStore() {
         readsEach("SELECT id::text FROM store", "/v1/stores/%s");
+    }
+
+    @Test
+    void recognisesARegistrationOfRelease4() {
+        String hours = """
+                {"weekly":[{"day":"monday","opens":"09:00","closes":"17:00"}],"exceptions":[]}""";
+        String body = """
+                {"name":"Corner","address":"1 Canal Road","point":{"lat":31.2304,"lng":121.4737,"datum":"wgs84"},\
+                "timeZone":"Asia/Shanghai","hours":%1$s,"reach":{"polygon":[],"radiusMetres":1000},\
+                "autoAccept":false,"capabilities":[{"capability":"breakfast","hours":%1$s}],"chainId":"%2$s",\
+                "licences":[],"loadCap":10,"preparationSeconds":300,"safetyStock":0}""".formatted(hours, UUID.randomUUID());
+
+        hashesAsRelease4("/v1/stores", body, body);
     }
 
     @Test

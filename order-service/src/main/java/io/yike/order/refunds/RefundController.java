@@ -100,7 +100,7 @@ class RefundController implements RefundsApi {
         return idempotency.once(
                 "refundOrder",
                 idempotencyKey,
-                List.of(orderId, request),
+                List.of(orderId, HashedRefundRequest.of(request)),
                 RefundJson.class,
                 () -> switch (refundOrder.refund(orderId, permitted)) {
                     case RefundOrder.RefundResult.Begun(var refund, var lines) ->

@@ -92,6 +92,8 @@ class FacilitiesController implements FacilitiesApi {
     public ResponseEntity<FacilityJson> createFacility(String idempotencyKey, NewFacilityJson request) {
         currentCaller.get().require(Role.OPERATOR);
         ManageFacilities.Profile profile = FacilityWire.profile(request, null);
+        // Releases 1 to 4 hashed the request without this list, which is ignored.
+        request.getHours().setHolidays(null);
         return idempotency.once("createFacility", idempotencyKey, request, FacilityJson.class, () -> {
             var facility = manageFacilities.create(profile);
             return ResponseEntity.created(URI.create("/v1/facilities/" + facility.id()))

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
@@ -68,6 +69,29 @@ public abstract class StoredDataTest {
             }
             return snapshot.differences();
         }
+    }
+
+    /// Sends a request as an operator, and checks that it has the hash that release 4 stored with its idempotency key.
+    /// Otherwise a retry after an upgrade or a rollback fails with `idempotency_key_reused`.
+    ///
+    /// @param hashed the canonical JSON that release 4 hashed, with defaults: first the required fields in the
+    ///     contract's order, then the others alphabetically
+    protected void hashesAsRelease4(String path, String body, String hashed) {
+        String key = UUID.randomUUID().toString();
+        ApiResponse response =
+                api.as(Tokens.operator()).withHeader("Idempotency-Key", key).post(path, body);
+
+        assertThat(response.status()).as(response.body()).isEqualTo(201);
+        assertThat(jdbc.sql("""
+                                SELECT request_hash = encode(sha256(convert_to(:hashed, 'UTF8')), 'hex')
+                                FROM idempotency_key WHERE key = :key
+                                """)
+                        .param("hashed", hashed)
+                        .param("key", key)
+                        .query(Boolean.class)
+                        .single())
+                .as("the hash is that of %s", hashed)
+                .isTrue();
     }
 
     /// Reads each resource of a kind over the API, as an operator. Every response is checked against the contract.

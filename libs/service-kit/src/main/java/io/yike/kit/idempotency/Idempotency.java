@@ -109,7 +109,10 @@ public final class Idempotency {
     ///
     /// @param operation the contract's operationId
     /// @param key the `Idempotency-Key` header
-    /// @param request the body, compared by its canonical JSON; include any relevant path parameters
+    /// @param request the body, compared by its canonical JSON; include any relevant path parameters. The JSON
+    ///     of a released request must not change, or a retry after an upgrade counts as a different request. A new
+    ///     list changes it, because generated lists are empty by default. So does a field that becomes optional,
+    ///     because required fields come first.
     /// @param responseType type of the response body, `Void.class` for none
     /// @throws ProblemException 409 `idempotency_key_in_progress` while the first request is running; 422
     ///     `idempotency_key_reused` if a different request succeeded with the key; 400 if the key is not 8

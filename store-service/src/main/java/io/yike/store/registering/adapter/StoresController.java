@@ -50,6 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,6 +99,7 @@ class StoresController implements StoresApi {
     public ResponseEntity<StoreJson> registerStore(String idempotencyKey, StoreProfileJson storeProfile) {
         Caller caller = currentCaller.get();
         caller.require(Role.CHAIN, Role.OPERATOR, Role.SERVICE);
+        removeHolidays(storeProfile);
         return idempotency.once("registerStore", idempotencyKey, storeProfile, StoreJson.class, () -> {
             StoreAccess.Chain chain =
                     access.chainFor(storeProfile.getChainId(), null, true).orElseThrow(StoresController::chainRequired);
@@ -110,6 +112,15 @@ class StoresController implements StoresApi {
                     .eTag(EntityTag.of(store.version()))
                     .body(wire(store));
         });
+    }
+
+    /// Releases 1 to 4 hashed the request without these lists, which are ignored.
+    private static void removeHolidays(StoreProfileJson profile) {
+        profile.getHours().setHolidays(null);
+        Stream.ofNullable(profile.getCapabilities())
+                .flatMap(List::stream)
+                .flatMap(capability -> Stream.ofNullable(capability.getHours()))
+                .forEach(hours -> hours.setHolidays(null));
     }
 
     @Override
