@@ -12,7 +12,7 @@
 
   <groupId>io.yike</groupId>
   <artifactId>yike</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Yike</name>
   <description>The open, self-hosted platform for a 15-minute neighbourhood</description>

@@ -10,6 +10,7 @@ import time
 import urllib.error
 import urllib.request
 from pathlib import Path
+from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parents[2]
 _taken_ports = set()
@@ -29,6 +30,12 @@ def jdk_program(name):
         if (home / 'bin/javac').exists() and release.exists() and 'JAVA_VERSION="25' in release.read_text():
             return home / 'bin' / name
     raise AssertionError('set JAVA_HOME to a JDK 25')
+
+
+def built_jar(service: str) -> Path:
+    """The executable jar of a service, in the version of this checkout."""
+    version = ElementTree.parse(ROOT / 'pom.xml').findtext('{*}version')
+    return ROOT / service / 'target' / f'{service}-{version}.jar'
 
 
 def attempt(name, *arguments, **options):

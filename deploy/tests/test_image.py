@@ -8,7 +8,7 @@ import os
 import re
 import unittest
 
-from processes import ROOT, Servers, attempt, free_port, jdk_program, request, run
+from processes import ROOT, Servers, attempt, built_jar, free_port, jdk_program, request, run
 
 DOCKERFILE = ROOT / 'deploy/Dockerfile'
 
@@ -32,8 +32,7 @@ class Image(unittest.TestCase):
         run(*buildah, 'config', '--env', 'PATH=/opt/java/bin:/usr/sbin:/usr/bin:/sbin:/bin', base)
         run(*buildah, 'commit', '--rm', base, 'stand-in')
 
-        jar, = (ROOT / 'gateway/target').glob('gateway-*-SNAPSHOT.jar')
-        run(jdk_program('java'), '-Djarmode=tools', '-jar', jar, 'extract', '--layers', '--launcher',
+        run(jdk_program('java'), '-Djarmode=tools', '-jar', built_jar('gateway'), 'extract', '--layers', '--launcher',
             '--destination', folder / 'build/layers')
         last_stage = re.split(r'(?m)^FROM .*\n', DOCKERFILE.read_text())[-1]
         (folder / 'Dockerfile').write_text('FROM localhost/stand-in\n' + last_stage)

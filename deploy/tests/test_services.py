@@ -16,7 +16,7 @@ import unittest
 from pathlib import Path
 
 from chart import EVERY_PROVIDER, SERVICES, of_kind, pod_specs, render, variables
-from processes import ROOT, Servers, attempt, free_port, is_listening, jdk_program, request, run
+from processes import ROOT, Servers, attempt, built_jar, free_port, is_listening, jdk_program, request, run
 
 NOBODY = pwd.getpwnam('nobody')
 # PostgreSQL refuses root.
@@ -132,8 +132,7 @@ class Cell(Servers):
 
         jar = self.folder / f"{container['name']}.jar"
         if not jar.exists():
-            built, = (ROOT / container['name'] / 'target').glob('*-SNAPSHOT.jar')
-            shutil.copyfile(built, jar)
+            shutil.copyfile(built_jar(container['name']), jar)
         options = re.search('JAVA_TOOL_OPTIONS="(.*)"', (ROOT / 'deploy/Dockerfile').read_text())[1].split()
         memory = container['resources']['limits']['memory'].removesuffix('i')
         self.start(name, [jdk_program('java'), *options, f'-XX:MaxRAM={memory}', '-XX:TieredStopAtLevel=1',
