@@ -266,7 +266,7 @@ export const idlePage = () =>
     ${
       trip.courier?.onShift && trip.waitAt
         ? html`${tripMap([...ownMarker(), { at: trip.waitAt.point, icon: 'shop', colour: 'edge' }])}
-            <section class="card now">
+            <section class="card">
               <h2>${courierTexts.waitNear(storeOf(trip.waitAt.storeId).name)}<small>${courierTexts.waitWhy}</small></h2>
               ${directionsButton(trip.waitAt.point, storeOf(trip.waitAt.storeId).name)}
             </section>`

@@ -35,7 +35,7 @@ export default {
   peopleMeans:
     'A line for each place: lat, lng and people, and a district if you like. You see a preview first. A new file replaces the old one.',
   peopleKnown: (count, places, skipped) =>
-    `${many(places, 'place', 'places')} with ${count} people${skipped ? `; ${many(skipped, 'line', 'lines')} without a place or people left out` : ''}`,
+    `${many(places, 'place', 'places')} with ${many(count, 'person', 'people')}${skipped ? `; ${many(skipped, 'line', 'lines')} without a place or people left out` : ''}`,
   usePeople: 'Use this population',
   datum: 'Coordinate system',
   datums: { gcj02: 'GCJ-02 (Amap, Tencent)', wgs84: 'WGS 84 (GPS)', bd09: 'BD-09 (Baidu)' },
