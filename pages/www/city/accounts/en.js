@@ -48,7 +48,7 @@ export default {
   receipt: 'Receipt number (optional)',
   referenceHint: 'Not needed for cash',
   needsReference: 'Enter the bank’s reference, or tick “Paid in cash”.',
-  keepsPay: 'Keeps the pay out of the cash',
+  keepsPay: 'Keeps their pay from this cash',
   cashCollected: 'Cash collected',
   payKept: 'Pay kept',
   youReceive: 'You receive',

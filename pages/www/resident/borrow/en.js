@@ -108,7 +108,7 @@ export default {
   payElsewhere:
     'You cannot pay in this browser. Open this booking in another browser or on another device, and pay there. In WeChat, tap ··· and choose “Open in Browser”.',
   bookAndPayThere: 'Book and pay at the counter',
-  bookAndPayWorker: 'Book and pay the worker',
+  bookAndPayWorker: 'Book now, pay at the visit',
   underWay: 'In progress',
   payAtCounter: sum => `Booked. Pay ${sum} at the counter`,
   payOnArrival: 'Pay in cash when you arrive.',

@@ -179,7 +179,7 @@ class TodayPageTest extends PageTest {
         Locator dialog = page.getByRole(AriaRole.DIALOG);
 
         press(page, "Record cash");
-        press(page, "Keeps the pay out of the cash");
+        press(page, "Keeps their pay from this cash");
         assertThat(dialog.locator("dd")).hasText(new String[] {"€32.40", "-€12.00", "€20.40"});
         press(page, "Record both");
         assertThat(dialog).hasCount(0);

@@ -67,7 +67,7 @@ class VisitPageTest extends PageTest {
         phone.getByLabel("Note for the provider").fill("No lift");
         assertThat(Browsers.obstacles(phone)).isEmpty();
         screenshot(phone, "visit-form", true);
-        phone.locator(".dock").getByText("Book and pay the worker").click();
+        phone.locator(".dock").getByText("Book now, pay at the visit").click();
 
         assertThat(phone.locator("main")).containsText("Pay the worker ¥80.00");
         JsonNode sent = api.received("POST /v1/bookings").path("visit");
