@@ -17,6 +17,10 @@ final class QuietDistrict {
 
     static final String RESIDENT = "pedro@example.org";
     private static final String ADDRESS = "7 Quiet Lane";
+    private static final String STORE_DELIVERS = "You deliver this order";
+
+    /// store-service learns of a new shift by polling a cached feed, which takes up to 7 seconds. No page shows when.
+    private static final Duration UNTIL_SHIFT_IS_KNOWN = Duration.ofSeconds(20);
 
     private final District city;
     private final FirstDay firstDay;
@@ -55,12 +59,17 @@ final class QuietDistrict {
         clerk.follow("Orders");
     }
 
+    /// With a courier on shift, the order is no longer the store's to deliver.
+    ///
     /// @param courier has just started a shift
     void orderWhileTheCourierLooksAway(Person courier) throws SQLException {
+        resident.page().waitForTimeout((double) UNTIL_SHIFT_IS_KNOWN.toMillis());
         resident.open("/resident/shop/")
                 .press("Add to cart: " + city.item())
                 .press("Check out")
                 .press("Place order " + money("4.20"));
+        assertThat(clerk.button("Accept")).isVisible();
+        assertThat(clerk.page().locator("body")).not().containsText(STORE_DELIVERS);
         String bagCode = clerk.press("Accept").code();
         clerk.press("Ready");
 
@@ -141,9 +150,12 @@ final class QuietDistrict {
         assertThat(resident.page().locator(".payway b")).hasText(new String[] {"Cash on delivery"});
     }
 
+    /// While no courier is on shift, the delivery is the store's from the start.
     private void deliverAsTheStore() {
         clerk.page().reload();
-        clerk.press("Accept").press("Ready").press("Deliver it ourselves");
+        clerk.sees(STORE_DELIVERS).press("Accept").press("Ready");
+        clerk.sees("Leave with the bag").sees("We deliver").sees("Call a courier");
+        assertThat(clerk.button("Deliver it ourselves")).isHidden();
         resident.sees("Corner shop delivers it");
         clerk.standAt(city.lat() + 0.0003, city.lng());
         clerk.press("Leave with the bag").sees(ADDRESS).press("Arrived at customer");
