@@ -28,8 +28,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cleaning firm's first visit in an empty real city, with the keeper and the resident on phones. The resident pays
-/// at
-/// the simulated Alipay. Screenshots are left in `target/opening/visit`.
+/// at the simulated Alipay. Screenshots are left in `target/opening/visit`.
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class HomeServiceIT {
 

@@ -97,6 +97,9 @@ class DeskJourneyIT {
                 "room",
                 "Dance room",
                 Map.of("stepMinutes", 60, "minMinutes", 60, "maxMinutes", 120, "approvalHours", 48));
+        // The journeys' city offers only the wallets' methods for phones.
+        resident.addInitScript("Object.defineProperty(navigator, 'userAgent', { value: 'Android Mobile' })");
+        resident.reload();
         go(
                 resident,
                 "/resident/borrow/#/thing/" + room + "/" + LocalDate.now(ZONE).plusDays(3) + "/60");
