@@ -18,7 +18,9 @@ record HashedRefundRequest(
         @Nullable FaultJson fault,
         @Nullable RefundAmountJson amount,
         @Nullable String bearer,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<RefundItemJson> items,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<Integer> lines) {
 
     static HashedRefundRequest of(RefundRequestJson request) {

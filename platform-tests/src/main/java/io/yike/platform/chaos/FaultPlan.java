@@ -11,8 +11,7 @@ import java.util.Optional;
 /// The faults of a run, generated from a seed.
 ///
 /// A connection fails every few seconds. A short run also kills every part at a fixed time. A longer one takes its
-/// kills
-/// and outages from [#round], and the [FaultPacer] decides when.
+/// kills and outages from [#round], and the [FaultPacer] decides when.
 ///
 /// @param faults the faults that have a fixed time
 record FaultPlan(List<Planned> faults) {

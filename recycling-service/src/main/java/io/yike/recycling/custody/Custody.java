@@ -123,8 +123,8 @@ public class Custody {
 
     /// Returns the entries of one visit to a resident or point, except those that were reversed.
     ///
-    /// Entries have the time at which their stop was finished. Release 1 gave them a slightly later one, so the crew's
-    /// entries before `until` count too.
+    /// Entries have the time at which their stop was finished. Release 1 gave them a slightly later one, so the
+    /// crew's entries before `until` count too.
     public List<CustodyEntry> listOfVisit(
             Holder giver, @Nullable UUID pickupId, UUID crewId, Instant at, Instant until) {
         return withDetails(jdbc.sql("""

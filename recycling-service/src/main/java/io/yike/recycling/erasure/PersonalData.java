@@ -56,8 +56,7 @@ public class PersonalData {
     }
 
     /// Erases the resident's addresses, notes and photos, and by a trigger the phone numbers. Ledger and custody
-    /// entries
-    /// stay, under an id that no longer identifies a person.
+    /// entries stay, under an id that no longer identifies a person.
     void erase(UUID residentId) {
         for (String statement : List.of("""
                 UPDATE pickup

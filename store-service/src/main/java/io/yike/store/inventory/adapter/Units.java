@@ -107,8 +107,7 @@ final class Units {
     }
 
     /// Returns the [WeightUnit] of a measure in pounds or ounces, or 0. Only a bare `lb` needs no other sign of a
-    /// weighed
-    /// item: `1 lb` describes a packet, and a bare `oz` is often the unit of a packet's size.
+    /// weighed item: `1 lb` describes a packet, and a bare `oz` is often the unit of a packet's size.
     private static int imperialGrams(Matcher measure, boolean isWeighed) {
         double ounces = OUNCES.getOrDefault(Objects.requireNonNull(measure.group(3)), 0) * times(measure);
         WeightUnit unit = new WeightUnit((int) Math.rint(ounces * Pounds.GRAMS / 16));
