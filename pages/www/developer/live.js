@@ -3,7 +3,7 @@ import { UnavailableError, ApiError, requestJson, now, sleep } from '../shared/a
 import { viewLink } from '../shared/url-state.js';
 import { redraw, html, icon, nothing, repeat } from '../shared/render.js';
 import { errorMessage } from '../shared/i18n.js';
-import { platform, shortId } from './platform.js';
+import { wrappingType, platform, shortId } from './platform.js';
 import { timestamp } from './time.js';
 import { texts } from './texts.js';
 
@@ -90,7 +90,7 @@ export function livePart() {
                   html`<li>
                     <details class="grow">
                       <summary>
-                        <time>${timestamp(event.time, true)}</time> <b>${event.type}</b>
+                        <time>${timestamp(event.time, true)}</time> <b>${wrappingType(event.type)}</b>
                         <code>${shortId(event.subject)}</code>
                       </summary>
                       <pre tabindex="0">${JSON.stringify(event, null, 2)}</pre>

@@ -1,4 +1,5 @@
 /// The user's platform, and the data that all views share.
+import { html } from '../shared/render.js';
 import { fetchAll, requestJson } from '../shared/api.js';
 import { polled } from '../shared/polling.js';
 
@@ -32,3 +33,9 @@ export const endpointNameById = id => {
  * @param {string} id
  */
 export const shortId = id => `…${id.slice(-6)}`;
+
+/**
+ * An event type that breaks after a dot or an underscore on a narrow screen.
+ * @param {string} type
+ */
+export const wrappingType = type => (type.match(/[^._]+[._]*/g) ?? []).map(part => html`${part}<wbr />`);

@@ -7,7 +7,7 @@ import { polledByKey } from '../shared/polling.js';
 import { topDown } from '../shared/top-down.js';
 import { errorMessage } from '../shared/i18n.js';
 import { chart } from './chart.js';
-import { endpoints, endpointNameById, endpointName, platform, shortId } from './platform.js';
+import { endpoints, endpointNameById, endpointName, wrappingType, platform, shortId } from './platform.js';
 import { timestamp, zoneName } from './time.js';
 import { texts } from './texts.js';
 
@@ -190,7 +190,7 @@ const row = record =>
   html`<tr>
     <td class="wideonly">${timestamp(record.createdAt, true)}</td>
     <td>
-      <a href=${viewLink({ id: record.deliveryId })}>${record.event.type}</a
+      <a href=${viewLink({ id: record.deliveryId })}>${wrappingType(record.event.type)}</a
       ><small class="line"
         ><span class="phoneonly">${timestamp(record.createdAt)}${texts.comma}</span
         >${endpointNameById(record.endpointId)}</small
