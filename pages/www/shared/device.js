@@ -54,7 +54,6 @@ const app = /** @type {const} */ (['resident', 'store', 'courier', 'keeper', 'cr
  */
 export const deviceCard = (more = nothing) =>
   html`${app && hasRole(app) ? notifications(card => card.notificationsCard(app)) : nothing}
-    ${app === 'resident' ? nothing : staffEmail(card => card.staffEmailCard())}
     <section class="card" aria-labelledby="device">
       <h2 id="device">${commonTexts.thisDevice}</h2>
       ${radioGroup(
@@ -88,4 +87,5 @@ export const deviceCard = (more = nothing) =>
         </button>
       </div>
     </section>
+    ${app === 'resident' ? nothing : staffEmail(card => card.staffEmailCard())}
     ${app === 'resident' ? nothing : account(card => card.accountCard())}`;
