@@ -26,6 +26,8 @@ class VisitIT extends AtHome {
         assertThat(early.code()).isEqualTo("too_early");
         assertThat(early.text("/fields/0/message")).isEqualTo(hours(-3).toString());
         at(-0.5);
+        // The reminder raises the version too.
+        events.await("booking.reminded.v1", id);
         assertThat(arrive(keeper, id).code()).isEqualTo("not_the_worker");
 
         ApiResponse departed = ok(depart(keeper, id));
