@@ -68,6 +68,6 @@ class MachineJourneyIT {
         keypad.getByLabel("One piece jams").check();
         keypad.getByLabel("Collection code")
                 .pressSequentially(phone.locator(".digits").innerText().replace(" ", ""));
-        assertThat(keypad.getByRole(AriaRole.STATUS)).containsText(display);
+        assertThat(keypad.locator(".display")).containsText(display);
     }
 }
