@@ -141,8 +141,7 @@ final class SecondDay {
         resident.open("/resident/").sees("This week nearby").sees("09:00–14:00");
         resident.page().locator(".market a").click();
         assertShowsWithoutDemoValues(resident.fill("Your sign", SIGN), "€7.50")
-                .press("Reserve")
-                .press("Book and pay at the counter")
+                .pressStartingWith("Book and pay at the counter")
                 .sees("The keeper will reply");
         keeper.page()
                 .locator("li", new Page.LocatorOptions().setHasText(SIGN))
