@@ -1748,6 +1748,11 @@ paths:
           required: false
           description: Only claims in this state.
           schema: {$ref: '#/components/schemas/RefundClaimState'}
+        - name: storeId
+          in: query
+          required: false
+          description: Only claims on orders of this store.
+          schema: {type: string, format: uuid}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:

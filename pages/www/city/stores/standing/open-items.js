@@ -12,12 +12,10 @@ import { texts } from './texts.js';
  * @property {Order[]} underWay
  * @property {unknown[]} later orders for later that the store has not accepted yet
  * @property {import('../../../types.js').Round[]} rounds the open ones
+ * @property {unknown[]} claims the open refund requests
  * @property {import('../../../types.js').Money} payable
  * @property {import('../../../types.js').Membership[]} logins
  */
-
-/** How many orders are requested in parallel. */
-const BATCH = 6;
 
 /** @param {Order} order */
 const hasLeft = ({ delivery }) => ['picked_up', 'at_dropoff', 'returning'].includes(delivery?.state ?? '');
@@ -28,12 +26,16 @@ const hasLeft = ({ delivery }) => ['picked_up', 'at_dropoff', 'returning'].inclu
  */
 export async function readOpenItems(id) {
   const party = `store:${id}`;
-  /** @type {[Order[], {roundId?: string}[], OpenItems['rounds'], OpenItems['logins'], Pick<OpenItems, 'payable'>]} */
-  const [orders, coming, rounds, logins, { payable }] = await Promise.all([
+  /**
+   * @type {[Order[], {roundId?: string}[], OpenItems['rounds'], unknown[], OpenItems['logins'],
+   *   Pick<OpenItems, 'payable'>]}
+   */
+  const [orders, coming, rounds, claims, logins, { payable }] = await Promise.all([
     fetchAll(`/v1/orders?storeId=${id}&state=offered&state=accepted&state=ready`),
     fetchAll(`/v1/stores/${id}/coming-orders`),
     // Rounds are listed newest first, so the first page has the open ones.
     fetchAll(`/v1/rounds?storeId=${id}`, 1),
+    fetchAll(`/v1/refund-claims?storeId=${id}&state=open`),
     fetchAll(`/v1/memberships?party=${party}`),
     requestJson('GET', `/v1/accounts/${party}`),
   ]);
@@ -43,36 +45,18 @@ export async function readOpenItems(id) {
     underWay: orders.filter(hasLeft),
     later: coming.filter(order => !order.roundId),
     rounds: rounds.filter(round => round.state === 'open'),
+    claims,
     payable,
     logins,
   };
 }
 
 /**
- * Counts the store's open refund requests. A request does not name its store, so each one's order is read.
- * @param {string} id
- */
-export async function countOpenClaims(id) {
-  /** @type {import('../../../types.js').RefundClaim[]} */
-  const claims = await fetchAll('/v1/refund-claims?state=open');
-  let count = 0;
-  while (claims.length) {
-    /** @type {Order[]} */
-    const orders = await Promise.all(
-      claims.splice(0, BATCH).map(({ orderId }) => requestJson('GET', `/v1/orders/${orderId}`)),
-    );
-    count += orders.filter(order => order.storeId === id).length;
-  }
-  return count;
-}
-
-/**
  * Lists the items, each with what the change does to it.
  * @param {OpenItems} open
- * @param {number} claims the open refund requests
  * @param {typeof texts.ifClosed} effects
  */
-export function openItemList({ offered, accepted, underWay, later, rounds, payable, logins }, claims, effects) {
+export function openItemList({ offered, accepted, underWay, later, rounds, claims, payable, logins }, effects) {
   const row = (/** @type {string} */ label, /** @type {string} */ effect, /** @type {string | number} */ value) =>
     value
       ? html`<li>
@@ -86,7 +70,7 @@ export function openItemList({ offered, accepted, underWay, later, rounds, payab
     row(texts.acceptedOrders, effects.accepted, accepted.length),
     row(texts.ordersUnderWay, texts.areDelivered, underWay.length),
     row(texts.openRounds, effects.rounds, rounds.length),
-    row(texts.openClaims, effects.claims, claims),
+    row(texts.openClaims, effects.claims, claims.length),
     row(payable.amount < 0 ? texts.storeOwes : texts.storeIsOwed, effects.balance, balance),
     row(texts.logins, texts.loginsMean, logins.length),
   ];

@@ -6,7 +6,7 @@ import { html, nothing } from '../../../shared/render.js';
 import { texts as termsTexts } from '../../../store/terms/texts.js';
 import { awaitsDecision, changeStore } from '../../kinds.js';
 import { membershipsOfParty } from '../../people.js';
-import { countOpenClaims, openItemList, readOpenItems } from './open-items.js';
+import { openItemList, readOpenItems } from './open-items.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../records/record.js').Opened} Opened */
@@ -43,12 +43,12 @@ async function removeLogins(id, { logins }) {
  * @param {'suspended' | 'retired'} standing
  */
 async function askToClose({ record: { id }, write }, standing) {
-  const [open, claims] = await Promise.all([readOpenItems(id), countOpenClaims(id)]);
+  const open = await readOpenItems(id);
   openFormDialog({
     title: texts.actions[standing],
     text: () =>
       html`<p>${texts.meanings[standing]}</p>
-        ${openItemList(open, claims, texts.ifClosed)}`,
+        ${openItemList(open, texts.ifClosed)}`,
     fields: [
       { name: 'reason', label: texts.reason, hint: texts.reasonMeans, kind: 'long', max: 500 },
       ...tickFor(open.accepted.length, 'cancel', texts.cancelAccepted, false),
@@ -84,12 +84,12 @@ const askToReinstate = ({ record: { id }, write }) =>
 
 /** @param {Opened} opened */
 async function askForOwner({ record: store, match, write }) {
-  const [open, claims] = await Promise.all([readOpenItems(store.id), countOpenClaims(store.id)]);
+  const open = await readOpenItems(store.id);
   openFormDialog({
     title: texts.newOwner,
     text: () =>
       html`<p>${texts.newOwnerMeans}</p>
-        ${openItemList(open, claims, texts.ifSold)}`,
+        ${openItemList(open, texts.ifSold)}`,
     fields: [
       { name: 'legalName', label: termsTexts.sellerFields.legalName, max: 200 },
       { name: 'registrationNumber', label: termsTexts.sellerFields.registrationNumber, max: 64, isOptional: true },

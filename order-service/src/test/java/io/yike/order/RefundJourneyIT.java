@@ -208,6 +208,19 @@ class RefundJourneyIT extends Journey {
     }
 
     @Test
+    void listsTheClaimsOfOneStore() {
+        String claimId = claim(paidFor("tok_good"), Map.of("reason", "other")).text("/claimId");
+        ApiClient operator = api.as(Tokens.operator());
+
+        ApiResponse ofTheStore = operator.get("/v1/refund-claims?state=open&limit=200&storeId=" + STORE);
+        ApiResponse ofAnother = operator.get("/v1/refund-claims?state=open&limit=200&storeId=" + UUID.randomUUID());
+
+        assertThat(ofTheStore.body()).contains(claimId);
+        assertThat(ofAnother.status()).isEqualTo(200);
+        assertThat(ofAnother.body()).doesNotContain("claimId");
+    }
+
+    @Test
     void keepsTheLinesThatAClaimIsAbout() {
         UUID orderId = paidFor("tok_good");
 

@@ -373,9 +373,7 @@ class StoreTermsPageTest extends PageTest {
         api.stub(
                 "GET /v1/memberships",
                 "{'items': [{'id': 'm1', 'role': 'store', 'subjectKind': 'user', 'subjectId': 'u1'}]}");
-        api.lists("/v1/refund-claims", "{'claimId': 'c1', 'orderId': 'o5'}", "{'claimId': 'c2', 'orderId': 'o6'}");
-        api.stub("GET /v1/orders/o5", "{'orderId': 'o5', 'storeId': '%s'}".formatted(FakeStore.ID));
-        api.stub("GET /v1/orders/o6", "{'orderId': 'o6', 'storeId': 's2'}");
+        api.lists("/v1/refund-claims", "{'claimId': 'c1', 'orderId': 'o5'}");
         api.stub("GET /v1/accounts/store:" + FakeStore.ID, "{'payable': {'amount': 1250, 'currency': 'EUR'}}");
     }
 

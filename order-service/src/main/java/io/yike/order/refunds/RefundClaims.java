@@ -90,14 +90,17 @@ class RefundClaims {
     /// Lists the claims of all orders but test orders, newest first.
     ///
     /// @param state `open`, `granted` or `declined`; null for all
-    public List<RefundClaim> list(@Nullable String state, @Nullable Cursor after, int limit) {
+    /// @param storeId the store of the order; null for all
+    public List<RefundClaim> list(@Nullable String state, @Nullable UUID storeId, @Nullable Cursor after, int limit) {
         return jdbc.sql(SELECT + """
                 where (:state::text is null or r.state = :state) and num_nulls(o.agreement ->> 'testRun') <> 0
+                    and (:storeId::uuid is null or o.store_id = :storeId::uuid)
                     and (:at::timestamptz is null or (r.claimed_at, r.id) < (:at::timestamptz, :after::uuid))
                 order by r.claimed_at desc, r.id desc
                 limit :limit
                 """)
                 .param("state", state)
+                .param("storeId", storeId)
                 .param("at", after == null ? null : Row.utc(after.at()))
                 .param("after", after == null ? null : after.id())
                 .param("limit", limit)

@@ -165,11 +165,12 @@ class RefundController implements RefundsApi {
 
     @Override
     public ResponseEntity<RefundClaimPageJson> listRefundClaims(
-            @Nullable RefundClaimStateJson state, @Nullable String cursor, Integer limit) {
+            @Nullable RefundClaimStateJson state, @Nullable UUID storeId, @Nullable String cursor, Integer limit) {
         currentCaller.get().require(Role.OPERATOR);
         Page<RefundClaim> page = Page.of(
                 limit,
-                fetchLimit -> claims.list(state == null ? null : state.getValue(), Page.after(cursor), fetchLimit),
+                fetchLimit ->
+                        claims.list(state == null ? null : state.getValue(), storeId, Page.after(cursor), fetchLimit),
                 claim -> new Cursor(claim.claimedAt(), claim.id()));
         return ResponseEntity.ok(new RefundClaimPageJson(page.map(this::claimView)).nextCursor(page.nextCursor()));
     }
