@@ -71,6 +71,9 @@ function syncDialog() {
   if (dialog && !dialog.open) {
     focusBeforeDialog ??= document.activeElement;
     dialog.showModal();
+    // The key that opened the dialog must not also confirm a destructive action if it is pressed twice.
+    if (document.activeElement?.matches('button.hot'))
+      /** @type {HTMLElement | null} */ (dialog.querySelector('button[name=back]'))?.focus();
   } else if (!dialog && focusBeforeDialog) {
     if (focusBeforeDialog instanceof HTMLElement && focusBeforeDialog.isConnected) focusBeforeDialog.focus();
     focusBeforeDialog = null;
@@ -95,7 +98,7 @@ export const modal = (title, content, close) =>
     <div class="stack">
       <h2 id="sheet">${title}</h2>
       ${content}
-      <button class="plain" @click=${close}>${commonTexts.back}</button>
+      <button class="plain" name="back" @click=${close}>${commonTexts.back}</button>
     </div>
   </dialog>`;
 

@@ -59,6 +59,7 @@ class PeoplePageTest extends PageTest {
                 .containsText(Pattern.compile(
                         "Keeper · Tool shed[\\s\\S]*Nobody else[\\s\\S]*Upcoming bookings\\s*2[\\s\\S]*in use\\s*1"));
         assertThat(platform.requests).noneMatch(request -> request.startsWith("DELETE"));
+        assertThat(page.locator("dialog :focus")).hasText("Back");
         screenshot(page, "remove-role");
         page.locator("dialog form button").click();
         api.received("DELETE /v1/memberships/m1");
