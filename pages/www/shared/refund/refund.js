@@ -53,7 +53,7 @@ export async function openRefund(options) {
     /** Empty while the bearer follows the reason. */
     bearer: '',
   };
-  /** @type {{bearer: string, preview?: Preview, failure?: unknown}} */
+  /** @type {{bearer: string, preview?: Preview, failure?: unknown, isThrown?: boolean}} */
   let shown = { bearer: first.bearer };
   let changes = 0;
   let updated = Promise.resolve();
@@ -190,6 +190,9 @@ export async function openRefund(options) {
 
   const isChosen = () => choice.pieces.size > 0 || Boolean(choice.typed?.trim());
 
+  /** The dialog itself shows a failure that `run` has thrown. */
+  const failureText = () => (shown.isThrown ? nothing : html`<p class="wrong">${errorMessage(shown.failure)}</p>`);
+
   const text = () =>
     html`${options.intro?.()}${items.length ? itemList() : nothing}
       <label class="field"
@@ -213,7 +216,7 @@ export async function openRefund(options) {
           shown.preview
             ? outcome(shown.preview)
             : shown.failure
-              ? html`<p class="wrong">${errorMessage(shown.failure)}</p>`
+              ? failureText()
               : isChosen()
                 ? html`<p class="ghost"></p>`
                 : nothing
@@ -226,7 +229,10 @@ export async function openRefund(options) {
     if (shown.failure) choose({});
     await updated;
     const { preview, failure } = shown;
-    if (failure) throw failure;
+    if (failure) {
+      shown.isThrown = true;
+      throw failure;
+    }
     if (preview?.bearer !== seenBearer) throw new UserError(texts.checkFirst);
     // The amount is sent too, so that the refund is never more than was shown.
     const amount = preview.amount.amount ? preview.amount : undefined;

@@ -83,7 +83,8 @@ class OrdersPageTest extends PageTest {
         press(page, "Refund");
         page.getByLabel("Amount").fill("25.01");
         page.locator("dialog form button").click();
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("At most €25.00");
+        assertThat(page.locator("dialog [role=alert]")).containsText("At most €25.00");
+        assertThat(page.getByText("At most €25.00")).hasCount(1);
         page.getByLabel("Amount").fill("3,50");
         page.locator("dialog form button").click();
 
