@@ -17,7 +17,9 @@ public final class StockSnapshot {
             select item.store_id || '/' || item.sku, item.on_hand - item.shortage,
                    coalesce((select sum(movement.delta) from stock_movement movement
                               where movement.store_id = item.store_id and movement.sku = item.sku), 0),
-                   item.counted_at
+                   item.counted_at,
+                   (select count(*) from stock_movement movement
+                     where movement.store_id = item.store_id and movement.sku = item.sku and movement.kind = 'missing')
               from item""";
 
     private final Map<String, Pieces> before;
@@ -53,7 +55,12 @@ public final class StockSnapshot {
             }
             checked++;
             long moved = now.getValue().moved() - then.moved();
-            if (then.onHand() + moved != now.getValue().onHand()) {
+            long expected = then.onHand() + moved;
+            if (now.getValue().writeOffs() > then.writeOffs()) {
+                // A store can still accept an earlier offer for goods that it has reported as sold out.
+                expected = Math.max(0, expected);
+            }
+            if (expected != now.getValue().onHand()) {
                 violations.add("of item " + now.getKey() + " there were " + then.onHand() + ", " + -moved
                         + " left, and there are " + now.getValue().onHand());
             }
@@ -63,12 +70,16 @@ public final class StockSnapshot {
 
     private static Map<String, Pieces> read(Database stores) throws SQLException {
         Map<String, Pieces> pieces = new HashMap<>();
-        stores.rows(PIECES, row -> Map.entry(row.text(1), new Pieces(row.number(2), row.number(3), row.textOrNull(4))))
+        stores.rows(
+                        PIECES,
+                        row -> Map.entry(
+                                row.text(1),
+                                new Pieces(row.number(2), row.number(3), row.textOrNull(4), row.number(5))))
                 .forEach(entry -> pieces.put(entry.getKey(), entry.getValue()));
         return pieces;
     }
 
-    private record Pieces(long onHand, long moved, @Nullable String countedAt) {
+    private record Pieces(long onHand, long moved, @Nullable String countedAt, long writeOffs) {
 
         boolean isSameCount(Pieces other) {
             return String.valueOf(countedAt).equals(String.valueOf(other.countedAt));

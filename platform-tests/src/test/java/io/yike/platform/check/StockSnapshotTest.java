@@ -41,6 +41,25 @@ class StockSnapshotTest {
         }
     }
 
+    @Test
+    void allowsASaleBeyondTheStockOnlyAfterAWriteOff() throws Exception {
+        try (var databases = ServiceDatabases.start()) {
+            databases.plant("store-service", item("tea", 5) + item("milk", 5));
+            StockSnapshot before;
+            try (var stores = databases.open("store-service")) {
+                before = StockSnapshot.take(stores);
+            }
+
+            databases.plant("store-service", moved("tea", -5, "missing") + moved("tea", -1) + moved("milk", -6));
+            databases.plant("store-service", "update item set on_hand = 0;");
+
+            try (var stores = databases.open("store-service")) {
+                assertThat(before.check(stores).violations())
+                        .containsExactly("of item " + STORE + "/milk there were 5, 6 left, and there are 0");
+            }
+        }
+    }
+
     private static String item(String sku, int onHand) {
         return """
                 insert into item values ('%s', '%s', 'Item', 500, 'CNY', null, null, %d, 0, 0, null, now());
@@ -48,8 +67,12 @@ class StockSnapshotTest {
     }
 
     private static String moved(String sku, int delta) {
+        return moved(sku, delta, "sold");
+    }
+
+    private static String moved(String sku, int delta, String kind) {
         return """
-                insert into stock_movement (store_id, sku, at, delta, kind) values ('%s', '%s', now(), %d, 'sold');
-                """.formatted(STORE, sku, delta);
+                insert into stock_movement (store_id, sku, at, delta, kind) values ('%s', '%s', now(), %d, '%s');
+                """.formatted(STORE, sku, delta, kind);
     }
 }
