@@ -37,6 +37,7 @@ export default {
   onAverage: time => `${time} on average`,
   chargedToday: 'Charged today',
   nextPayout: 'Next payout',
+  balanceDue: 'Balance due',
   cashHeld: 'Cash to hand in',
   rating: 'Rating',
   outOfFive: stars => `${stars} of 5`,
@@ -107,11 +108,12 @@ export default {
   suspended: 'Suspended',
   retireMeans: {
     stores: '',
-    couriers: 'Gets no new orders. Deliveries in progress are completed.',
+    couriers: 'A retired courier gets no new orders. Deliveries in progress are completed.',
     points:
-      'No longer accepts drop-offs. Its devices and unused codes stop working, and residents keep their credit. Empty the bins listed here first. This cannot be undone.',
-    facilities: 'Cancels its upcoming bookings for free, after listing them. Those in progress end normally.',
-    organisations: 'Its users and API clients can no longer log in.',
+      'A retired point accepts no drop-offs. Its devices and unused codes stop working, and residents keep their credit. Empty the bins listed here first. This cannot be undone.',
+    facilities:
+      'Retiring it cancels its upcoming bookings for free, after listing them. Those in progress end normally.',
+    organisations: 'Once it is retired, its users and API clients cannot log in.',
   },
   isRetired: 'Retired',
   takeBack: 'Restore',

@@ -73,12 +73,23 @@ export const placeMap = (point, pin) =>
 /** @param {string} [at] */
 const since = at => at && texts.since(formatLongDay(localDate(at)));
 
+/**
+ * What the city pays a party next, or what the party owes.
+ * @param {import('../../types.js').Money | undefined} payable
+ * @param {string} href
+ */
+export const payoutFigure = (payable, href) => ({
+  label: payable && payable.amount < 0 ? texts.balanceDue : texts.nextPayout,
+  value: payable && formatMoney({ ...payable, amount: Math.abs(payable.amount) }),
+  href,
+});
+
 /** @param {string} party */
 function accountCard(party) {
   const account = cachedResource(`/v1/accounts/${party}`);
   const href = viewLink({ view: 'accounts', party }, {});
   return totalsCard([
-    { label: texts.nextPayout, value: account && formatMoney(account.payable), href },
+    payoutFigure(account?.payable, href),
     { label: texts.cashHeld, value: account && formatMoney(account.cashHeld), href },
   ]);
 }

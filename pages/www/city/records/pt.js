@@ -39,6 +39,7 @@ export default {
   onAverage: time => `${time} em média`,
   chargedToday: 'Cobrado hoje',
   nextPayout: 'Próximo pagamento',
+  balanceDue: 'Saldo em dívida',
   cashHeld: 'Numerário a entregar',
   rating: 'Avaliação',
   outOfFive: stars => `${stars} em 5`,

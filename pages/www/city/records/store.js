@@ -1,7 +1,7 @@
 /// A store's record: today's figures, its latest orders and sales, and its details.
 import { requestWithRetry, now } from '../../shared/api.js';
 import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
-import { addDays, commonTexts, formatClock, formatLongDay, formatMoney, localDate } from '../../shared/i18n.js';
+import { addDays, commonTexts, formatClock, formatLongDay, localDate } from '../../shared/i18n.js';
 import { lazyView, linePlaceholder } from '../../shared/lazy.js';
 import { addressOf, nameOf } from '../../shared/names.js';
 import { formatPhone } from '../../shared/phone.js';
@@ -13,7 +13,7 @@ import { averageTime, punctuality, timeText, today } from '../figures.js';
 import { awaitsDecision } from '../kinds.js';
 import { organisationName, overviewOf, recordLink } from '../lists.js';
 import { callButton, factList, titledCard } from './layout.js';
-import { latestOrders, logins, placeMap } from './overviews.js';
+import { latestOrders, logins, payoutFigure, placeMap } from './overviews.js';
 import { storeChip } from './states.js';
 import { texts } from './texts.js';
 
@@ -92,7 +92,7 @@ function figures(id, links) {
       note: own?.timed ? texts.onAverage(averageTime(own)) : '',
       href: `${links.orders}&show=completed`,
     },
-    { label: texts.nextPayout, value: account && formatMoney(account.payable), href: links.statement },
+    payoutFigure(account?.payable, links.statement),
     {
       label: texts.rating,
       value:

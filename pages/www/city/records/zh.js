@@ -34,6 +34,7 @@ export default {
   onAverage: (/** @type {string} */ time) => `平均 ${time}`,
   chargedToday: '今日实收',
   nextPayout: '待结算',
+  balanceDue: '待补交',
   cashHeld: '待上缴现金',
   rating: '评分',
   outOfFive: (/** @type {string} */ stars) => `${stars} 分`,
@@ -103,11 +104,11 @@ export default {
   suspended: '已被暂停',
   retireMeans: {
     stores: '',
-    couriers: '不再派单，正在送的会送完。',
+    couriers: '停用后不再派单，正在送的会送完。',
     points:
-      '不再接受投放，设备和未使用的投放码随即失效，居民的余额不受影响。请先清空此处列出的回收箱。此操作无法撤销。',
-    facilities: '先列出尚未开始的预约，再免费取消。已经开始的照常结束。',
-    organisations: '其人员和 API 客户端将无法登录。',
+      '停用后不再接受投放，设备和未使用的投放码随即失效，居民的余额不受影响。请先清空此处列出的回收箱。此操作无法撤销。',
+    facilities: '停用时先列出尚未开始的预约，再免费取消。已经开始的照常结束。',
+    organisations: '停用后，其人员和 API 客户端将无法登录。',
   },
   isRetired: '已停用',
   takeBack: '恢复',

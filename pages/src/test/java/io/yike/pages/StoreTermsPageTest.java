@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -293,6 +294,17 @@ class StoreTermsPageTest extends PageTest {
                 .containsEntry(
                         "cityRules", Map.of("waivedLicences", List.of("alcohol"), "ageRestricted", List.of("facas")));
         assertThat(String.valueOf(list.get("groups"))).contains("{licence=alcohol, categories=[*wine, ginjinha]}");
+    }
+
+    @Test
+    void anOperatorSeesWhatAStoreOwesAsABalanceDue() {
+        new FakeRecycling(platform)
+                .stub("GET /v1/accounts/store:" + FakeStore.ID, "{'payable': {'amount': -906, 'currency': 'EUR'}}");
+
+        Page page = operator(RECORD);
+
+        assertThat(page.locator("main a", new Page.LocatorOptions().setHasText("Balance due")))
+                .containsText(Pattern.compile("Balance due\\s*€9\\.06"));
     }
 
     @Test
