@@ -11,7 +11,7 @@ export default {
   provider: 'Provider',
   reach: distance => `Visits homes within ${distance}`,
   call: 'Call the provider',
-  notLeft: 'You are notified when the worker leaves.',
+  notLeft: 'You are notified when the worker is on the way.',
   onTheWay: (name, time) => `${name || 'The worker'} has been on the way since ${time}.`,
   arrived: name => `${name || 'The worker'} has arrived.`,
   codeMeans: 'Tell it to the worker only at your door. It confirms that they came.',
