@@ -223,6 +223,11 @@ class VisitorIT {
             doItForMe(tour, "EARLIER_STOPS");
         }
         awaitStep(tour, "ARRIVE");
+        // The crew's app shows the previous stop until its next poll.
+        String bin = Api.get(tour, "/tour/recycle/state")
+                .at("/state/view/facts/bin/secondName")
+                .asString();
+        assertThat(app(tour, "crew").locator(".stop h2")).containsText(bin);
     }
 
     private long credit() {
