@@ -18,8 +18,12 @@ public final class StockSnapshot {
                    coalesce((select sum(movement.delta) from stock_movement movement
                               where movement.store_id = item.store_id and movement.sku = item.sku), 0),
                    item.counted_at,
-                   (select count(*) from stock_movement movement
-                     where movement.store_id = item.store_id and movement.sku = item.sku and movement.kind = 'missing')
+                   (select coalesce(-sum(sale.delta), 0) from stock_movement sale
+                     where sale.store_id = item.store_id and sale.sku = item.sku and sale.kind = 'sold'
+                       and exists (select from stock_movement write_off join offer using (store_id)
+                                    where write_off.store_id = sale.store_id and write_off.sku = sale.sku
+                                      and write_off.kind = 'missing' and offer.order_id = sale.order_id
+                                      and offer.offered_at <= write_off.at and write_off.at < offer.answered_at))
               from item""";
 
     private final Map<String, Pieces> before;
@@ -56,9 +60,8 @@ public final class StockSnapshot {
             checked++;
             long moved = now.getValue().moved() - then.moved();
             long expected = then.onHand() + moved;
-            if (now.getValue().writeOffs() > then.writeOffs()) {
-                // A store can still accept an earlier offer for goods that it has reported as sold out.
-                expected = Math.max(0, expected);
+            if (expected < 0) {
+                expected = Math.min(0, expected + now.getValue().soldWrittenOff() - then.soldWrittenOff());
             }
             if (expected != now.getValue().onHand()) {
                 violations.add("of item " + now.getKey() + " there were " + then.onHand() + ", " + -moved
@@ -79,7 +82,8 @@ public final class StockSnapshot {
         return pieces;
     }
 
-    private record Pieces(long onHand, long moved, @Nullable String countedAt, long writeOffs) {
+    /// @param soldWrittenOff the pieces that the store reported as sold out while their offer was open, and then sold
+    private record Pieces(long onHand, long moved, @Nullable String countedAt, long soldWrittenOff) {
 
         boolean isSameCount(Pieces other) {
             return String.valueOf(countedAt).equals(String.valueOf(other.countedAt));

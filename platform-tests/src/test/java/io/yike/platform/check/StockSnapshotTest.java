@@ -42,7 +42,7 @@ class StockSnapshotTest {
     }
 
     @Test
-    void allowsASaleBeyondTheStockOnlyAfterAWriteOff() throws Exception {
+    void allowsASaleBeyondTheStockOnlyForAnOfferThatWasOpenAtAWriteOff() throws Exception {
         try (var databases = ServiceDatabases.start()) {
             databases.plant("store-service", item("tea", 5) + item("milk", 5));
             StockSnapshot before;
@@ -50,7 +50,8 @@ class StockSnapshotTest {
                 before = StockSnapshot.take(stores);
             }
 
-            databases.plant("store-service", moved("tea", -5, "missing") + moved("tea", -1) + moved("milk", -6));
+            databases.plant("store-service", moved("tea", -5, "missing") + moved("milk", -5, "missing"));
+            databases.plant("store-service", soldOne("tea", "now() - interval '1 hour'") + soldOne("milk", "now()"));
             databases.plant("store-service", "update item set on_hand = 0;");
 
             try (var stores = databases.open("store-service")) {
@@ -58,6 +59,19 @@ class StockSnapshotTest {
                         .containsExactly("of item " + STORE + "/milk there were 5, 6 left, and there are 0");
             }
         }
+    }
+
+    private static String soldOne(String sku, String offeredAt) {
+        return """
+                with accepted as (
+                    insert into offer (id, order_id, store_id, attempt, state, automatic, lines, travel_seconds,
+                        courier_seconds, offered_at, answered_at, promise_at)
+                    values (gen_random_uuid(), gen_random_uuid(), '%s', 1, 'completed', false, '[]', 60, 60, %s,
+                        now(), now())
+                    returning store_id, order_id)
+                insert into stock_movement (store_id, sku, at, delta, kind, order_id)
+                select store_id, '%s', now(), -1, 'sold', order_id from accepted;
+                """.formatted(STORE, offeredAt, sku);
     }
 
     private static String item(String sku, int onHand) {
