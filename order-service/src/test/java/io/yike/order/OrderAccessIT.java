@@ -439,6 +439,7 @@ class OrderAccessIT extends CouponJourney {
                                         claim))
                 .as(Role.AGENT, () -> by(agent).post("/v1/orders/" + collectedBy(resident) + "/refund-claims", claim))
                 .on("listRefundClaims")
+                .free("storeId", "only operators list claims, and they see those of every store")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/refund-claims"))
                 .on("decideRefundClaim")
                 .as(Role.OPERATOR, () -> {
