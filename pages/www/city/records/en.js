@@ -37,6 +37,7 @@ export default {
   onAverage: time => `${time} on average`,
   chargedToday: 'Charged today',
   nextPayout: 'Next payout',
+  balance: 'Balance',
   balanceDue: 'Balance due',
   cashHeld: 'Cash to hand in',
   rating: 'Rating',

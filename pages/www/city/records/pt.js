@@ -39,6 +39,7 @@ export default {
   onAverage: time => `${time} em média`,
   chargedToday: 'Cobrado hoje',
   nextPayout: 'Próximo pagamento',
+  balance: 'Saldo',
   balanceDue: 'Saldo em dívida',
   cashHeld: 'Numerário a entregar',
   rating: 'Avaliação',

@@ -166,7 +166,7 @@ function table() {
       ),
       numbers(
         'payout',
-        texts.nextPayout,
+        texts.balance,
         accounts(),
         row => row.payable,
         listed => money(sum(listed, row => row.payable)),

@@ -34,6 +34,7 @@ export default {
   onAverage: (/** @type {string} */ time) => `平均 ${time}`,
   chargedToday: '今日实收',
   nextPayout: '待结算',
+  balance: '结余',
   balanceDue: '待补交',
   cashHeld: '待上缴现金',
   rating: '评分',
