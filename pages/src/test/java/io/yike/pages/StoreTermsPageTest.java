@@ -385,7 +385,9 @@ class StoreTermsPageTest extends PageTest {
         api.stub(
                 "GET /v1/memberships",
                 "{'items': [{'id': 'm1', 'role': 'store', 'subjectKind': 'user', 'subjectId': 'u1'}]}");
-        api.lists("/v1/refund-claims", "{'claimId': 'c1', 'orderId': 'o5'}");
+        api.lists(
+                "/v1/refund-claims?storeId=" + FakeStore.ID + "&state=open&limit=200",
+                "{'claimId': 'c1', 'orderId': 'o5'}");
         api.stub("GET /v1/accounts/store:" + FakeStore.ID, "{'payable': {'amount': 1250, 'currency': 'EUR'}}");
     }
 
