@@ -250,6 +250,12 @@ record NationwideStores(int stores, int cities, long seed) implements CourierArr
             return article != null && nation.stocksArticle(store, article) ? ITEMS.get(article) : null;
         }
 
+        /// The inherited method would list the whole stock.
+        @Override
+        public boolean containsKey(@Nullable Object sku) {
+            return get(sku) != null;
+        }
+
         /// Ignores the update, so that only the index's work is measured.
         @Override
         public @Nullable ShelfItem put(String sku, ShelfItem item) {
