@@ -4,6 +4,7 @@ import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Store;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -67,19 +68,27 @@ public record IndexedStore(Store store, int openOrders, Map<String, ShelfItem> s
     /// Finds an item by its SKU or a barcode.
     public @Nullable ShelfItem find(String code) {
         ShelfItem item = shelf.get(code);
-        return item != null || !Codes.isCode(code) ? item : shelf.get(skuOf(code));
+        if (item != null) {
+            return item;
+        }
+        String sku = otherSkuOf(code);
+        return sku == null ? null : shelf.get(sku);
     }
 
     /// Returns the SKU of the item that the code identifies, or the code if there is no such item.
     public String skuOf(String code) {
-        if (!Codes.isCode(code) || shelf.containsKey(code)) {
-            return code;
+        return shelf.containsKey(code) ? code : Objects.requireNonNullElse(otherSkuOf(code), code);
+    }
+
+    /// Returns the SKU of the item that a code identifies which is not itself a SKU of this store.
+    private @Nullable String otherSkuOf(String code) {
+        if (!Codes.isCode(code)) {
+            return null;
         }
         String key = Codes.key(code);
-        if (shelf.containsKey(key)) {
+        if (!key.equals(code) && shelf.containsKey(key)) {
             return key;
         }
-        String owner = shelf instanceof Shelf packed ? packed.ownerOf(key) : null;
-        return owner == null ? code : owner;
+        return shelf instanceof Shelf packed ? packed.ownerOf(key) : null;
     }
 }
