@@ -136,9 +136,9 @@ final class Backlog {
                             INSERT INTO %1$s (%2$s)
                             SELECT %2$s
                               FROM original
-                             CROSS JOIN generate_series(%4$d, %5$d) number
+                             CROSS JOIN generate_series(%4$d, %5$d) nth_copy
                              CROSS JOIN LATERAL jsonb_populate_record(NULL::%1$s,
-                                replace(written, '%6$s', lpad(to_hex(number), 8, '0') || substr('%6$s', 9))::jsonb
+                                replace(written, '%6$s', lpad(to_hex(nth_copy), 8, '0') || substr('%6$s', 9))::jsonb
                                     || CASE WHEN '%1$s' = 'deadline'
                                             THEN jsonb_build_object('token', gen_random_uuid()) ELSE '{}' END)
                             """.formatted(
