@@ -34,7 +34,9 @@ public final class RefundLoad {
     private static final long ADJUSTED = 10;
     private static final int EVERY_NTH_ORDER = 2;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration SETTLES_WITHIN = Duration.ofSeconds(45);
+
+    /// A wallet payment's second refund is sent a minute after its first, and the next retry may be 30 s later.
+    private static final Duration SETTLES_WITHIN = Duration.ofMinutes(2);
 
     private final ApiClient operator;
     private final Map<UUID, ApiClient> stores;
