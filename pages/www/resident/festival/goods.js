@@ -40,7 +40,7 @@ function specialsOf(seller) {
     product.sizes.map(
       size =>
         html`<li>
-          <a class="grow row" href="/resident/shop/#/kind/_specials"
+          <a class="grow row wrap" href="/resident/shop/#/kind/_specials"
             >${itemPicture(itemOf(product, size))}<span class="grow"
               ><b>${nameOf(size)}</b><small>${nameOf(seller)}</small>${priceOf(size)}</span
             ></a
