@@ -64,6 +64,9 @@ class ClerkJourneyIT {
         keys.press("Enter");
 
         assertThat(storePage.locator(".digits")).hasText(BAG_CODE);
+        // A courier would wait for an unpacked bag for ever, and later journeys need the couriers.
+        assertThat(pack(storePage, numberOnSlip(storePage)).locator("button.go"))
+                .hasCount(0);
         assertThat(demo.browserErrors()).isEmpty();
     }
 
@@ -79,13 +82,10 @@ class ClerkJourneyIT {
         storePage.locator("button.named").first().click();
         storePage.locator("button.go.big:enabled").click();
         assertThat(storePage.locator(".digits")).hasText(BAG_CODE);
-        assertThat(storePage.locator("#slip")).containsText(NUMBER);
         var code = storePage.locator(".digits").innerText().replace(" ", "");
-        var number = storePage.locator("#slip").innerText().replaceFirst("(?s).*?(#\\d+).*", "$1");
-        storePage.locator(".tabs a").first().click();
-        var card = storePage.getByRole(
-                AriaRole.ARTICLE, new Page.GetByRoleOptions().setName(number).setExact(true));
-        card.locator("button.go").click();
+        var number = numberOnSlip(storePage);
+
+        var card = pack(storePage, number);
         assertThat(card).containsText("Hand over");
 
         field(storePage, "Collection code").fill(code);
@@ -96,6 +96,20 @@ class ClerkJourneyIT {
         assertThat(storePage.getByText(number + " Handed over")).isVisible();
         assertThat(card).hasCount(0);
         assertThat(demo.browserErrors()).isEmpty();
+    }
+
+    private static String numberOnSlip(Page storePage) {
+        assertThat(storePage.locator("#slip")).containsText(NUMBER);
+        return storePage.locator("#slip").innerText().replaceFirst("(?s).*?(#\\d+).*", "$1");
+    }
+
+    /// Marks the order as ready on the board, and returns its card.
+    private static Locator pack(Page storePage, String number) {
+        storePage.locator(".tabs a").first().click();
+        var card = storePage.getByRole(
+                AriaRole.ARTICLE, new Page.GetByRoleOptions().setName(number).setExact(true));
+        card.locator("button.go").click();
+        return card;
     }
 
     private static Locator field(Page page, String name) {
