@@ -159,9 +159,10 @@ logging:
     correlation: "[%X{requestId:-}] [%X{traceId:-}] [%X{subject:-}] "
   level:
     # Hides startup warnings that an operator cannot act on: a Spring Cloud annotation that names an optional class,
-    # and generated models with @Valid on the container type.
+    # generated models with @Valid on the container type, and advice for Kotlin classes, which Yike does not have.
     org.springframework.core.annotation.MergedAnnotation: error
     org.hibernate.validator.internal.metadata.aggregated.CascadingMetaDataBuilder: error
+    org.springframework.cloud.function.context.config.ContextFunctionCatalogAutoConfiguration: error
     # The kit reports migrations itself. Flyway would advise a restore after a failure that only needs a retry.
     org.flywaydb.core.internal.command.DbMigrate: "off"
 
