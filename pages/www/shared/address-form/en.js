@@ -26,6 +26,7 @@ export default {
   drag: 'Drag the map to your entrance',
   tap: 'Search for the place, or tap the map.',
   movePin: 'The pin is not set yet. Drag the map to the entrance.',
+  tapEntrance: 'The pin is not set yet. Tap the entrance on the map.',
   choosePlace: 'Search for the place and choose it, or set the pin on the map.',
   typeAddress: 'Enter the street and number, or the housing complex and building.',
   near: name => `The pin is near ${name}`,

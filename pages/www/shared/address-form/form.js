@@ -297,7 +297,11 @@ export class AddressForm {
     const coverage = this.#coverage;
     const note = (/** @type {string} */ text, picture = 'clock', isHot = false) =>
       html`<p class="note ${isHot ? 'hot' : ''}">${icon(picture)}<span>${text}</span></p>`;
-    if (!this.#state.point) return this.#options.isInline ? nothing : note(texts.movePin, 'pin', true);
+    if (!this.#state.point) {
+      if (!this.#options.isInline) return note(texts.movePin, 'pin', true);
+      // A name without a pin comes from a chosen street.
+      return this.#state.name ? note(texts.tapEntrance, 'pin', true) : nothing;
+    }
     if (this.#options.coverage === null) return nothing;
     if (!coverage) return note(coverage === null ? texts.unknown : texts.checking);
     return note(coverage.text, coverage.isServed ? 'check' : 'warn', !coverage.isServed);

@@ -21,6 +21,7 @@ export default {
   drag: 'Arraste o mapa até à entrada',
   tap: 'Procure o local ou toque no mapa.',
   movePin: 'Falta marcar o local. Arraste o mapa até à entrada.',
+  tapEntrance: 'Falta marcar o local. Toque na entrada, no mapa.',
   choosePlace: 'Procure o local e escolha-o, ou marque-o no mapa.',
   typeAddress: 'Indique a rua e o número.',
   near: name => `O marcador está perto de ${name}`,

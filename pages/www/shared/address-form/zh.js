@@ -18,6 +18,7 @@ export default {
   drag: '拖动地图，对准楼门口',
   tap: '搜索地点，或点一下地图。',
   movePin: '位置还没确定，请拖动地图对准楼门口。',
+  tapEntrance: '位置还没确定，请在地图上点一下门口。',
   choosePlace: '请先搜索并选择地点，或在地图上选点。',
   typeAddress: '请填写小区和楼栋，或街道和门牌号。',
   near: (/** @type {string} */ name) => `所选位置在${name}附近`,

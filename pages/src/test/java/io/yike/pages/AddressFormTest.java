@@ -163,4 +163,24 @@ class AddressFormTest extends PageTest {
                 .hasValue("Rua das Flores 12");
         assertThat(page.getByLabel("Latitude")).hasValue("41.144000");
     }
+
+    @Test
+    void asksTheOperatorForTheEntranceIfTheMapLacksTheHouseNumber() {
+        platform.party = "operator:1";
+        list("GET /v1/stores");
+        list("GET /v1/organisations");
+        list("POST /v1/place-searches", place("Rua das Flores 100", "street", 41.145));
+        Page page = open("/city/?view=book&kind=stores&id=new");
+        Locator hint = page.getByText("Tap the entrance on the map");
+        page.getByLabel("Find a place").fill("flores 100");
+        assertThat(hint).hasCount(0);
+
+        page.locator(".suggestions button").first().click();
+        assertThat(hint).isVisible();
+        assertThat(page.getByLabel("Latitude")).isEmpty();
+
+        page.getByRole(AriaRole.APPLICATION).click();
+        assertThat(hint).hasCount(0);
+        assertThat(page.getByLabel("Latitude")).not().isEmpty();
+    }
 }
