@@ -65,8 +65,7 @@ class ClerkJourneyIT {
 
         assertThat(storePage.locator(".digits")).hasText(BAG_CODE);
         // A courier would wait for an unpacked bag for ever, and later journeys need the couriers.
-        assertThat(pack(storePage, numberOnSlip(storePage)).locator("button.go"))
-                .hasCount(0);
+        pack(storePage, numberOnSlip(storePage));
         assertThat(demo.browserErrors()).isEmpty();
     }
 
@@ -103,12 +102,13 @@ class ClerkJourneyIT {
         return storePage.locator("#slip").innerText().replaceFirst("(?s).*?(#\\d+).*", "$1");
     }
 
-    /// Marks the order as ready on the board, and returns its card.
+    /// Marks the order as ready on the board, checks that store-service confirms it, and returns its card.
     private static Locator pack(Page storePage, String number) {
         storePage.locator(".tabs a").first().click();
         var card = storePage.getByRole(
                 AriaRole.ARTICLE, new Page.GetByRoleOptions().setName(number).setExact(true));
-        card.locator("button.go").click();
+        var response = storePage.waitForResponse("**/v1/offers/*/ready", card.locator("button.go")::click);
+        assertThat(response.text()).contains("\"state\":\"ready\"");
         return card;
     }
 
