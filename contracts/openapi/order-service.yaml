@@ -5581,7 +5581,9 @@ components:
       type: string
       maxLength: 45
       pattern: '^(store|city|platform:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$'
-      description: 'Who pays for the coupons: `store`, `city`, or a sponsor as `platform:ID`. A sponsor is any platform, as is the office of a programme.'
+      description: >-
+        Who pays for the coupons: `store`, `city`, or a sponsor as `platform:ID`. A sponsor is any platform, as is the office of a programme. The ID is
+        not checked, so the vouchers are charged to a mistyped one too.
     NewCampaign:
       type: object
       additionalProperties: false
