@@ -2,6 +2,7 @@ package io.yike.local.backup;
 
 import io.yike.local.engine.Folders;
 import io.yike.local.settings.Settings;
+import io.yike.local.stack.BuildVersion;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Databases;
 import io.yike.local.stack.Leftovers;
@@ -145,9 +146,13 @@ public record RestoreBackup(Path checkout, Map<String, String> environment, Acti
             var knownMigrations = scripts.getOrDefault(database.getKey(), Map.of());
             for (var migration : database.getValue().migrations()) {
                 if (!knownMigrations.containsKey(migration)) {
+                    // After a rollback, this release backs up databases that a newer one has migrated.
+                    String needed = manifest.release().equals(BuildVersion.version())
+                            ? "the release from which the city was rolled back"
+                            : "release " + manifest.release() + " or later";
                     throw new IOException(
-                            "the backup is of a newer release: %s had the migration %s; restore it with release %s or later"
-                                    .formatted(database.getKey(), migration, manifest.release()));
+                            "the backup is of a newer release: %s had the migration %s; restore it with %s"
+                                    .formatted(database.getKey(), migration, needed));
                 }
             }
         }

@@ -335,12 +335,16 @@ class BackupAndRestoreTest {
     @Test
     void refusesTheBackupOfANewerRelease(@TempDir Path folder) throws Exception {
         var format = edited(folder, "manifest.json", json -> json.replaceFirst("\"format\" : 1", "\"format\" : 2"));
-        var migration = edited(folder, "manifest.json", json -> json.replace("V001__orders", "V999__future"));
+        var rolledBack = edited(folder, "manifest.json", json -> json.replace("V001__orders", "V999__future"));
+        var migration = edited(folder, "manifest.json", json -> json.replace("V001__orders", "V999__future")
+                .replaceFirst("\"release\" : \"[^\"]*", "\"release\" : \"99.0"));
         var data = new DataFolder(folder.resolve("data"));
 
         assertThatThrownBy(() -> restore(format, data, false)).hasMessageContaining("newer format");
         assertThatThrownBy(() -> restore(migration, data, false))
-                .hasMessageContainingAll("newer release", "V999__future.sql");
+                .hasMessageContainingAll("newer release", "V999__future.sql", "with release 99.0 or later");
+        assertThatThrownBy(() -> restore(rolledBack, data, false))
+                .hasMessageEndingWith("with the release from which the city was rolled back");
     }
 
     @Test
