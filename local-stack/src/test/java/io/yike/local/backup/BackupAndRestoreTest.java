@@ -336,8 +336,11 @@ class BackupAndRestoreTest {
     void refusesTheBackupOfANewerRelease(@TempDir Path folder) throws Exception {
         var format = edited(folder, "manifest.json", json -> json.replaceFirst("\"format\" : 1", "\"format\" : 2"));
         var rolledBack = edited(folder, "manifest.json", json -> json.replace("V001__orders", "V999__future"));
-        var migration = edited(folder, "manifest.json", json -> json.replace("V001__orders", "V999__future")
-                .replaceFirst("\"release\" : \"[^\"]*", "\"release\" : \"99.0"));
+        var migration = edited(
+                folder,
+                "manifest.json",
+                json -> json.replace("V001__orders", "V999__future")
+                        .replaceFirst("\"release\" : \"[^\"]*", "\"release\" : \"99.0"));
         var data = new DataFolder(folder.resolve("data"));
 
         assertThatThrownBy(() -> restore(format, data, false)).hasMessageContaining("newer format");
