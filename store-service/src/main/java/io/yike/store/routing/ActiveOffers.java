@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -16,11 +18,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @Component
 public class ActiveOffers {
 
-    private final Routings routings;
+    private final Function<UUID, List<OfferedOrder>> query;
     private final Map<UUID, CachedOffers> cache = new ConcurrentHashMap<>();
 
+    @Autowired
     ActiveOffers(Routings routings) {
-        this.routings = routings;
+        this(routings::listActive);
+    }
+
+    ActiveOffers(Function<UUID, List<OfferedOrder>> query) {
+        this.query = query;
     }
 
     public static boolean caches(@Nullable State state) {
@@ -31,12 +38,12 @@ public class ActiveOffers {
     ///
     /// @param changes the number of changes that were signalled for this store before the call
     public List<OfferedOrder> list(UUID storeId, State state, long changes, int limit) {
-        // A POS system's two long polls wake together; the second reuses what the first has read.
+        // The query must run outside the map's lock. An eviction waits for that lock while it holds a database
+        // connection, so evictions would use up the pool that the query is waiting for.
         CachedOffers now = cache.compute(
                 storeId,
-                (_, before) -> before != null && before.changes() == changes
-                        ? before
-                        : new CachedOffers(changes, routings.listActive(storeId)));
+                (_, before) ->
+                        before != null && before.changes == changes ? before : new CachedOffers(storeId, changes));
         return Objects.requireNonNull(now).offers().stream()
                 .filter(offered -> offered.offer().state() == state)
                 .limit(limit)
@@ -53,5 +60,23 @@ public class ActiveOffers {
         });
     }
 
-    private record CachedOffers(long changes, List<OfferedOrder> offers) {}
+    private final class CachedOffers {
+
+        private final UUID storeId;
+        private final long changes;
+        private @Nullable List<OfferedOrder> offers;
+
+        CachedOffers(UUID storeId, long changes) {
+            this.storeId = storeId;
+            this.changes = changes;
+        }
+
+        /// A POS system's two long polls wake together; the second reuses what the first has read.
+        synchronized List<OfferedOrder> offers() {
+            if (offers == null) {
+                offers = query.apply(storeId);
+            }
+            return offers;
+        }
+    }
 }

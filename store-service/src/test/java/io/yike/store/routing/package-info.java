@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.store.routing;
+
+import org.jspecify.annotations.NullMarked;
