@@ -37,11 +37,11 @@ class ActiveOffersTest {
 
     @Test
     void commitsWhileAPollWaitsForAConnectionAndDiscardsThatPollsResult() {
-        var isWaiting = new CompletableFuture<Void>();
-        var connection = new CompletableFuture<Void>();
+        var isWaiting = new CompletableFuture<Boolean>();
+        var connection = new CompletableFuture<Boolean>();
         var offers = new ActiveOffers(_ -> {
             queries.incrementAndGet();
-            isWaiting.complete(null);
+            isWaiting.complete(true);
             connection.join();
             return List.of();
         });
@@ -51,7 +51,7 @@ class ActiveOffersTest {
         try {
             assertThat(inBackground(() -> commit(offers))).succeedsWithin(TIMEOUT);
         } finally {
-            connection.complete(null);
+            connection.complete(true);
         }
 
         assertThat(poll).succeedsWithin(TIMEOUT);
@@ -74,7 +74,7 @@ class ActiveOffersTest {
         assertThat(queries).hasValue(2);
     }
 
-    private static CompletableFuture<Void> inBackground(Runnable task) {
+    private static CompletableFuture<?> inBackground(Runnable task) {
         return CompletableFuture.runAsync(task, Thread::startVirtualThread);
     }
 
