@@ -171,15 +171,6 @@ final class DrillRun {
                 () -> traffic.acknowledged() >= target);
     }
 
-    /// Waits until each order whose client is waiting or retrying now has been acknowledged or refused.
-    void awaitWaitingOrders() throws Exception {
-        var waiting = traffic.waitingOrders();
-        await(
-                waiting.size() + " waiting orders are acknowledged or refused",
-                ORDERS_WITHIN,
-                () -> traffic.waitingOrders().stream().noneMatch(waiting::contains));
-    }
-
     /// Polls a condition, and aborts the drill if it does not hold in time.
     void await(String what, Duration within, Callable<Boolean> condition) throws Exception {
         var until = now().plus(within);

@@ -202,7 +202,7 @@ final class ServeCrashes extends Drill {
             run.note("killing " + part);
             serve.part(part).process().find().orElseThrow().destroyForcibly();
             run.note(serve.awaitOutput(part + " +healthy again after .*").replaceAll(" +", " "));
-            awaitRecovery(run);
+            run.awaitOrders(ORDERS_BETWEEN_KILLS);
         }
     }
 
@@ -228,15 +228,8 @@ final class ServeCrashes extends Drill {
     private ServeProcess restart(DrillRun run, ServeProcess killed) throws Exception {
         var next = start(killed.city());
         run.useDatabasesAt(next.part("postgresql").address());
-        awaitRecovery(run);
-        return next;
-    }
-
-    /// Lets the orders of one outage end before the next begins. Clients retry for three minutes, which two starts on a
-    /// small machine exceed.
-    private static void awaitRecovery(DrillRun run) throws Exception {
-        run.awaitWaitingOrders();
         run.awaitOrders(ORDERS_BETWEEN_KILLS);
+        return next;
     }
 
     private static void checkMemory(DrillRun run, ServeProcess serve, MemoryLimit limit) throws Exception {

@@ -86,11 +86,6 @@ final class Traffic implements RequestObserver {
         return acknowledged.size();
     }
 
-    /// The orders that have been sent, but neither acknowledged nor refused.
-    synchronized Set<String> waitingOrders() {
-        return Set.copyOf(waitingOrders);
-    }
-
     /// The first time after `moment` at which an order was acknowledged for the first time.
     synchronized Optional<Instant> firstAcknowledgedAfter(Instant moment) {
         return acknowledged.values().stream().filter(moment::isBefore).min(Instant::compareTo);

@@ -55,18 +55,6 @@ class TrafficTest {
     }
 
     @Test
-    void listsAnOrderAsWaitingUntilItIsAcknowledgedOrRefused() {
-        place("a", 503, "");
-        place("b", 503, "");
-        assertThat(traffic.waitingOrders()).hasSize(2);
-
-        place("a", 201, "");
-        place("b", 422, "");
-
-        assertThat(traffic.waitingOrders()).isEmpty();
-    }
-
-    @Test
     void doesNotTakeARepeatedResponseForANewOrder() {
         place("a", 201, "");
         var fault = now.plusSeconds(1);
