@@ -12,7 +12,7 @@
 
   <groupId>io.yike</groupId>
   <artifactId>yike</artifactId>
-  <version>0.5.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Yike</name>
   <description>The open, self-hosted platform for a 15-minute neighbourhood</description>
@@ -61,6 +61,8 @@
   </modules>
 
   <properties>
+    <!-- The version of every module. -->
+    <revision>0.6.0-SNAPSHOT</revision>
     <java.version>25</java.version>
     <!-- The short tier; the profiles below select the others. docs/develop/testing.md describes the tags. -->
     <unit.tags>!extended</unit.tags>

@@ -5,7 +5,7 @@ WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 ./mvnw -q -B -DskipTests package
 ARG SERVICE
-RUN java -Djarmode=tools -jar ${SERVICE}/target/${SERVICE}-0.5.0.jar \
+RUN java -Djarmode=tools -jar ${SERVICE}/target/${SERVICE}-*.jar \
       extract --layers --launcher --destination /layers
 
 FROM eclipse-temurin:25-jre

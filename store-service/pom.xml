@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.yike</groupId>
     <artifactId>yike</artifactId>
-    <version>0.5.0</version>
+    <version>${revision}</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
