@@ -1,6 +1,7 @@
 # The values of one cell, for the engines in this folder. Copy the file and replace every example.
 image:
   repository: registry.example.org/yike
+  tag: my-build
 
 publicUrl: https://yike.example.org
 # The pod network, in which the ingress controller runs. networkPolicy.proxies keeps the other pods out.
