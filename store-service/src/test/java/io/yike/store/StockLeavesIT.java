@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// When goods leave the stock: at pickup, or when the store reports them as missing.
 @ServiceTest
@@ -44,6 +47,9 @@ class StockLeavesIT {
 
     @Autowired
     private PublishedEvents published;
+
+    @Autowired
+    private DataSource database;
 
     private StoreFixtures city;
     private UUID store;
@@ -294,6 +300,77 @@ class StockLeavesIT {
 
         awaitStock("milk", "0/0/0");
         assertThat(missing()).containsExactly("milk");
+    }
+
+    /// The acceptance has the earlier time, but commits later. The platform's stock invariant must allow for that.
+    @Test
+    @Tag("extended")
+    void anAcceptanceThatOverlapsAWriteOffEndsAsIfItFollowedIt() throws Exception {
+        city.stock(store, "milk", 5);
+        UUID declined = city.awaitOffer(city.place("milk", 1), store);
+        UUID order = city.place("milk", 1);
+        UUID accepted = city.awaitOffer(order, store);
+
+        overlap(accepted, () -> pos.post("/v1/offers/" + accepted + "/accept"), () -> declineAsSoldOut(declined));
+
+        assertThat(isBeforeTheWriteOff("answered_at", order)).isTrue();
+        assertThat(city.stockOf(store, "milk")).isEqualTo("1/1/1");
+        pickUp(order, tick());
+        awaitStock("milk", "0/0/0");
+    }
+
+    @Test
+    @Tag("extended")
+    void aWriteOffIsDatedAfterAnOfferThatOvertookIt() throws Exception {
+        city.stock(store, "milk", 5);
+        UUID declined = city.awaitOffer(city.place("milk", 1), store);
+
+        UUID overtaking = overlap(declined, () -> declineAsSoldOut(declined), () -> {
+            UUID order = city.place("milk", 1);
+            city.awaitOffer(order, store);
+            return order;
+        });
+
+        assertThat(isBeforeTheWriteOff("offered_at", overtaking)).isTrue();
+    }
+
+    /// Holds up a response to the offer inside its transaction, and returns the result of what happens meanwhile.
+    private <T> T overlap(UUID offer, Callable<ApiResponse> respond, Callable<T> meanwhile) throws Exception {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                var connection = database.getConnection()) {
+            connection.setAutoCommit(false);
+            int holder = JdbcClient.create(new SingleConnectionDataSource(connection, true))
+                    .sql("SELECT pg_backend_pid() FROM offer WHERE id = ? FOR UPDATE")
+                    .param(offer)
+                    .query(Integer.class)
+                    .single();
+            var response = threads.submit(respond);
+            Awaitility.await()
+                    .until(() -> JdbcClient.create(database)
+                            .sql("SELECT count(*) > 0 FROM pg_stat_activity WHERE ? = ANY (pg_blocking_pids(pid))")
+                            .param(holder)
+                            .query(Boolean.class)
+                            .single());
+            T result = meanwhile.call();
+            connection.rollback();
+            assertThat(response.get().status()).isEqualTo(200);
+            return result;
+        }
+    }
+
+    private ApiResponse declineAsSoldOut(UUID offer) {
+        return pos.post("/v1/offers/" + offer + "/decline", Map.of("reason", "item_sold_out"));
+    }
+
+    private boolean isBeforeTheWriteOff(String offerColumn, UUID order) {
+        return JdbcClient.create(database)
+                .sql("""
+                SELECT offer.%s < movement.at FROM offer JOIN stock_movement movement USING (store_id)
+                 WHERE offer.order_id = ? AND movement.kind = 'missing'
+                """.formatted(offerColumn))
+                .param(order)
+                .query(Boolean.class)
+                .single();
     }
 
     private UUID readyBag() {

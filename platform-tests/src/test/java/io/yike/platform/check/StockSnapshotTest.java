@@ -2,6 +2,8 @@ package io.yike.platform.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -44,34 +46,47 @@ class StockSnapshotTest {
     @Test
     void allowsASaleBeyondTheStockOnlyForAnOfferThatWasOpenAtAWriteOff() throws Exception {
         try (var databases = ServiceDatabases.start()) {
-            databases.plant("store-service", item("tea", 5) + item("milk", 5));
+            for (var sku : List.of("open", "overlap", "late", "hidden", "accepted")) {
+                databases.plant("store-service", item(sku, 5));
+            }
             StockSnapshot before;
             try (var stores = databases.open("store-service")) {
                 before = StockSnapshot.take(stores);
             }
 
-            databases.plant("store-service", moved("tea", -5, "missing") + moved("milk", -5, "missing"));
-            databases.plant("store-service", soldOne("tea", "now() - interval '1 hour'") + soldOne("milk", "now()"));
+            databases.plant("store-service", moved("open", -5, "missing") + soldOne("open", -10, 1));
+            // store-service's StockLeavesIT shows that an acceptance during a write-off leaves these rows.
+            databases.plant("store-service", moved("overlap", -5, "missing") + soldOne("overlap", -10, -1));
+            // Offered after the write-off: alone, and beside an accepted order whose piece was kept.
+            databases.plant("store-service", moved("late", -5, "missing") + soldOne("late", 1, 2));
+            databases.plant(
+                    "store-service",
+                    moved("hidden", -4, "missing") + soldOne("hidden", 1, 2) + soldOne("hidden", -10, -1));
+            // The write-off took the piece of an order that was accepted long before.
+            databases.plant("store-service", moved("accepted", -5, "missing") + soldOne("accepted", -100, -90));
             databases.plant("store-service", "update item set on_hand = 0;");
 
             try (var stores = databases.open("store-service")) {
                 assertThat(before.check(stores).violations())
-                        .containsExactly("of item " + STORE + "/milk there were 5, 6 left, and there are 0");
+                        .containsExactlyInAnyOrderElementsOf(Stream.of("late", "hidden", "accepted")
+                                .map(sku -> "of item " + STORE + "/" + sku + " there were 5, 6 left, and there are 0")
+                                .toList());
             }
         }
     }
 
-    private static String soldOne(String sku, String offeredAt) {
+    /// The times are seconds from now.
+    private static String soldOne(String sku, int offeredAt, int answeredAt) {
         return """
                 with accepted as (
                     insert into offer (id, order_id, store_id, attempt, state, automatic, lines, travel_seconds,
                         courier_seconds, offered_at, answered_at, promise_at)
-                    values (gen_random_uuid(), gen_random_uuid(), '%s', 1, 'completed', false, '[]', 60, 60, %s,
-                        now(), now())
+                    values (gen_random_uuid(), gen_random_uuid(), '%s', 1, 'completed', false, '[]', 60, 60,
+                        now() + interval '%d s', now() + interval '%d s', now())
                     returning store_id, order_id)
                 insert into stock_movement (store_id, sku, at, delta, kind, order_id)
                 select store_id, '%s', now(), -1, 'sold', order_id from accepted;
-                """.formatted(STORE, offeredAt, sku);
+                """.formatted(STORE, offeredAt, answeredAt, sku);
     }
 
     private static String item(String sku, int onHand) {

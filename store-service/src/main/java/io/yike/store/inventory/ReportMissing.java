@@ -2,6 +2,7 @@ package io.yike.store.inventory;
 
 import io.yike.store.inventory.Items.Movement;
 import io.yike.store.inventory.domain.Item;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,11 +21,13 @@ public class ReportMissing {
     private final Items items;
     private final Reservations reservations;
     private final Shortages shortages;
+    private final Clock clock;
 
-    ReportMissing(Items items, Reservations reservations, Shortages shortages) {
+    ReportMissing(Items items, Reservations reservations, Shortages shortages, Clock clock) {
         this.items = items;
         this.reservations = reservations;
         this.shortages = shortages;
+        this.clock = clock;
     }
 
     /// Marks the items as missing and writes off the stock that accepted orders do not hold. A later receipt then
@@ -41,7 +44,8 @@ public class ReportMissing {
             int left = Math.min(counted, reservations.heldByAccepted(storeId, item.sku()));
             changed.add(item.withStock(item.stock().count(left), now).missing(now, now));
             if (left < counted) {
-                movements.add(new Movement(item.sku(), now, left - counted, "missing", null));
+                // The time is read under the lock, so it follows every reservation and movement that it includes.
+                movements.add(new Movement(item.sku(), clock.instant(), left - counted, "missing", null));
             }
             if (left < item.stock().reserved()) {
                 shortages.report(storeId, item.sku(), now);
