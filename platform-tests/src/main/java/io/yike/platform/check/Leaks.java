@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Searches for personal data and secrets in every log and in every stored event: outboxes, parked events, dead
@@ -29,19 +30,29 @@ public final class Leaks implements InvariantCheck {
     private static final int PRIVACY_INVARIANT = 6;
     private static final int MAX_REPORTED_LEAKS = 20;
 
-    /// Queries for the personal data, from the tables where it belongs.
-    private static final Map<String, List<String>> PERSONAL_DATA_QUERIES = Map.of(
+    private static final Map<String, List<String>> PHONES = Map.of(
             "order-service",
             List.of(
                     "select recipient_phone from order_contact where recipient_phone is not null",
-                    "select payer_phone from order_contact where payer_phone is not null",
-                    "select address from order_contact where address is not null"),
+                    "select payer_phone from order_contact where payer_phone is not null"),
             "dispatch-service",
             List.of("select phone from courier where phone is not null"),
             "booking-service",
-            List.of("select address from visit", "select phone from visit where phone is not null"),
-            "recycling-service",
-            List.of("select address from pickup where address is not null"));
+            List.of("select phone from visit where phone is not null"));
+
+    private static final Map<String, List<String>> ADDRESSES = Map.of(
+            "order-service", List.of("select address from order_contact where address is not null"),
+            "booking-service", List.of("select address from visit"),
+            "recycling-service", List.of("select address from pickup where address is not null"));
+
+    /// The types of the events that describe a public place, and their fields that may have its address.
+    private static final Pattern LISTING =
+            Pattern.compile("(store\\.listed|facility\\.listed|recycling\\.point_listed|outlet\\.doubted)\\.v1");
+
+    private static final Pattern LISTED_FIELD = textField("name|secondName|address|secondAddress");
+
+    /// The name of a public place in any other event.
+    private static final Pattern PLACE_NAME = textField("(store|facility)(Second)?Name");
 
     private static final Map<String, List<String>> CODES = Map.of(
             "recycling-service",
@@ -53,8 +64,8 @@ public final class Leaks implements InvariantCheck {
 
     /// Queries for the stored events, in the tables that every service has.
     private static final Map<String, String> EVENT_TABLES = Map.of(
-            "outbox_event", "select data || coalesce(last_error, '') from outbox_event",
-            "outbox_published", "select data from outbox_published",
+            "outbox_event", "select type || data || coalesce(last_error, '') from outbox_event",
+            "outbox_published", "select type || data from outbox_published",
             "parked_event", "select body || reason from parked_event",
             "dead_letter", "select body || error from dead_letter");
 
@@ -66,7 +77,7 @@ public final class Leaks implements InvariantCheck {
             "dispatch-service",
             Map.of("delivery_change", "select to_jsonb(change)::text from delivery_change change"),
             "webhook-service",
-            Map.of("published_event", "select data from published_event"));
+            Map.of("published_event", "select type || data from published_event"));
 
     private final Map<String, DatabaseAddress> databases;
     private final Collection<String> secrets;
@@ -126,18 +137,22 @@ public final class Leaks implements InvariantCheck {
 
     private MultiStringSearch buildSearch() throws SQLException {
         List<String> texts = new ArrayList<>(secrets);
+        List<String> addresses = new ArrayList<>();
         List<String> codes = new ArrayList<>();
         for (Map.Entry<String, DatabaseAddress> service : databases.entrySet()) {
             try (Database database = Database.open(service.getValue())) {
-                for (String sql : PERSONAL_DATA_QUERIES.getOrDefault(service.getKey(), List.of())) {
+                for (String sql : PHONES.getOrDefault(service.getKey(), List.of())) {
                     texts.addAll(database.rows(sql, row -> row.text(1)));
+                }
+                for (String sql : ADDRESSES.getOrDefault(service.getKey(), List.of())) {
+                    addresses.addAll(database.rows(sql, row -> row.text(1)));
                 }
                 for (String sql : CODES.getOrDefault(service.getKey(), List.of())) {
                     codes.addAll(database.rows(sql, row -> row.text(1)));
                 }
             }
         }
-        return new MultiStringSearch(texts, codes);
+        return new MultiStringSearch(texts, addresses, codes);
     }
 
     private Set<String> inEvents(MultiStringSearch search) throws SQLException {
@@ -148,7 +163,7 @@ public final class Leaks implements InvariantCheck {
             try (Database database = Database.open(service.getValue())) {
                 for (Map.Entry<String, String> table : tables.entrySet()) {
                     for (String text : database.rows(table.getValue(), row -> row.text(1))) {
-                        search.in(text)
+                        inEvent(search, text)
                                 .forEach(leak ->
                                         found.add(service.getKey() + " " + table.getKey() + " has " + masked(leak)));
                     }
@@ -156,6 +171,21 @@ public final class Leaks implements InvariantCheck {
             }
         }
         return found;
+    }
+
+    /// A resident may live at the address of a store, a facility or a recycling point. That address is no leak in the
+    /// fields that describe the place, but it is one everywhere else.
+    private static Set<String> inEvent(MultiStringSearch search, String event) {
+        Set<String> found = new TreeSet<>(search.in(event));
+        if (found.removeIf(search::isAddress)) {
+            Pattern publicField = LISTING.matcher(event).find() ? LISTED_FIELD : PLACE_NAME;
+            found.addAll(search.in(publicField.matcher(event).replaceAll("")));
+        }
+        return found;
+    }
+
+    private static Pattern textField(String names) {
+        return Pattern.compile("\"(" + names + ")\"\\s*:\\s*\"([^\"\\\\]|\\\\.)*+\"");
     }
 
     /// Searches the log files for leaks. It reads line by line, so that a log of any size can be searched.

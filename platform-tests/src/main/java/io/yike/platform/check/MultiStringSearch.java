@@ -18,27 +18,36 @@ final class MultiStringSearch {
 
     private static final long BASE = 1_000_003;
     private static final Pattern SIX_DIGITS = Pattern.compile("(?<![\\w.:+-])\\d{6}(?![\\w-])");
+    private static final Pattern WITHIN_NUMBER_OR_WORD = Pattern.compile("\\d{2}|\\p{IsLatin}{2}");
     private static final Pattern TOKEN = Pattern.compile("eyJ[A-Za-z0-9_-]{10,}\\.eyJ[A-Za-z0-9_-]{10,}");
 
     private final Map<Long, List<String>> texts = new HashMap<>();
+    private final Set<String> addresses;
     private final Set<String> codes;
     private final int count;
 
     /// Prepares the search. Strings that are too short to be distinctive are left out.
     ///
-    /// @param texts phone numbers, addresses and secrets
+    /// @param texts phone numbers and secrets, which match anywhere
+    /// @param addresses these match only with whole numbers and words
     /// @param codes six-digit codes, which match only as a separate word
-    MultiStringSearch(Collection<String> texts, Collection<String> codes) {
+    MultiStringSearch(Collection<String> texts, Collection<String> addresses, Collection<String> codes) {
         Set<String> distinct = new HashSet<>(texts);
+        distinct.addAll(addresses);
         distinct.removeIf(text -> text.length() < PREFIX_LENGTH);
         distinct.forEach(text ->
                 this.texts.computeIfAbsent(hash(text), _ -> new ArrayList<>()).add(text));
+        this.addresses = Set.copyOf(addresses);
         this.codes = Set.copyOf(codes);
         this.count = distinct.size() + this.codes.size();
     }
 
     int count() {
         return count;
+    }
+
+    boolean isAddress(String found) {
+        return addresses.contains(found);
     }
 
     /// The strings and codes that occur in the text. Any access token is reported too.
@@ -72,7 +81,9 @@ final class MultiStringSearch {
             List<String> candidates = texts.get(rolling);
             if (candidates != null) {
                 for (String candidate : candidates) {
-                    if (text.startsWith(candidate, start)) {
+                    if (text.startsWith(candidate, start)
+                            && (!isAddress(candidate)
+                                    || (isBoundary(text, start) && isBoundary(text, start + candidate.length())))) {
                         found.add(candidate);
                     }
                 }
@@ -82,6 +93,17 @@ final class MultiStringSearch {
             }
             rolling = (rolling - text.charAt(start) * firstCharWeight) * BASE + text.charAt(start + PREFIX_LENGTH);
         }
+    }
+
+    /// Whether no number or word continues across the position. A Chinese word may end anywhere, and the letter of an
+    /// escape such as `\n` belongs to no word.
+    private static boolean isBoundary(String text, int position) {
+        if (position == 0 || position == text.length() || text.startsWith("\\", position - 2)) {
+            return true;
+        }
+        return !WITHIN_NUMBER_OR_WORD
+                .matcher(text.substring(position - 1, position + 1))
+                .matches();
     }
 
     private static long hash(String text) {

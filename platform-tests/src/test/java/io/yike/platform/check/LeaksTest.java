@@ -108,6 +108,28 @@ class LeaksTest {
         assertThat(found()).containsExactly("webhook-service.log has 'Lane…' (19 characters)");
     }
 
+    @Test
+    void allowsForAResidentWhoLivesAtAPublicPlace() throws SQLException {
+        event("recycling.point_listed.v1", "name", "Point 08, " + ADDRESS);
+        event("store.listed.v1", "address", ADDRESS);
+        event("store.offer_made.v1", "storeName", "Kiosk at " + ADDRESS);
+        assertThat(found()).isEmpty();
+
+        event("store.offer_made.v1", "address", ADDRESS);
+        event("store.listed.v1", "name", PHONE);
+        assertThat(found())
+                .containsExactlyInAnyOrder(
+                        "store-service outbox_event has '88 N…' (25 characters)",
+                        "store-service outbox_event has '+861…' (14 characters)");
+    }
+
+    private void event(String type, String field, String value) throws SQLException {
+        databases.plant("store-service", """
+                insert into outbox_event (id, partition, type, subject, sequence, occurred_at, data)
+                values (gen_random_uuid(), 1, '%s', gen_random_uuid(), 1, now(), '{"%s":"%s"}')
+                """.formatted(type, field, value));
+    }
+
     private void timeline(String entry) throws SQLException {
         databases.plant(
                 "order-service",

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class MultiStringSearchTest {
 
     private final MultiStringSearch search = new MultiStringSearch(
-            List.of("+8613800000000", "88 Ninghai Road, room 502", "十字路口便利店旁的小区三号楼"), List.of("480215"));
+            List.of("+8613800000000"), List.of("88 Ninghai Road, room 502", "十字路口便利店旁的小区三号楼"), List.of("480215"));
 
     @Test
     void findsStringsAtAnyPosition() {
@@ -18,6 +18,17 @@ class MultiStringSearchTest {
         assertThat(search.in("送到十字路口便利店旁的小区三号楼。")).containsExactly("十字路口便利店旁的小区三号楼");
         assertThat(search.in("call +8613800000001 or +861380000000")).isEmpty();
         assertThat(search.in("")).isEmpty();
+    }
+
+    @Test
+    void findsAnAddressOnlyWithWholeNumbersAndWords() {
+        var addresses = new MultiStringSearch(List.of(), List.of("36 Ninghai Road", "Rua Nova 1"), List.of());
+
+        assertThat(addresses.in("Point 08, 136 Ninghai Road; 36 Ninghai Roadside; Rua Nova 12"))
+                .isEmpty();
+        assertThat(addresses.in("136 Ninghai Road, then 36 Ninghai Road.")).containsExactly("36 Ninghai Road");
+        assertThat(addresses.in("Ana\\nRua Nova 1")).containsExactly("Rua Nova 1");
+        assertThat(search.in("+86138000000007")).as("other strings").containsExactly("+8613800000000");
     }
 
     @Test
@@ -39,6 +50,7 @@ class MultiStringSearchTest {
     @Test
     void searchesForManyStringsInOnePass() {
         MultiStringSearch many = new MultiStringSearch(
+                List.of(),
                 IntStream.range(0, 20_000)
                         .mapToObj(i -> "Street " + i + ", room 1")
                         .toList(),
