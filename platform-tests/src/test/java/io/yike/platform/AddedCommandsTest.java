@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.demo.cli.InvariantChecker;
 import io.yike.local.cli.Yike;
 import io.yike.platform.check.DemoChecks;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the commands that this module adds to `./yike`.
 class AddedCommandsTest {
@@ -39,6 +45,17 @@ class AddedCommandsTest {
         assertThat(run("chaos", "--minutes", "0")).isEqualTo(2);
 
         assertThat(err.toString().lines()).hasSize(2).allMatch(line -> line.startsWith("yike: "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"up", "chaos", "fuzz"})
+    void refuseAnotherSeedBeforeTheyStartAnything(String command, @TempDir Path data) throws IOException {
+        Files.writeString(Files.createDirectory(data.resolve("demo")).resolve("city.json"), "{\"seed\": 1}");
+
+        assertThat(run(command, "--seed", "2", "--data", data.toString())).isEqualTo(Yike.FAILED);
+
+        assertThat(err.toString()).contains("--seed 1", "--data");
+        assertThat(data.resolve("secrets.properties")).doesNotExist();
     }
 
     @Test

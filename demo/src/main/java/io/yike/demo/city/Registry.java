@@ -42,7 +42,7 @@ final class Registry {
         var contents = JSON.readValue(file.toFile(), Contents.class);
         if (contents.seed() != seed) {
             throw new IllegalStateException("the city in " + folder + " was generated from seed " + contents.seed()
-                    + ": use that seed or another data folder, or wipe this one");
+                    + ": use --seed " + contents.seed() + ", or choose another folder with --data");
         }
         return new Registry(folder, contents);
     }

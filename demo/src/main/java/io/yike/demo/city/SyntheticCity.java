@@ -12,6 +12,7 @@ import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.api.RequestObserver;
 import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.DistrictMap;
+import io.yike.local.stack.DataFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -71,6 +72,11 @@ public final class SyntheticCity implements DemoCity {
         this.district = District.of(seed);
         this.connection = connection;
         this.shownOrder = new ShownOrder(district, clock);
+    }
+
+    /// Refuses a data folder whose demo city has another seed. Call it before the platform's slow start.
+    public static void requireSeed(DataFolder data, long seed) {
+        Registry.in(data.of("demo"), seed);
     }
 
     @Override

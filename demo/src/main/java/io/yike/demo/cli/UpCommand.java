@@ -112,6 +112,7 @@ public final class UpCommand implements AddedCommand {
         var currency = LocalStack.currency(environment);
         if (!noCity) {
             FolderKind.requireDemo(folder);
+            SyntheticCity.requireSeed(folder, seed);
             if (!currency.equals("CNY")) {
                 throw new StartFailed("the demo city's prices are in CNY, not " + currency
                         + ". Add --no-city, or open a real city with `yike init`.");

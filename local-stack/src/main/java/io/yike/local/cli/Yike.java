@@ -33,6 +33,9 @@ public final class Yike implements Runnable {
     public static final int FAILED = 1;
     public static final int MISUSED = 2;
 
+    /// Chaos or a drill only failed to start, or missed a time goal. The value is `EX_TEMPFAIL` of `sysexits.h`.
+    public static final int RETRYABLE = 75;
+
     /// The commands in the order of the help. An [AddedCommand] that is not listed here follows them.
     private static final List<String> HELP_ORDER = List.of(
             "up",

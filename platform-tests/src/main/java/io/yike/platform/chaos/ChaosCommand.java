@@ -1,5 +1,6 @@
 package io.yike.platform.chaos;
 
+import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.cli.BrokerOption;
 import io.yike.local.cli.AddedCommand;
 import io.yike.local.cli.Console;
@@ -70,21 +71,27 @@ public final class ChaosCommand implements AddedCommand {
     public Integer call() throws IOException {
         check();
         var folder = data.folder();
-        return new Supervision(folder, console, this::stop).run(() -> print(run(folder)));
+        return new Supervision(folder, console, this::stop).run(() -> run(folder));
     }
 
-    private ChaosReport run(DataFolder folder) throws IOException, StartFailed {
+    private int run(DataFolder folder) throws IOException, StartFailed {
+        SyntheticCity.requireSeed(folder, seed);
         console.line("Starting the chaos run; data in " + folder.root());
         var run = new ChaosRun(
                 DataOption.checkout(), folder, options(), broker.environment(), console, Clock.systemUTC());
         started.set(run);
-        return run.run();
+        try {
+            return print(run.run());
+        } catch (StartFailed failure) {
+            console.line("yike: " + failure.getMessage());
+            return Yike.RETRYABLE;
+        }
     }
 
     private int print(ChaosReport report) {
         report.invariants().forEach(invariant -> DemoChecks.print(invariant, console));
         report.summary().forEach(console::line);
-        return report.passed() ? Yike.OK : Yike.FAILED;
+        return report.exitCode();
     }
 
     private void check() {

@@ -1,6 +1,7 @@
 package io.yike.platform.chaos;
 
 import io.yike.demo.DemoCity.RushResult;
+import io.yike.local.cli.Yike;
 import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;
 import java.time.Duration;
@@ -59,11 +60,19 @@ public record ChaosReport(
 
     /// Whether every invariant held, every part recovered, and enough orders were confirmed and ended.
     public boolean passed() {
-        return invariants.stream().allMatch(Invariant::held)
+        return exitCode() == Yike.OK;
+    }
+
+    /// Only a lack of confirmed orders is retryable. An order that has not ended may be stuck for ever.
+    int exitCode() {
+        boolean isUnharmed = invariants.stream().allMatch(Invariant::held)
                 && stillDown.isEmpty()
-                && confirmed.isEnough()
                 && orders > 0
                 && percentEnded() >= MIN_ENDED_PERCENT;
+        if (!isUnharmed) {
+            return Yike.FAILED;
+        }
+        return confirmed.isEnough() ? Yike.OK : Yike.RETRYABLE;
     }
 
     public double percentEnded() {

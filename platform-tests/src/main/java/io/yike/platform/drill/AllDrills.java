@@ -1,7 +1,9 @@
 package io.yike.platform.drill;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -18,6 +20,12 @@ final class AllDrills implements Callable<Integer> {
     private DrillOptions options = new DrillOptions();
 
     @Option(
+            names = "--only",
+            paramLabel = "VARIANT",
+            description = "Runs only this row of the table, such as 'upgrade --release 4'. May be repeated.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             description = "Shows this help.")
@@ -29,7 +37,15 @@ final class AllDrills implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         options.validate(spec);
-        return new DrillRunner(options).runAll(variants());
+        var variants = variants();
+        if (!variants.keySet().containsAll(only)) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--only must be one of: " + String.join(", ", variants.keySet()));
+        }
+        if (!only.isEmpty()) {
+            variants.keySet().retainAll(only);
+        }
+        return new DrillRunner(options).runAll(variants);
     }
 
     /// Every variant of every drill, by its command line.

@@ -1,5 +1,6 @@
 package io.yike.platform.drill;
 
+import io.yike.local.cli.Yike;
 import io.yike.local.invariants.InvariantCheck.Invariant;
 import io.yike.platform.history.RunCheck;
 import java.time.Duration;
@@ -23,7 +24,8 @@ record DrillReport(
     /// A goal of the drill and whether it was met.
     ///
     /// @param measured the measured figure, or the reason for the outcome
-    record Goal(String statement, boolean isMet, String measured) {}
+    /// @param dependsOnSpeed whether a busy machine alone can miss it
+    record Goal(String statement, boolean isMet, String measured, boolean dependsOnSpeed) {}
 
     List<Invariant> invariants() {
         return check.map(RunCheck.Result::invariants).orElse(List.of());
@@ -32,10 +34,33 @@ record DrillReport(
     /// Whether no order was lost, all invariants held and all goals were met. A drill without an acknowledged
     /// order proves nothing, so it fails.
     boolean passed() {
+        return isUnharmed() && goals.stream().allMatch(Goal::isMet);
+    }
+
+    private boolean isUnharmed() {
         return check.filter(result -> result.lost() == 0).isPresent()
                 && traffic.acknowledged() > 0
-                && invariants().stream().allMatch(Invariant::held)
-                && goals.stream().allMatch(Goal::isMet);
+                && invariants().stream().allMatch(Invariant::held);
+    }
+
+    /// A failure is retryable only if it cannot hide a loss: the check found none, or no order was acknowledged yet.
+    int exitCode() {
+        if (passed()) {
+            return Yike.OK;
+        }
+        var missed = goals.stream().filter(goal -> !goal.isMet()).toList();
+        boolean wasOnlySlow = !missed.isEmpty() && missed.stream().allMatch(Goal::dependsOnSpeed);
+        boolean hasNotBegun = check.isEmpty() && traffic.acknowledged() == 0;
+        return wasOnlySlow && (hasNotBegun || isUnharmed()) ? Yike.RETRYABLE : Yike.FAILED;
+    }
+
+    /// The exit code of `drill all`.
+    static int exitCodeOfAll(List<DrillReport> reports) {
+        var failed = reports.stream().filter(report -> !report.isAsExpected()).toList();
+        if (failed.isEmpty()) {
+            return Yike.OK;
+        }
+        return failed.stream().allMatch(report -> report.exitCode() == Yike.RETRYABLE) ? Yike.RETRYABLE : Yike.FAILED;
     }
 
     /// Whether the drill passed or, for a variant that must lose orders, whether it lost some.
@@ -57,7 +82,7 @@ record DrillReport(
         lines.add("failed requests           %6d  after retries; %d of %d attempts were retried"
                 .formatted(traffic.failedRequests().size(), traffic.retried(), traffic.attempts()));
         traffic.failedRequests().stream().limit(FAILURES_SHOWN).forEach(failure -> lines.add("      " + failure));
-        lines.add("%s: %s (exit code %d)".formatted(name, verdict(), passed() ? 0 : 1));
+        lines.add("%s: %s (exit code %d)".formatted(name, verdict(), exitCode()));
         return lines;
     }
 

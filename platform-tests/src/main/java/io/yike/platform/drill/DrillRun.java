@@ -196,7 +196,18 @@ final class DrillRun {
 
     /// Records a goal of the drill. One that is not met fails it.
     void goal(String statement, boolean isMet, String measured) {
-        goals.add(new Goal(statement, isMet, measured));
+        goals.add(new Goal(statement, isMet, measured, false));
+    }
+
+    /// Records a goal for a measured time. A drill that misses only such goals may be retried.
+    void timeGoal(String statement, boolean isMet, String measured) {
+        goals.add(new Goal(statement, isMet, measured, true));
+    }
+
+    /// Records why the drill ended early. Only a failure of the platform's first start may be retried.
+    void recordAbort(Exception cause) {
+        boolean isFirstStart = cause instanceof StartFailed && addresses == null;
+        goals.add(new Goal("The drill runs to its end", false, cause.toString(), isFirstStart));
     }
 
     /// Records the goal that a condition comes to hold, and how long after `since` it did.

@@ -32,7 +32,7 @@ final class DrillRunner {
         if (!canRun(List.of(drill))) {
             return Yike.FAILED;
         }
-        return run(name, drill, "").passed() ? Yike.OK : Yike.FAILED;
+        return run(name, drill, "").exitCode();
     }
 
     /// Runs each drill, also after one has failed, and returns the exit code.
@@ -49,7 +49,7 @@ final class DrillRunner {
             console.line("");
         }
         DrillReport.table(reports).forEach(console::line);
-        return reports.stream().allMatch(DrillReport::isAsExpected) ? Yike.OK : Yike.FAILED;
+        return DrillReport.exitCodeOfAll(reports);
     }
 
     private boolean canRun(Collection<Drill> drills) throws IOException {
@@ -107,7 +107,7 @@ final class DrillRunner {
             drill.run(run);
             run.checkInvariants();
         } catch (Exception failure) {
-            run.goal("The drill runs to its end", false, failure.toString());
+            run.recordAbort(failure);
         } finally {
             run.stop();
         }

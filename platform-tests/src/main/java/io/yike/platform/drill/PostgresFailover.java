@@ -81,7 +81,7 @@ final class PostgresFailover extends Drill {
         run.awaitOrders(15);
         var delay = Duration.between(
                 promoted, run.traffic().firstAcknowledgedAfter(promoted).orElseThrow());
-        run.goal(
+        run.timeGoal(
                 "Orders are accepted again at most 10 s after the promotion",
                 delay.compareTo(ORDERS_AGAIN_WITHIN) <= 0,
                 DrillReport.seconds(delay) + " s");

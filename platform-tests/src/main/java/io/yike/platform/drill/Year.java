@@ -206,7 +206,7 @@ final class Year extends Drill {
     }
 
     private static void compare(DrillRun run, String goal, double empty, double full) {
-        run.goal(
+        run.timeGoal(
                 goal,
                 empty > 0 && full <= empty * MAX_CPU_GROWTH_FACTOR,
                 "%.0f ms, then %.0f ms: %+.0f %%".formatted(empty, full, 100 * (full / empty - 1)));
@@ -217,7 +217,7 @@ final class Year extends Drill {
                 latencies.stream().max(Comparator.comparingDouble(Latency::p99)).orElseThrow();
         long slow =
                 latencies.stream().filter(list -> list.p99() >= SLOWEST_MILLIS).count();
-        run.goal(
+        run.timeGoal(
                 "Every list and search has a p99 below " + SLOWEST_MILLIS + " ms",
                 slow == 0,
                 "%d of %d are slower; the slowest takes %.0f ms: %s"

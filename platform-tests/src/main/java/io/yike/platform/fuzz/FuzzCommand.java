@@ -66,6 +66,7 @@ public final class FuzzCommand implements AddedCommand {
     }
 
     private FuzzReport run(DataFolder folder) throws IOException, StartFailed {
+        SyntheticCity.requireSeed(folder, seed);
         console.line("Starting Yike; data in " + folder.root());
         var stack =
                 new LocalStack(DataOption.checkout(), folder, Layout.QUICK, System.getenv(), console, Wiring.DIRECT);

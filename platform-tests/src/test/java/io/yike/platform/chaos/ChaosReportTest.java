@@ -3,6 +3,7 @@ package io.yike.platform.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.demo.DemoCity.RushResult;
+import io.yike.local.cli.Yike;
 import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;
 import io.yike.platform.chaos.ChaosReport.Confirmed;
@@ -35,13 +36,17 @@ class ChaosReportTest {
         var report = report(100, 100, List.of(), broken(harm, 1));
 
         assertThat(report.passed()).isFalse();
+        assertThat(report(100, 100, List.of(), broken(harm, 1), new Confirmed(1, 1, 300, true, SILENCE))
+                        .exitCode())
+                .as("also in a run that was too slow")
+                .isEqualTo(Yike.FAILED);
         assertThat(report.violationCount(harm)).isEqualTo(1);
         assertThat(report.summary()).contains("NOT everything held");
     }
 
     @Test
     void failsWhenTooFewOrdersEnded() {
-        assertThat(report(100, 94, List.of(), held()).passed()).isFalse();
+        assertThat(report(100, 94, List.of(), held()).exitCode()).isEqualTo(Yike.FAILED);
     }
 
     @Test
@@ -57,6 +62,7 @@ class ChaosReportTest {
         var tooFew = report(400, 400, List.of(), held(), new Confirmed(299, 400, 300, true, SILENCE));
 
         assertThat(tooFew.passed()).isFalse();
+        assertThat(tooFew.exitCode()).isEqualTo(Yike.RETRYABLE);
         assertThat(tooFew.summary())
                 .contains(
                         "confirmed      299  during the faults, 400 in all; 300 are required during the faults: TOO FEW",

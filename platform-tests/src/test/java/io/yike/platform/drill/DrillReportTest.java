@@ -2,6 +2,7 @@ package io.yike.platform.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.local.cli.Yike;
 import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;
 import io.yike.platform.drill.DrillReport.Goal;
@@ -14,7 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class DrillReportTest {
 
-    private static final Goal MET = new Goal("goal", true, "");
+    private static final Goal MET = new Goal("goal", true, "", false);
+    private static final Goal MISSED = new Goal("goal", false, "", false);
+    private static final Goal TOO_SLOW = new Goal("time", false, "", true);
 
     @Test
     void passesOnlyWithOrdersAndWithoutAnyFailure() {
@@ -23,8 +26,7 @@ class DrillReportTest {
         assertThat(report(0, check(0), MET, false).passed()).isFalse();
         assertThat(report(5, check(1), MET, false).passed()).isFalse();
         assertThat(report(5, check(0, "a violation"), MET, false).passed()).isFalse();
-        assertThat(report(5, check(0), new Goal("goal", false, ""), false).passed())
-                .isFalse();
+        assertThat(report(5, check(0), MISSED, false).passed()).isFalse();
         assertThat(report(5, Optional.empty(), MET, false).passed()).isFalse();
     }
 
@@ -36,6 +38,33 @@ class DrillReportTest {
 
         assertThat(report(5, check(0, "a violation"), MET, true).isAsExpected()).isFalse();
         assertThat(report(5, Optional.empty(), MET, true).isAsExpected()).isFalse();
+    }
+
+    @Test
+    void isRetryableOnlyWhenNothingCanHaveBeenLost() {
+        assertThat(report(5, check(0), TOO_SLOW, false).exitCode()).isEqualTo(Yike.RETRYABLE);
+        assertThat(report(0, Optional.empty(), TOO_SLOW, false).exitCode()).isEqualTo(Yike.RETRYABLE);
+
+        assertThat(List.of(
+                        report(5, check(1), TOO_SLOW, false),
+                        report(5, check(0, "a violation"), TOO_SLOW, false),
+                        report(5, Optional.empty(), TOO_SLOW, false),
+                        report(5, check(0), MISSED, false)))
+                .extracting(DrillReport::exitCode)
+                .containsOnly(Yike.FAILED);
+    }
+
+    @Test
+    void theWorstDrillDecidesTheExitCodeOfAll() {
+        var slow = report(5, check(0), TOO_SLOW, false);
+        var intendedLoss = report(5, check(2), MET, true);
+
+        assertThat(DrillReport.exitCodeOfAll(List.of(intendedLoss))).isZero();
+        assertThat(DrillReport.exitCodeOfAll(List.of(intendedLoss, slow))).isEqualTo(Yike.RETRYABLE);
+        assertThat(DrillReport.exitCodeOfAll(List.of(slow, report(5, check(1), MET, false))))
+                .isEqualTo(Yike.FAILED);
+        assertThat(DrillReport.exitCodeOfAll(List.of(report(5, check(0), MET, true))))
+                .isEqualTo(Yike.FAILED);
     }
 
     private static Optional<RunCheck.Result> check(int lost, String... violations) {
