@@ -10,8 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DrillCommandTest {
 
@@ -28,6 +31,7 @@ class DrillCommandTest {
         assertThat(run("drill", "earthquake")).isEqualTo(Yike.MISUSED);
         assertThat(run("drill", "broker-node", "--rate", "0")).isEqualTo(Yike.MISUSED);
         assertThat(run("drill", "serve", "--broker", "kafka")).isEqualTo(Yike.MISUSED);
+        assertThat(run("drill", "all", "--only=upgrade --release 1")).isEqualTo(Yike.MISUSED);
     }
 
     @Test
@@ -67,6 +71,31 @@ class DrillCommandTest {
                 .filteredOn(variant -> variant.getValue().mustLoseOrders())
                 .extracting(variant -> variant.getKey())
                 .containsExactly("postgres-failover --asynchronous");
+    }
+
+    @Test
+    void theReleaseRunHasEveryVariant() throws IOException {
+        var named = Files.readAllLines(Path.of("../.ci/steps")).stream()
+                .filter(line -> line.contains(" drills '"))
+                .flatMap(line -> Pattern.compile("'([^']+)'").matcher(line).results())
+                .map(match -> match.group(1));
+
+        assertThat(named)
+                .containsExactlyInAnyOrderElementsOf(AllDrills.variants().keySet());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lib/demo-0.5.0.jar, FIFTH",
+        "platform-tests/target/lib/demo-0.5.0.jar, FIFTH",
+        "lib/demo-0.1.0-SNAPSHOT.jar, FOURTH",
+        "deploy/server, THIRD"
+    })
+    void recognisesAnEarlierReleaseByItsFiles(String file, PreviousRelease release, @TempDir Path folder)
+            throws IOException {
+        Files.createDirectories(folder.resolve(file));
+
+        assertThat(PreviousRelease.of(folder)).isEqualTo(release);
     }
 
     private int run(String... arguments) {

@@ -3,7 +3,6 @@ package io.yike.platform.opening;
 import io.yike.osm.ExtractWriter;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 
@@ -55,12 +54,12 @@ record District(
             Charset.forName("GB18030"),
             "茉莉花茶");
 
-    /// The OpenStreetMap extract for the city: Porto's real streets if that file is available, else a generated
+    /// The OpenStreetMap extract for the city: Porto's real streets if `-Dyike.porto` names them, else a generated
     /// grid.
     Path extract(Path folder) throws IOException {
-        Path porto = Path.of("../../shared/data/osm/porto.osm.pbf").toAbsolutePath();
-        return country.equals("PT") && Files.exists(porto)
-                ? porto
+        String porto = System.getProperty("yike.porto");
+        return country.equals("PT") && porto != null
+                ? Path.of(porto)
                 : ExtractWriter.grid(lat, lng, 21, 150).write(folder.resolve("grid.osm.pbf"));
     }
 

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.opentest4j.TestAbortedException;
 
 /// The platform with its demo city and a browser, shared by all journeys of a test run.
 ///
@@ -198,7 +200,7 @@ public final class RunningDemo implements AutoCloseable {
     }
 
     /// Injects the shared demo into test methods, and closes it after the last test.
-    public static final class Resolver implements ParameterResolver {
+    public static final class Resolver implements ParameterResolver, TestExecutionExceptionHandler {
 
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -207,9 +209,25 @@ public final class RunningDemo implements AutoCloseable {
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return context.getRoot()
-                    .getStore(ExtensionContext.Namespace.create(RunningDemo.class))
-                    .computeIfAbsent(RunningDemo.class, _ -> open(), RunningDemo.class);
+            return store(context).computeIfAbsent(RunningDemo.class, _ -> open(), RunningDemo.class);
+        }
+
+        /// In a browser, a lost order looks like a slow page. The invariants tell them apart, and `.ci/reports` accepts
+        /// no retry of a test whose failure lists one.
+        @Override
+        public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+            var demo = store(context).get(RunningDemo.class, RunningDemo.class);
+            if (demo == null || demo.addresses == null || failure instanceof TestAbortedException) {
+                throw failure;
+            }
+            var broken = demo.invariants().stream()
+                    .filter(invariant -> !invariant.held())
+                    .toList();
+            throw broken.isEmpty() ? failure : new AssertionError("Broken: " + broken, failure);
+        }
+
+        private static ExtensionContext.Store store(ExtensionContext context) {
+            return context.getRoot().getStore(ExtensionContext.Namespace.create(RunningDemo.class));
         }
 
         private static RunningDemo open() {
