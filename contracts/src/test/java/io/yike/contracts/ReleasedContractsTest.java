@@ -29,7 +29,14 @@ class ReleasedContractsTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"first-release.zip", "second-release.zip", "third-release.zip", "fourth-release.zip"})
+    @ValueSource(
+            strings = {
+                "first-release.zip",
+                "second-release.zip",
+                "third-release.zip",
+                "fourth-release.zip",
+                "fifth-release.zip"
+            })
     void keepsEverythingThatAReleasePromised(String release) throws IOException, URISyntaxException {
         Path archive =
                 Path.of(Objects.requireNonNull(getClass().getResource(release)).toURI());
