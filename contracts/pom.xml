@@ -90,29 +90,6 @@
         </dependencies>
         <executions>
           <execution>
-            <!-- Code is regenerated only if it is older than its contract or the POMs. -->
-            <id>find-unchanged-contracts</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <exportAntProperties>true</exportAntProperties>
-              <target>
-                <property name="generated" location="${project.build.directory}/generated-sources"/>
-                <fileset id="how" dir="${project.basedir}/.." includes="pom.xml contracts/pom.xml"/>
-                <uptodate property="unchanged.events" targetfile="${generated}/java/io/yike/contracts/event/package-info.java">
-                  <srcfiles dir="${project.basedir}" includes="events/*.schema.json src/build/**"/>
-                  <srcfiles refid="how"/>
-                </uptodate>
-                <uptodate property="unchanged.bundles" targetfile="${project.build.directory}/generated-resources/bundled/yike.yaml">
-                  <srcfiles dir="${project.basedir}" includes="openapi/*.yaml access/*.yaml events/* src/build/**"/>
-                  <srcfiles refid="how"/>
-                </uptodate>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
             <!-- Generates the interfaces, models and clients of the OpenAPI documents. -->
             <id>api-types</id>
             <phase>generate-sources</phase>
@@ -125,7 +102,7 @@
                 <javac srcdir="${project.basedir}/src/build/generator" destdir="${project.build.directory}/generator-classes" classpathref="maven.plugin.classpath" includeantruntime="false">
                   <compilerarg value="-proc:none"/>
                 </javac>
-                <java classname="io.yike.contracts.build.ApiTypes" fork="true" failonerror="true" output="${project.build.directory}/openapi-generator.log" logError="true">
+                <java classname="io.yike.contracts.build.ApiTypes" dir="${project.basedir}" fork="true" failonerror="true" output="${project.build.directory}/openapi-generator.log" logError="true">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=128m ${jvm.pages} -Dorg.slf4j.simpleLogger.defaultLogLevel=error"/>
                   <classpath path="${project.build.directory}/generator-classes"/>
                   <classpath refid="maven.plugin.classpath"/>
@@ -146,7 +123,11 @@
               <target>
                 <mkdir dir="${project.build.directory}/build-classes"/>
                 <javac srcdir="${project.basedir}/src/build/java" destdir="${project.build.directory}/build-classes" classpathref="maven.compile.classpath" includeantruntime="false"/>
-                <java unless:set="unchanged.events" xmlns:unless="ant:unless" classname="io.yike.contracts.build.EventRecords" fork="true" failonerror="true">
+                <uptodate property="unchanged" targetfile="${project.build.directory}/generated-sources/java/io/yike/contracts/event/package-info.java">
+                  <srcfiles dir="${project.basedir}" includes="events/*.schema.json src/build/** pom.xml"/>
+                  <srcfiles file="${project.basedir}/../pom.xml"/>
+                </uptodate>
+                <java unless:set="unchanged" xmlns:unless="ant:unless" classname="io.yike.contracts.build.EventRecords" fork="true" logError="true" failonerror="true">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <classpath path="${project.build.directory}/build-classes"/>
                   <classpath refid="maven.compile.classpath"/>
@@ -164,11 +145,15 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target unless="unchanged.bundles">
-                <concat destfile="${project.build.directory}/generated-resources/access/access.yaml" binary="true">
+              <target>
+                <uptodate property="unchanged" targetfile="${project.build.directory}/generated-resources/bundled/yike.yaml">
+                  <srcfiles dir="${project.basedir}" includes="openapi/*.yaml access/*.yaml events/* src/build/** pom.xml"/>
+                  <srcfiles file="${project.basedir}/../pom.xml"/>
+                </uptodate>
+                <concat unless:set="unchanged" xmlns:unless="ant:unless" destfile="${project.build.directory}/generated-resources/access/access.yaml" binary="true">
                   <fileset dir="${project.basedir}/access" includes="*.yaml"/>
                 </concat>
-                <java classname="io.yike.contracts.build.Bundles" fork="true" failonerror="true">
+                <java unless:set="unchanged" xmlns:unless="ant:unless" classname="io.yike.contracts.build.Bundles" fork="true" logError="true" failonerror="true">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <classpath path="${project.build.directory}/build-classes"/>
                   <classpath refid="maven.compile.classpath"/>

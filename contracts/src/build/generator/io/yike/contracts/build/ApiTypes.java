@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -20,8 +21,8 @@ import org.openapitools.codegen.config.CodegenConfigurator;
 import org.openapitools.codegen.config.GlobalSettings;
 
 /**
- * Runs OpenAPI Generator for each contract that has changed, as many at a time as there are processors. Its Maven
- * plugin would use one processor, and every other module waits for this code.
+ * Runs OpenAPI Generator for each contract that has changed, as many at a time as processors and memory allow. Its
+ * Maven plugin would use one processor, and every other module waits for this code.
  */
 public final class ApiTypes {
 
@@ -45,6 +46,8 @@ public final class ApiTypes {
             Map.entry("generateJsonSetterNullsAnnotations", "false"),
             Map.entry("sourceFolder", "java"));
 
+    private static final long HEAP_PER_THREAD = 300L << 20;
+
     private final Path module;
     private final Path output;
 
@@ -53,11 +56,14 @@ public final class ApiTypes {
         this.output = output;
     }
 
-    /** The arguments are the folder of this module, and the folder whose subfolder "java" gets the sources. */
+    /** Runs in this module's folder. The arguments are that folder, and the one whose "java" gets the sources. */
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         ApiTypes types = new ApiTypes(Path.of(arguments[0]), Path.of(arguments[1]));
-        ExecutorService threads =
-                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        // The generator changes the case of names by the default locale, and Turkish has another capital "i".
+        Locale.setDefault(Locale.ROOT);
+        long fitting = Math.max(1, Runtime.getRuntime().maxMemory() / HEAP_PER_THREAD);
+        ExecutorService threads = Executors.newFixedThreadPool(
+                (int) Math.min(fitting, Runtime.getRuntime().availableProcessors()));
         try (Stream<Path> files = Files.list(types.module.resolve("openapi"))) {
             List<Future<?>> running = new ArrayList<>();
             for (Path contract : files.sorted().toList()) {
@@ -116,7 +122,8 @@ public final class ApiTypes {
                 "apis", "", "apiTests", "false", "apiDocs", "false", "modelTests", "false", "modelDocs", "false"));
         CodegenConfigurator configuration = new CodegenConfigurator()
                 .setGeneratorName("spring")
-                .setInputSpec(contract.toString())
+                // The parser fails on a space in the path, and resolves references differently for a file URI.
+                .setInputSpec("./openapi/" + contract.getFileName())
                 .setOutputDir(output.toString())
                 .setApiPackage(base + (isClient ? ".client" : ".api"))
                 .setModelPackage(base + ".model")
