@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -61,8 +62,15 @@ record CityFixture(ApiClient api, EventSender sender, MutableClock clock) {
 
     /// Imports a population in two places, 200 m and 3,000 m north of the centre.
     void importPopulation(int near, int far) {
-        String table = "lat,lng,people\n%f,%f,%d\n%f,%f,%d\n"
-                .formatted(LAT + 200 / 111_195.0, LNG, near, LAT + 3_000 / 111_195.0, LNG, far);
+        String table = String.format(
+                Locale.ROOT,
+                "lat,lng,people\n%f,%f,%d\n%f,%f,%d\n",
+                LAT + 200 / 111_195.0,
+                LNG,
+                near,
+                LAT + 3_000 / 111_195.0,
+                LNG,
+                far);
         assertThat(operator().post("/v1/population-imports", table, "text/csv").status())
                 .isEqualTo(201);
     }
@@ -107,15 +115,18 @@ record CityFixture(ApiClient api, EventSender sender, MutableClock clock) {
 
     /// Submits `count` answers from sampled residents who live at the given place.
     void answer(String survey, double metresNorth, int count, boolean isSatisfied) {
-        String there = "?lat=%f&lng=%f".formatted(LAT + metresNorth / 111_195, LNG);
-        Stream.generate(UUID::randomUUID)
+        String there = String.format(Locale.ROOT, "?lat=%f&lng=%f", LAT + metresNorth / 111_195, LNG);
+        var sampled = Stream.generate(UUID::randomUUID)
+                .limit(200L * count)
                 .map(this::as)
                 .filter(resident -> resident.get("/v1/surveys" + there).body().contains(survey))
                 .limit(count)
-                .forEach(resident -> assertThat(resident.post(
-                                        "/v1/surveys/" + survey + "/answers" + there, Map.of("satisfied", isSatisfied))
+                .toList();
+        assertThat(sampled).hasSize(count);
+        sampled.forEach(resident -> assertThat(
+                        resident.post("/v1/surveys/" + survey + "/answers" + there, Map.of("satisfied", isSatisfied))
                                 .status())
-                        .isEqualTo(200));
+                .isEqualTo(200));
     }
 
     void circle(String circleId) {
@@ -168,8 +179,12 @@ record CityFixture(ApiClient api, EventSender sender, MutableClock clock) {
 
     /// Imports an outlet from a register, and publishes a store's listing that is merged into it.
     UUID mergedOutlet(UUID storeId, String name, double metresNorth) {
-        String register = "网点名称,业态,详细地址,纬度,经度,经营面积,是否连锁\n%s,药店,Willow Lane 48,%f,%f,约120㎡,是\n"
-                .formatted(name, LAT + metresNorth / 111_195, LNG);
+        String register = String.format(
+                Locale.ROOT,
+                "网点名称,业态,详细地址,纬度,经度,经营面积,是否连锁\n%s,药店,Willow Lane 48,%f,%f,约120㎡,是\n",
+                name,
+                LAT + metresNorth / 111_195,
+                LNG);
         assertThat(operator()
                         .post("/v1/outlet-imports?datum=wgs84", register, "text/csv")
                         .text("/added"))

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -114,7 +115,8 @@ class CityJourneyIT extends CityTestBase {
     void surveysASampleOfNearbyResidents() {
         UUID need = city.need("repair", 60_000);
         UUID survey = city.survey(need);
-        String there = "/v1/surveys?lat=%f&lng=%f".formatted(CityFixture.LAT + 60_500 / 111_195.0, CityFixture.LNG);
+        String there = String.format(
+                Locale.ROOT, "/v1/surveys?lat=%f&lng=%f", CityFixture.LAT + 60_500 / 111_195.0, CityFixture.LNG);
 
         long asked = Stream.generate(UUID::randomUUID)
                 .limit(100)
@@ -127,8 +129,13 @@ class CityJourneyIT extends CityTestBase {
 
     @Test
     void reportsTheDailyCoverageOfEachDistrict() {
-        String table = "lat,lng,people,街道\n%f,%f,900,北门街道\n%f,%f,100,\n"
-                .formatted(CityFixture.LAT + 50_000 / 111_195.0, CityFixture.LNG, CityFixture.LAT, CityFixture.LNG);
+        String table = String.format(
+                Locale.ROOT,
+                "lat,lng,people,街道\n%f,%f,900,北门街道\n%f,%f,100,\n",
+                CityFixture.LAT + 50_000 / 111_195.0,
+                CityFixture.LNG,
+                CityFixture.LAT,
+                CityFixture.LNG);
         city.operator().post("/v1/population-imports", table, "text/csv");
 
         eventually(() -> {

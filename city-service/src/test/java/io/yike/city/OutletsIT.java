@@ -242,7 +242,8 @@ class OutletsIT extends CityTestBase {
         UUID outlet = CityFixture.id(city.operator().post("/v1/outlets", cobbler), "/outletId");
         city.outlet("repair", 0);
 
-        for (String question : List.of("", "&lat=%f&lng=%f".formatted(CityFixture.LAT, CityFixture.LNG))) {
+        for (String question :
+                List.of("", String.format(Locale.ROOT, "&lat=%f&lng=%f", CityFixture.LAT, CityFixture.LNG))) {
             JsonNode found = api.get("/v1/outlets?search="
                             + street.toLowerCase(Locale.ROOT).replace(" ", "%20") + question)
                     .json()
@@ -330,7 +331,8 @@ class OutletsIT extends CityTestBase {
         grinder.put("skills", List.of("sharpen.knives"));
         grinder.put("stops", List.of(Map.of("point", CityFixture.point(37_000), "hours", Map.of("weekly", List.of()))));
         UUID outlet = CityFixture.id(city.operator().post("/v1/outlets", grinder), "/outletId");
-        String there = "/v1/outlets?lat=%f&lng=%f".formatted(CityFixture.LAT + 37_000 / 111_195.0, CityFixture.LNG);
+        String there = String.format(
+                Locale.ROOT, "/v1/outlets?lat=%f&lng=%f", CityFixture.LAT + 37_000 / 111_195.0, CityFixture.LNG);
 
         for (int i = 0; i < 2; i++) {
             ApiResponse seen = city.as(UUID.randomUUID())

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -162,6 +163,7 @@ class ImportPopulation {
     }
 
     private static ProblemException tooMany(String column, String where) {
-        return Refusals.malformed(column, "out_of_range", "%s: more than %,d".formatted(where, MAX_VALUE));
+        return Refusals.malformed(
+                column, "out_of_range", String.format(Locale.ROOT, "%s: more than %,d", where, MAX_VALUE));
     }
 }

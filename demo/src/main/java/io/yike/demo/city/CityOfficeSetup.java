@@ -105,7 +105,12 @@ final class CityOfficeSetup {
     }
 
     private static String household(Address house, int people, String office) {
-        return "%.6f,%.6f,%d,%s"
-                .formatted(house.point().latitude(), house.point().longitude(), people, office);
+        return String.format(
+                Locale.ROOT,
+                "%.6f,%.6f,%d,%s",
+                house.point().latitude(),
+                house.point().longitude(),
+                people,
+                office);
     }
 }

@@ -34,11 +34,17 @@ public final class StaticChecks {
 
     private static final List<String> OPTIONS = List.of(
             "-proc:none",
+            // The default of 100 could be used up by findings in old lines.
+            "-Xmaxwarns",
+            "100000",
             "-XDcompilePolicy=simple",
             "--should-stop=ifError=FLOW",
             "-XDaddTypeAnnotationsToSymbol=true",
-            "-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true"
+            "-Xplugin:ErrorProne -Xep:DefaultLocale:WARN -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true"
                     + " -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:JSpecifyExperimental=true");
+
+    /** The check DefaultLocale applies to the lines that were written after this commit. */
+    static final String BEFORE_LOCALE_CHECK = "4c7c2a35";
 
     private StaticChecks() {}
 
@@ -47,7 +53,7 @@ public final class StaticChecks {
      * sources to check; and the module's source folders, which are checked one by one.
      */
     public static void main(String[] arguments) throws IOException {
-        if (Runtime.version().feature() != 25) {
+        if (Runtime.version().feature() < 25) {
             throw new IllegalStateException("The static checks need Maven to run on JDK 25. Use ./mvnw.");
         }
         List<Path> classPath = Arrays.stream(arguments[0].split(File.pathSeparator, -1))
@@ -91,12 +97,21 @@ public final class StaticChecks {
                     files.getJavaFileObjectsFromPaths(sources));
             task.analyze();
         }
+        OldLines oldLines = new OldLines(BEFORE_LOCALE_CHECK);
         return diagnostics.getDiagnostics().stream()
                 // The compilation has already applied javac's own warnings, with the build's exceptions.
                 .filter(found ->
                         found.getKind() == Diagnostic.Kind.ERROR || "compiler.warn.error.prone".equals(found.getCode()))
+                .filter(found -> !predatesItsCheck(found, oldLines))
                 .map(StaticChecks::describe)
                 .toList();
+    }
+
+    private static boolean predatesItsCheck(Diagnostic<? extends JavaFileObject> found, OldLines oldLines) {
+        JavaFileObject source = found.getSource();
+        return source != null
+                && found.getMessage(Locale.ROOT).startsWith("[DefaultLocale]")
+                && oldLines.contains(Path.of(source.toUri()), found.getLineNumber());
     }
 
     private static String describe(Diagnostic<? extends JavaFileObject> found) {

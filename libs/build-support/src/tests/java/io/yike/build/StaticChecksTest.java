@@ -1,6 +1,7 @@
 package io.yike.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -29,6 +30,31 @@ class StaticChecksTest {
     @Test
     void reportsAWarningOfErrorProne() throws IOException {
         assertThat(findings("private int count;")).singleElement().asString().contains("[UnusedVariable]");
+    }
+
+    @Test
+    void reportsTheDefaultLocaleInNewCode() throws Exception {
+        assumeTrue(git("init"), "SKIPPED: there is no git on this machine");
+        String old = "\nString old(double x) { return \"%f\".formatted(x); }\n";
+        assertThat(findings(old)).as("without the history").isEmpty();
+        git("add", ".");
+        git("-c", "user.name=Test", "-c", "user.email=test@example.org", "commit", "--no-gpg-sign", "-m", "Old");
+        git("tag", StaticChecks.BEFORE_LOCALE_CHECK);
+
+        assertThat(findings(old + "String added(double x) { return \"%.1f\".formatted(x); }"))
+                .singleElement()
+                .asString()
+                .contains("Sample.java:3", "[DefaultLocale]");
+    }
+
+    private boolean git(String... arguments) throws InterruptedException {
+        ProcessBuilder git = new ProcessBuilder("git").directory(folder.toFile());
+        git.command().addAll(List.of(arguments));
+        try {
+            return git.start().waitFor() == 0;
+        } catch (IOException notInstalled) {
+            return false;
+        }
     }
 
     @Test

@@ -223,9 +223,11 @@ final class InitCommand implements Callable<Integer> {
             long heap = Math.min(LARGEST_HEAP_MEBIBYTES, HeapLimit.byDefault().mebibytes());
             ExtractSummary map = ExtractSummary.of(file, heap << 20);
             values.put(Setting.STREETS, EXTRACT);
-            values.put(Setting.CENTRE, "%.5f,%.5f".formatted(map.centreLat(), map.centreLng()));
+            values.put(Setting.CENTRE, String.format(Locale.ROOT, "%.5f,%.5f", map.centreLat(), map.centreLng()));
             values.put(
-                    Setting.BOUNDS, "%.5f,%.5f,%.5f,%.5f".formatted(map.south(), map.west(), map.north(), map.east()));
+                    Setting.BOUNDS,
+                    String.format(
+                            Locale.ROOT, "%.5f,%.5f,%.5f,%.5f", map.south(), map.west(), map.north(), map.east()));
             spec.commandLine().getOut().printf("Read %,d streets from %s.%n", map.streets(), file.getFileName());
             return file.toString();
         } catch (IOException e) {

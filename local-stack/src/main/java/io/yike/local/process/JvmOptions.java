@@ -7,9 +7,13 @@ import java.util.List;
 /// and `JvmOptionsTest` compares its table with this class.
 public final class JvmOptions {
 
-    /// Every JVM has these. Without them, the JDK warns about libraries that use native code or `Unsafe`.
-    static final List<String> REQUIRED =
-            List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+    /// Every JVM has these. Without the first two, the JDK warns about libraries that use native code or `Unsafe`.
+    /// The others keep the machine's locale out of libraries' numbers, messages and letter case.
+    static final List<String> REQUIRED = List.of(
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-Duser.language=en",
+            "-Duser.country=US");
 
     /// For all services of a demo in one JVM. A larger initial heap, metaspace and code cache spare their start
     /// many full collections, and the classes that they load need no verification.
