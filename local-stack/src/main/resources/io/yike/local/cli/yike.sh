@@ -1,5 +1,5 @@
 #!/bin/sh
-# The launcher in the release package: finds Java 25 and runs the command line.
+# The launcher in the release package: finds Java 25, or else a newer one, and runs the command line.
 set -eu
 begun=$(date +%s%3N)
 case "$begun" in *[!0-9]*) begun=$(date +%s)000 ;; esac
@@ -19,13 +19,10 @@ if ! is_utf8; then
   done
 fi
 
-is_java_25() {
-  [ -x "$1/bin/java" ] || return 1
-  if [ -r "$1/release" ]; then
-    grep -Eq '^JAVA_VERSION="25([."+-]|$)' "$1/release"
-  else
-    "$1/bin/java" -version 2>&1 | grep -Eq 'version "25([."+-]|$)'
-  fi
+# Prints Java's major version, or nothing if the folder has no Java.
+version_of() {
+  [ -n "$1" ] && [ -x "$1/bin/java" ] || return 0
+  { cat "$1/release" || "$1/bin/java" -version 2>&1; } 2>/dev/null | sed -nE 's/^(JAVA_VERSION=|.* version )"([0-9]+).*/\2/p'
 }
 
 # The supervisor of a real city only waits, so its heap starts small.
@@ -37,16 +34,21 @@ while [ -L "$on_path" ]; do
   link=$(readlink "$on_path")
   case "$link" in /*) on_path=$link ;; *) on_path=$(dirname "$on_path")/$link ;; esac
 done
-for java in "${JAVA_HOME:-}" "${on_path%/bin/java}" /usr/lib/jvm/* "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/* \
+java=
+for candidate in "${JAVA_HOME:-}" "${on_path%/bin/java}" /usr/lib/jvm/* "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/* \
   /Library/Java/JavaVirtualMachines/*/Contents/Home "${HOME:-}"/Library/Java/JavaVirtualMachines/*/Contents/Home; do
-  if [ -n "$java" ] && is_java_25 "$java"; then
-    export YIKE_HOME="$home" YIKE_BEGUN_AT="$begun"
-    # shellcheck disable=SC2086 # a list of flags
-    exec "$java/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m $small \
-      --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-      -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 \
-      -cp "$home/lib/*" io.yike.local.cli.Yike "$@"
-  fi
+  version=$(version_of "$candidate")
+  if [ "$version" = 25 ]; then java=$candidate; break; fi
+  if [ "${version:-0}" -gt 25 ]; then java=${java:-$candidate}; fi
 done
-echo "yike: no Java 25 was found (searched JAVA_HOME, PATH, /usr/lib/jvm, ~/.sdkman, ~/.jdks and /Library/Java); install one, for example from https://adoptium.net, or set JAVA_HOME" >&2
-exit 1
+if [ -z "$java" ]; then
+  echo "yike: no Java 25 or newer was found (searched JAVA_HOME, PATH, /usr/lib/jvm, ~/.sdkman, ~/.jdks and /Library/Java); install one, for example from https://adoptium.net, or set JAVA_HOME" >&2
+  exit 1
+fi
+
+export YIKE_HOME="$home" YIKE_BEGUN_AT="$begun"
+# shellcheck disable=SC2086 # a list of flags
+exec "$java/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m $small \
+  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+  -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 \
+  -cp "$home/lib/*" io.yike.local.cli.Yike "$@"

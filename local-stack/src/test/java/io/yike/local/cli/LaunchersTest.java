@@ -29,6 +29,7 @@ class LaunchersTest {
         script("jdk/bin/java", PRINT_PROPERTIES);
         Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         script("checkout/.mvn/test", PRINT_PROPERTIES);
+        script("checkout/.mvn/machine", Files.readString(Path.of("../.mvn/machine")));
         Path packaged =
                 script("package/bin/yike", Files.readString(Path.of("src/main/resources/io/yike/local/cli/yike.sh")));
         Path checkout = script("checkout/yike", Files.readString(Path.of("../yike")));
