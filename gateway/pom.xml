@@ -154,8 +154,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.github.codemonstur</groupId>
-      <artifactId>embedded-redis</artifactId>
+      <groupId>io.yike</groupId>
+      <artifactId>engines</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

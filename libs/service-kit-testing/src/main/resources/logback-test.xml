@@ -6,7 +6,6 @@
   <logger name="com.networknt.schema" level="ERROR"/>
   <logger name="qpid.message" level="OFF"/>
   <logger name="org.apache.qpid" level="ERROR"/>
-  <logger name="io.zonky" level="WARN"/>
   <root level="WARN">
     <appender-ref ref="CONSOLE"/>
   </root>

@@ -6,14 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.yike.dispatch.couriers.NearbyCouriers;
 import io.yike.dispatch.couriers.Positions;
 import io.yike.dispatch.couriers.domain.Position;
+import io.yike.engines.TemporaryRedis;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.Engines;
 import io.yike.kit.testing.Tokens;
 import io.yike.proxy.TcpProxy;
 import io.yike.travel.Coordinate;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +28,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import redis.embedded.RedisServer;
 import tools.jackson.databind.JsonNode;
 
 /// Deliveries continue while Redis dies, restarts empty or hangs.
@@ -37,7 +35,7 @@ class RedisOutageIT extends Journey {
 
     private static final int PORT = Engines.freePort();
     private static final TcpProxy PROXY = new TcpProxy("127.0.0.1", PORT);
-    private static RedisServer redis = started();
+    private static TemporaryRedis redis = TemporaryRedis.start(PORT);
 
     @Autowired
     private JdbcClient jdbc;
@@ -62,7 +60,7 @@ class RedisOutageIT extends Journey {
     @AfterAll
     static void end() {
         PROXY.close();
-        stop();
+        redis.close();
     }
 
     @Test
@@ -72,7 +70,7 @@ class RedisOutageIT extends Journey {
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> area().isPresent());
 
-        stop();
+        redis.close();
         ApiResponse receipt = town.reportPosition(courierId, 1);
         UUID deliveryId = town.accepted();
         town.pickedUp(deliveryId, courierId);
@@ -92,7 +90,7 @@ class RedisOutageIT extends Journey {
                 .isEmpty();
 
         // Redis restarts empty, as after losing its disk, and the courier sends no new position.
-        redis = started();
+        redis = TemporaryRedis.start(PORT);
 
         await().atMost(Duration.ofSeconds(20))
                 .pollInterval(Duration.ofMillis(500))
@@ -112,8 +110,8 @@ class RedisOutageIT extends Journey {
                         RETURNING courier_id""").query(Row.to(row -> row.uuid("courier_id"))).list();
         couriers.forEach(courierId -> positions.saveIfNewer(courierId, new Position(elsewhere, clock.instant())));
 
-        stop();
-        redis = started();
+        redis.close();
+        redis = TemporaryRedis.start(PORT);
 
         await().atMost(Duration.ofSeconds(20)).until(() -> {
             assertThat(positions.of(couriers)).hasSameSizeAs(couriers);
@@ -200,27 +198,5 @@ class RedisOutageIT extends Journey {
                 .filter(area -> area.path("freeCouriers").asInt() > 0)
                 .filter(area -> Math.abs(area.at("/centre/lat").asDouble() - town.lat) < 0.01)
                 .findFirst();
-    }
-
-    private static RedisServer started() {
-        try {
-            RedisServer server = RedisServer.newRedisServer()
-                    .port(PORT)
-                    .setting("bind 127.0.0.1")
-                    .setting("save \"\"")
-                    .build();
-            server.start();
-            return server;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    private static void stop() {
-        try {
-            redis.stop();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 }

@@ -2,11 +2,9 @@ package io.yike.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.engines.TemporaryRedis;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +36,6 @@ import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import redis.embedded.RedisServer;
 
 /// Tests the serving of the web apps, and browser sessions.
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
@@ -48,7 +45,7 @@ class PagesTest {
 
     private static final LoginServer IDENTITY = new LoginServer();
     private static final Upstream SERVICE = new Upstream();
-    private static final int REDIS_PORT = startRedis();
+    private static final int REDIS_PORT = TemporaryRedis.start().port();
     private static final String PUBLIC_URL = "http://127.0.0.1:8080";
     private static final Path STREETS = Path.of("target", "streets.geojson");
 
@@ -355,29 +352,5 @@ class PagesTest {
 
     private static String cookie(GatewayClient.Response response) {
         return response.header("Set-Cookie").replaceAll(";.*", "");
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /// Starts a Redis that ends with the JVM, and returns its port.
-    private static int startRedis() {
-        int port = freePort();
-        try {
-            RedisServer.newRedisServer()
-                    .port(port)
-                    .setting("bind 127.0.0.1")
-                    .setting("save \"\"")
-                    .build()
-                    .start();
-            return port;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -2,10 +2,8 @@ package io.yike.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.engines.TemporaryRedis;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -16,7 +14,6 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import redis.embedded.RedisServer;
 
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
@@ -33,8 +30,7 @@ class RateLimitTest {
 
     private static final Upstream SERVICE = new Upstream();
     private static final Issuer ISSUER = Issuer.SHARED;
-    private static final int REDIS_PORT = freePort();
-    private static final RedisServer REDIS = redis();
+    private static TemporaryRedis redis = TemporaryRedis.start();
 
     @LocalServerPort
     private int port;
@@ -44,7 +40,7 @@ class RateLimitTest {
         SERVICE.respondWith(200, "application/json", ISSUER.keys());
         properties.add("YIKE_ISSUER_URI", () -> Issuer.NAME);
         properties.add("YIKE_JWK_SET_URI", () -> SERVICE.uri() + "/oauth2/jwks");
-        properties.add("YIKE_REDIS_URL", () -> "redis://127.0.0.1:" + REDIS_PORT);
+        properties.add("YIKE_REDIS_URL", () -> "redis://127.0.0.1:" + redis.port());
         for (String service : new String[] {"IDENTITY", "ORDER", "STORE", "DISPATCH", "WEBHOOK"}) {
             properties.add("YIKE_" + service + "_SERVICE_URIS", SERVICE::uri);
         }
@@ -72,9 +68,9 @@ class RateLimitTest {
         assertThat(refused(new GatewayClient(port).withToken("nonsense"), 20)).isBetween(5L, 20L);
         assertThat(refused(new GatewayClient(port), "/health", 20)).isBetween(5L, 20L);
 
-        REDIS.stop();
+        redis.close();
         Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> refused(one, 10) == 0);
-        REDIS.start();
+        redis = TemporaryRedis.start(redis.port());
         Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> refused(one, 10) > 0);
     }
 
@@ -99,27 +95,5 @@ class RateLimitTest {
                 .filter(response -> response.status() == 429)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static RedisServer redis() {
-        try {
-            RedisServer redis = RedisServer.newRedisServer()
-                    .port(REDIS_PORT)
-                    .setting("bind 127.0.0.1")
-                    .setting("save \"\"")
-                    .build();
-            redis.start();
-            return redis;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -11,11 +11,11 @@ import io.yike.booking.facilities.domain.FairLimits;
 import io.yike.booking.facilities.domain.Kind;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Rules;
+import io.yike.engines.TemporaryPostgres;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ public final class BookedFacility implements AutoCloseable {
     private static final Duration HORIZON = Duration.ofDays(90);
     private static final int BOOKINGS_PER_BUSIEST_ROOM_BOOKING = 20;
 
-    private final EmbeddedPostgres postgres;
+    private final TemporaryPostgres postgres;
     private final SingleConnectionDataSource connection;
     private final JdbcClient jdbc;
     private final Resources resources;
@@ -61,7 +61,7 @@ public final class BookedFacility implements AutoCloseable {
     private final Facility facility;
     private final UUID busiestRoomId;
 
-    private BookedFacility(EmbeddedPostgres postgres, SingleConnectionDataSource connection, int bookings) {
+    private BookedFacility(TemporaryPostgres postgres, SingleConnectionDataSource connection, int bookings) {
         this.postgres = postgres;
         this.connection = connection;
         this.jdbc = JdbcClient.create(connection);
@@ -85,11 +85,8 @@ public final class BookedFacility implements AutoCloseable {
     ///
     /// @param bookings the number of bookings, all in the future
     public static BookedFacility of(int bookings) throws IOException {
-        EmbeddedPostgres postgres = EmbeddedPostgres.builder()
-                .setServerConfig("shared_buffers", "512MB")
-                .setServerConfig("fsync", "off")
-                .start();
-        DataSource database = postgres.getPostgresDatabase();
+        TemporaryPostgres postgres = TemporaryPostgres.start("shared_buffers=512MB");
+        DataSource database = postgres.dataSource();
         try {
             return new BookedFacility(
                     postgres, new SingleConnectionDataSource(database.getConnection(), true), bookings);

@@ -1,7 +1,7 @@
 package io.yike.benchmarks.orders;
 
+import io.yike.engines.Executables;
 import io.yike.local.DatabaseAddress;
-import io.yike.local.process.Executables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

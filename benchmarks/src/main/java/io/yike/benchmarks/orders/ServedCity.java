@@ -1,10 +1,10 @@
 package io.yike.benchmarks.orders;
 
+import io.yike.engines.Binaries;
+import io.yike.engines.InstalledEngines;
 import io.yike.facts.CityFacts;
 import io.yike.local.ClientCredentials;
-import io.yike.local.engine.Binaries;
 import io.yike.local.engine.Folders;
-import io.yike.local.engine.InstalledEngines;
 import io.yike.local.engine.PostgresEngine;
 import io.yike.local.process.LogFiles;
 import io.yike.local.process.PartRecord;

@@ -1,12 +1,12 @@
 package io.yike.benchmarks.store;
 
+import io.yike.engines.TemporaryPostgres;
 import io.yike.store.ranking.Candidate;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.Ranking;
 import io.yike.store.ranking.RankingRequest;
 import io.yike.store.ranking.StoreMap;
 import io.yike.travel.StraightLineTravelTimes;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -100,16 +100,13 @@ public class RankingBenchmark {
     @State(Scope.Benchmark)
     public static class Database {
 
-        private @Nullable EmbeddedPostgres postgres;
+        private @Nullable TemporaryPostgres postgres;
         private @Nullable SqlRanking ranking;
 
         @Setup
         public void load(RankingBenchmark city) throws IOException, SQLException {
-            postgres = EmbeddedPostgres.builder()
-                    .setServerConfig("shared_buffers", "512MB")
-                    .setServerConfig("fsync", "off")
-                    .start();
-            ranking = new SqlRanking(postgres.getPostgresDatabase().getConnection());
+            postgres = TemporaryPostgres.start("shared_buffers=512MB");
+            ranking = new SqlRanking(postgres.dataSource().getConnection());
             ranking.load(city.outlets);
         }
 

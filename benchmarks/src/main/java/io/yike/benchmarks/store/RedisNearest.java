@@ -1,6 +1,6 @@
 package io.yike.benchmarks.store;
 
-import io.yike.local.engine.Binaries;
+import io.yike.engines.Binaries;
 import io.yike.local.engine.RedisEngine;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.RankingRequest;

@@ -1,10 +1,10 @@
 package io.yike.benchmarks.store;
 
+import io.yike.engines.TemporaryPostgres;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.RankingRequest;
 import io.yike.store.registering.domain.Availability;
 import io.yike.travel.Coordinate;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.PipedReader;
 import java.io.PipedWriter;
@@ -30,17 +30,14 @@ final class SqlNearest extends NearestFirst {
                AND (SELECT bool_and(get_bit(stock, article) = 1) FROM unnest(CAST(? AS integer[])) AS article)
              ORDER BY place <-> point(?, ?) LIMIT ?""";
 
-    private final EmbeddedPostgres postgres;
+    private final TemporaryPostgres postgres;
     private final Connection connection;
     private final PreparedStatement query;
 
     SqlNearest(NationwideStores nation, List<IndexedStore> outlets) throws IOException, SQLException {
         super(nation, outlets);
-        this.postgres = EmbeddedPostgres.builder()
-                .setServerConfig("shared_buffers", "512MB")
-                .setServerConfig("fsync", "off")
-                .start();
-        this.connection = postgres.getPostgresDatabase().getConnection();
+        this.postgres = TemporaryPostgres.start("shared_buffers=512MB");
+        this.connection = postgres.dataSource().getConnection();
         try (Statement statement = connection.createStatement()) {
             statement.execute(
                     "CREATE TABLE store (number integer, taking boolean, place point, stock bytea STORAGE PLAIN)");

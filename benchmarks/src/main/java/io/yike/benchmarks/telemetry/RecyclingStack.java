@@ -1,8 +1,8 @@
 package io.yike.benchmarks.telemetry;
 
+import io.yike.engines.Binaries;
 import io.yike.local.DatabaseAddress;
 import io.yike.local.engine.AmqpAddress;
-import io.yike.local.engine.Binaries;
 import io.yike.local.engine.BrokerAccounts;
 import io.yike.local.engine.ErlangPortMapper;
 import io.yike.local.engine.PostgresEngine;

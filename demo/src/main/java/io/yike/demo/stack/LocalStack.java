@@ -1,10 +1,10 @@
 package io.yike.demo.stack;
 
 import io.yike.demo.StackAddresses;
+import io.yike.engines.Binaries;
 import io.yike.local.ClientCredentials;
 import io.yike.local.DatabaseAddress;
 import io.yike.local.engine.AmqpAddress;
-import io.yike.local.engine.Binaries;
 import io.yike.local.engine.Folders;
 import io.yike.local.engine.RabbitInstallation;
 import io.yike.local.engine.RedisEngine;

@@ -1,6 +1,6 @@
 package io.yike.demo.stack;
 
-import io.yike.local.engine.InstalledEngines;
+import io.yike.engines.InstalledEngines;
 import io.yike.local.engine.PostgresEngine;
 import io.yike.local.engine.RedisEngine;
 import io.yike.local.stack.StartFailed;

@@ -2,11 +2,10 @@ package io.yike.gateway.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.engines.TemporaryRedis;
 import io.yike.gateway.routing.RedisBuckets.Bucket;
 import io.yike.gateway.routing.RedisBuckets.Grant;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import reactor.core.publisher.Mono;
-import redis.embedded.RedisServer;
 
 /// Runs against a real Redis. The gateways' clock stands still unless a test moves it.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -28,33 +26,24 @@ class TokenLeasesTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicInteger roundTrips = new AtomicInteger();
-    private RedisServer server;
+    private TemporaryRedis server;
     private LettuceConnectionFactory connections;
     private StringRedisTemplate redis;
     private RedisBuckets buckets;
 
     @BeforeAll
     void start() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        server = RedisServer.newRedisServer()
-                .port(port)
-                .setting("bind 127.0.0.1")
-                .setting("save \"\"")
-                .build();
-        server.start();
-        connections = new LettuceConnectionFactory("127.0.0.1", port);
+        server = TemporaryRedis.start();
+        connections = new LettuceConnectionFactory("127.0.0.1", server.port());
         connections.start();
         redis = new StringRedisTemplate(connections);
         buckets = new RedisBuckets(connections);
     }
 
     @AfterAll
-    void stop() throws IOException {
+    void stop() {
         connections.destroy();
-        server.stop();
+        server.close();
     }
 
     @Test

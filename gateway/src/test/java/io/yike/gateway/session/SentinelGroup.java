@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.sentinel.api.sync.RedisSentinelCommands;
+import io.yike.engines.TemporaryRedis;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import redis.embedded.core.ExecutableProvider;
 
 /// A Redis primary, two replicas and a Sentinel, all with passwords.
 final class SentinelGroup implements AutoCloseable {
@@ -36,11 +36,11 @@ final class SentinelGroup implements AutoCloseable {
 
     SentinelGroup(Path folder) throws IOException {
         this.folder = folder;
-        this.program = ExecutableProvider.newJarResourceProvider().get().toPath();
+        this.program = TemporaryRedis.program();
     }
 
     void start() throws IOException {
-        String login = "requirepass %1$s\nmasterauth %1$s\nsave \"\"\n".formatted(PASSWORD);
+        String login = "requirepass %1$s\nmasterauth %1$s\nsave \"\"\nrepl-diskless-sync no\n".formatted(PASSWORD);
         int primary = start(login);
         until(() -> replication(primary).contains("role:master"));
         for (int replica = 0; replica < 2; replica++) {

@@ -1,7 +1,11 @@
 package io.yike.local.cli;
 
+import io.yike.engines.Binaries;
+import io.yike.engines.Executables;
+import io.yike.engines.InstalledEngines;
+import io.yike.engines.OrdinaryUser;
 import io.yike.local.backup.Durability;
-import io.yike.local.engine.OrdinaryUser;
+import io.yike.local.engine.Folders;
 import io.yike.local.engine.RabbitInstallation;
 import io.yike.local.process.Ports;
 import io.yike.local.settings.HeapLimit;
@@ -9,6 +13,7 @@ import io.yike.local.settings.InvalidSettings;
 import io.yike.local.settings.Settings;
 import io.yike.local.stack.Databases;
 import io.yike.local.stack.ExternalRedis;
+import io.yike.local.stack.Installation;
 import io.yike.local.stack.Secrets;
 import io.yike.local.stack.StartFailed;
 import io.yike.local.stack.SupervisorLock;
@@ -47,6 +52,7 @@ final class DoctorCommand implements Callable<Integer> {
         checkDisk();
         checkPorts();
         checkUser();
+        checkEngines();
         checkBroker();
         checkRedis();
         checkDurability();
@@ -70,10 +76,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private void checkDisk() throws IOException {
-        var existing = data.folder().root();
-        while (!Files.exists(existing)) {
-            existing = existing.resolveSibling("");
-        }
+        var existing = nearestExisting(data.folder().root());
         var free = Files.getFileStore(existing).getUsableSpace() / MEBIBYTE;
         check(
                 free >= DISK_MEBIBYTES,
@@ -108,6 +111,35 @@ final class DoctorCommand implements Callable<Integer> {
         } catch (IOException e) {
             check(false, "user", String.valueOf(e.getMessage()));
         }
+    }
+
+    /// Runs the programs from a temporary folder on the disk where a start would unpack them, which may forbid
+    /// programs.
+    private void checkEngines() throws IOException {
+        Path place = nearestExisting(new Installation(DataOption.checkout()).cache(data.folder()));
+        if (!Files.isWritable(place)) {
+            check(false, "engines", "they cannot be unpacked into " + place + "; run this as the folder's owner");
+            return;
+        }
+        Path trial = Files.createTempDirectory(place, "yike-doctor");
+        try {
+            var binaries = new Binaries(trial, isRealCity() ? InstalledEngines.find() : InstalledEngines.NONE);
+            console.line(
+                    "ok    runs: " + Executables.version(binaries.postgres().resolve("bin/postgres")));
+            console.line("ok    runs: " + Executables.version(binaries.redis()).replaceFirst(" sha=.*", ""));
+        } catch (IOException e) {
+            if (isRealCity()) {
+                console.line("WARN  unless the city uses external servers: " + e.getMessage());
+            } else {
+                check(false, "engines", String.valueOf(e.getMessage()));
+            }
+        } finally {
+            Folders.delete(trial);
+        }
+    }
+
+    private static Path nearestExisting(Path path) {
+        return Files.exists(path) ? path : nearestExisting(path.resolveSibling(""));
     }
 
     private void checkBroker() {

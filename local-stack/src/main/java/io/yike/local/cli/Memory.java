@@ -1,11 +1,13 @@
 package io.yike.local.cli;
 
+import io.yike.engines.Executables;
 import io.yike.local.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /// Reads the memory use of a process.
 final class Memory {
@@ -14,22 +16,23 @@ final class Memory {
 
     /// The resident set size; empty if the process has ended.
     static Optional<Long> residentMebibytes(ProcessIdentity process) {
-        return process.find().flatMap(alive -> {
-            var command = List.of("ps", "-o", "rss=", "-p", Long.toString(alive.pid()));
-            try {
-                var ps = new ProcessBuilder(command)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                var answer = new String(ps.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-                return ps.waitFor(5, TimeUnit.SECONDS) && answer.matches("\\d+")
-                        ? Optional.of(Long.parseLong(answer) / 1024)
-                        : Optional.empty();
-            } catch (IOException noSuchProgram) {
-                return Optional.empty();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return Optional.empty();
+        return process.find().flatMap(alive -> kibibytes(alive.pid())).map(size -> Long.parseLong(size) / 1024);
+    }
+
+    /// A minimal Linux has no `ps`, and macOS has no `/proc`.
+    private static Optional<String> kibibytes(long pid) {
+        Path status = Path.of("/proc", Long.toString(pid), "status");
+        try {
+            if (Files.exists(status)) {
+                return Files.readAllLines(status, StandardCharsets.ISO_8859_1).stream()
+                        .filter(line -> line.startsWith("VmRSS:"))
+                        .map(line -> line.replaceAll("[^0-9]", ""))
+                        .findFirst();
             }
-        });
+            return Optional.of(Executables.run(List.of("ps", "-o", "rss=", "-p", Long.toString(pid))))
+                    .filter(answer -> answer.matches("[0-9]+"));
+        } catch (IOException hasEnded) {
+            return Optional.empty();
+        }
     }
 }

@@ -1,5 +1,8 @@
 package io.yike.local.engine;
 
+import io.yike.engines.Binaries;
+import io.yike.engines.Executables;
+import io.yike.engines.OrdinaryUser;
 import io.yike.local.DatabaseAddress;
 import io.yike.local.process.Health;
 import io.yike.local.process.Launch;
@@ -78,7 +81,7 @@ public record PostgresEngine(
                 "-p",
                 Integer.toString(port)));
         settings().forEach((name, value) -> command.addAll(List.of("-c", name + "=" + value)));
-        return new Launch(command, Map.of(), folder, log);
+        return new Launch(command, Executables.C_LOCALE, folder, log);
     }
 
     private Map<String, String> settings() {
@@ -142,7 +145,7 @@ public record PostgresEngine(
                     "--encoding=UTF8",
                     "--locale=C",
                     "--no-instructions"));
-            run(new Launch(command, Map.of(), folder, log));
+            run(new Launch(command, Executables.C_LOCALE, folder, log));
             Files.move(unfinished, data, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.delete(password);

@@ -1,5 +1,6 @@
 package io.yike.local.engine;
 
+import io.yike.engines.Binaries;
 import io.yike.local.DatabaseAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -12,7 +13,7 @@ import java.util.Properties;
 public record PostgresServer(String url, String user, String password) {
 
     /// The minimum PostgreSQL version. The migrations use `WITHOUT OVERLAPS`, which came with it.
-    public static final int VERSION = 18;
+    public static final int VERSION = Binaries.POSTGRES_MAJOR;
 
     /// Makes a URL with several hosts select the primary. The driver would otherwise connect to the first host
     /// that responds, which may be a standby.

@@ -74,15 +74,15 @@ public record RabbitEngine(
     @Override
     public Launch prepare() throws IOException {
         Folders.createPrivate(folder);
-        var definitions = folder.resolve("definitions.json");
-        Folders.writePrivate(definitions, definitions());
+        Folders.writePrivate(folder.resolve("definitions.json"), definitions());
+        // The path is relative, because RabbitMQ 3.10 accepts only Latin-1 characters in this file.
         // Quorum queues keep each entry of their write-ahead log in memory until the log is full, by default at 512 MB.
         Folders.writePrivate(folder.resolve("rabbitmq.conf"), """
-                load_definitions = %s
+                load_definitions = definitions.json
                 disk_free_limit.absolute = 50MB
                 raft.wal_max_size_bytes = 16000000
                 %s""".formatted(
-                        definitions, mqtt.map(MqttListener::configuration).orElse("")));
+                        mqtt.map(MqttListener::configuration).orElse("")));
         Folders.writePrivate(folder.resolve("enabled_plugins"), "[" + String.join(",", plugins()) + "].\n");
         var environment = new LinkedHashMap<String, String>();
         // Erlang stores its cookie in the home folder.

@@ -1,6 +1,6 @@
 package io.yike.local.engine;
 
-import io.yike.local.process.Executables;
+import io.yike.engines.Executables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

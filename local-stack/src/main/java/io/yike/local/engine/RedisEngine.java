@@ -1,5 +1,7 @@
 package io.yike.local.engine;
 
+import io.yike.engines.Binaries;
+import io.yike.engines.Executables;
 import io.yike.local.process.Health;
 import io.yike.local.process.Launch;
 import io.yike.local.process.Part;
@@ -13,7 +15,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /// A Redis server on the loopback interface that appends every write to a file.
 public record RedisEngine(Binaries binaries, Path folder, Path log, int port, String password) implements Part {
@@ -54,7 +55,8 @@ public record RedisEngine(Binaries binaries, Path folder, Path log, int port, St
                 maxmemory 256mb
                 maxmemory-policy volatile-ttl
                 """.formatted(port, folder.toAbsolutePath(), password));
-        return new Launch(List.of(binaries.redis().toString(), configuration.toString()), Map.of(), folder, log);
+        return new Launch(
+                List.of(binaries.redis().toString(), configuration.toString()), Executables.C_LOCALE, folder, log);
     }
 
     @Override

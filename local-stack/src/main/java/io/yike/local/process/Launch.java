@@ -1,5 +1,6 @@
 package io.yike.local.process;
 
+import io.yike.engines.Executables;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.yike.local.stack;
 
+import io.yike.engines.Binaries;
+import io.yike.engines.InstalledEngines;
 import io.yike.local.ClientCredentials;
-import io.yike.local.engine.Binaries;
-import io.yike.local.engine.InstalledEngines;
 import io.yike.local.engine.MqttListener;
 import io.yike.local.engine.PostgresServer.Strategy;
 import io.yike.local.engine.RabbitInstallation;
@@ -75,6 +75,10 @@ public final class CityStack {
         additions.overrides().forEach(narrator::note);
 
         var binaries = new Binaries(installation.cache(data), InstalledEngines.find());
+        // A checkout's programs are shared with other data folders, whose engines may be running.
+        if (installation.isPacked()) {
+            binaries.deleteOtherVersions();
+        }
         var postgres = Postgres.of(settings, binaries, data, secrets, ports);
         var engines = new ArrayList<Part>(postgres.engine().stream().toList());
         narrator.note("PostgreSQL: " + postgres.description());

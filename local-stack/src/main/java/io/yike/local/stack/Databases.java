@@ -1,8 +1,8 @@
 package io.yike.local.stack;
 
+import io.yike.engines.Binaries;
+import io.yike.engines.InstalledEngines;
 import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.Binaries;
-import io.yike.local.engine.InstalledEngines;
 import io.yike.local.engine.PostgresServer;
 import io.yike.local.process.PartRecord;
 import io.yike.local.process.Ports;

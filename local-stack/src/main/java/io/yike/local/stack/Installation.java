@@ -17,7 +17,7 @@ public record Installation(Path root) {
         root = root.toAbsolutePath().normalize();
     }
 
-    private boolean isPacked() {
+    boolean isPacked() {
         return Files.isDirectory(root.resolve(SERVICES));
     }
 

@@ -1,7 +1,7 @@
 package io.yike.local.stack;
 
+import io.yike.engines.Binaries;
 import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.Binaries;
 import io.yike.local.engine.PostgresEngine;
 import io.yike.local.engine.PostgresServer;
 import io.yike.local.engine.PostgresServer.Strategy;

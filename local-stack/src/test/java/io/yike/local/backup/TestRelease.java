@@ -1,7 +1,7 @@
 package io.yike.local.backup;
 
+import io.yike.engines.Binaries;
 import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.Binaries;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.ServiceMigrations;
 import java.io.IOException;

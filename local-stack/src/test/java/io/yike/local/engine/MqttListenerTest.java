@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.yike.local.process.Executables;
+import io.yike.engines.Executables;
 import io.yike.local.process.Ports;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -50,7 +50,7 @@ class RabbitEngineTest extends BrokerContract {
                 installation, folder.resolve("epmd"), folder.resolve("epmd.log"), ports.take(4369));
         var broker = new RabbitEngine(
                 installation,
-                folder.resolve("rabbitmq"),
+                folder.resolve("my 项目/rabbitmq"),
                 folder.resolve("rabbitmq.log"),
                 ports.take(5672),
                 ports.take(25672),

@@ -3,6 +3,7 @@ package io.yike.local.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.yike.engines.Binaries;
 import io.yike.local.process.Part;
 import io.yike.local.process.PartRecords;
 import io.yike.local.process.ProcessIdentity;

@@ -1,8 +1,8 @@
 package io.yike.platform.drill;
 
 import io.yike.demo.stack.StackOverrides;
+import io.yike.engines.InstalledEngines;
 import io.yike.local.cli.Yike;
-import io.yike.local.engine.InstalledEngines;
 import io.yike.local.engine.PostgresEngine;
 import io.yike.local.engine.RedisEngine;
 import io.yike.local.process.JavaProgram;

@@ -1,8 +1,8 @@
 package io.yike.platform.drill;
 
-import io.yike.local.engine.InstalledEngines;
+import io.yike.engines.Executables;
+import io.yike.engines.InstalledEngines;
 import io.yike.local.engine.RabbitInstallation;
-import io.yike.local.process.Executables;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

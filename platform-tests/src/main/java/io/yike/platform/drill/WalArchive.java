@@ -1,8 +1,8 @@
 package io.yike.platform.drill;
 
+import io.yike.engines.InstalledEngines;
+import io.yike.engines.OrdinaryUser;
 import io.yike.local.engine.Folders;
-import io.yike.local.engine.InstalledEngines;
-import io.yike.local.engine.OrdinaryUser;
 import io.yike.local.engine.PostgresEngine;
 import java.io.IOException;
 import java.nio.file.Files;

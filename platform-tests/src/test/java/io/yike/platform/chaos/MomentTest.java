@@ -8,6 +8,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
+import io.yike.engines.TemporaryPostgres;
 import io.yike.local.engine.AmqpAddress;
 import io.yike.local.engine.BrokerAccounts;
 import io.yike.local.engine.QpidEngine;
@@ -18,7 +19,6 @@ import io.yike.platform.RecordingNarrator;
 import io.yike.platform.history.Entry;
 import io.yike.platform.history.History;
 import io.yike.proxy.TcpProxy;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -66,8 +66,8 @@ class MomentTest {
 
     @Test
     void dropsTheConfirmationOfACommit() throws Exception {
-        try (var postgres = EmbeddedPostgres.builder().start();
-                var proxy = new TcpProxy("127.0.0.1", postgres.getPort())) {
+        try (var postgres = TemporaryPostgres.start();
+                var proxy = new TcpProxy("127.0.0.1", postgres.port())) {
             try (var client = DriverManager.getConnection(
                             "jdbc:postgresql://127.0.0.1:" + proxy.port() + "/postgres", "postgres", "postgres");
                     var statement = client.createStatement()) {
@@ -79,7 +79,7 @@ class MomentTest {
             }
 
             assertThat(caught).hasValue(1);
-            try (var other = postgres.getPostgresDatabase().getConnection();
+            try (var other = postgres.dataSource().getConnection();
                     var tables = other.createStatement().executeQuery("select count(to_regclass('thing'))")) {
                 tables.next();
                 assertThat(tables.getInt(1)).isEqualTo(1);

@@ -1,8 +1,8 @@
 package io.yike.platform.check;
 
+import io.yike.engines.TemporaryPostgres;
 import io.yike.local.DatabaseAddress;
 import io.yike.local.invariants.Database;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,14 +39,14 @@ final class ServiceDatabases implements AutoCloseable {
                     "libs/payments/src/main/resources/db/payments",
                     "recycling-service/src/main/resources/db/migration"));
 
-    private final EmbeddedPostgres postgres;
+    private final TemporaryPostgres postgres;
 
-    private ServiceDatabases(EmbeddedPostgres postgres) {
+    private ServiceDatabases(TemporaryPostgres postgres) {
         this.postgres = postgres;
     }
 
     static ServiceDatabases start() throws IOException, SQLException {
-        var databases = new ServiceDatabases(EmbeddedPostgres.builder().start());
+        var databases = new ServiceDatabases(TemporaryPostgres.start());
         for (var service : MIGRATIONS.entrySet()) {
             databases.execute("postgres", "create database \"" + service.getKey() + "\"");
             for (var folder : service.getValue()) {
@@ -61,7 +61,7 @@ final class ServiceDatabases implements AutoCloseable {
     }
 
     DatabaseAddress address(String service) {
-        return new DatabaseAddress(postgres.getJdbcUrl("postgres", service), "postgres", "postgres");
+        return new DatabaseAddress(postgres.jdbcUrl(service), "postgres", "postgres");
     }
 
     Database open(String service) throws SQLException {
@@ -85,8 +85,7 @@ final class ServiceDatabases implements AutoCloseable {
     }
 
     private void execute(String database, String sql) throws SQLException {
-        try (var connection =
-                        DriverManager.getConnection(postgres.getJdbcUrl("postgres", database), "postgres", "postgres");
+        try (var connection = DriverManager.getConnection(postgres.jdbcUrl(database), "postgres", "postgres");
                 var statement = connection.createStatement()) {
             statement.execute(sql);
         }

@@ -4,8 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.yike.demo.provider.SandboxProvider;
+import io.yike.engines.Binaries;
+import io.yike.engines.TemporaryPostgres;
 import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.Binaries;
 import io.yike.local.engine.Folders;
 import io.yike.local.engine.RedisEngine;
 import io.yike.local.process.JavaProgram;
@@ -17,7 +18,6 @@ import io.yike.local.stack.Service;
 import io.yike.local.stack.ServiceProgram;
 import io.yike.local.stack.ServicePrograms;
 import io.yike.platform.check.OrderInvariants;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,7 +55,7 @@ final class SteppedServices implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final OtherServices others = new OtherServices();
     private final Map<String, String> variables = new HashMap<>();
-    private final EmbeddedPostgres postgres;
+    private final TemporaryPostgres postgres;
     private final SandboxProvider provider;
     private final Process redis;
     private final Process stepper;
@@ -64,7 +64,7 @@ final class SteppedServices implements AutoCloseable {
     SteppedServices() throws Exception {
         Folders.delete(data.root());
         Files.createDirectories(data.logs());
-        postgres = EmbeddedPostgres.builder().setServerConfig("jit", "off").start();
+        postgres = TemporaryPostgres.start("jit=off");
         provider = SandboxProvider.start(0, data.of("payments.jsonl"), PROVIDER_KEY);
         setSharedVariables();
         Ports ports = Ports.random();
@@ -116,11 +116,11 @@ final class SteppedServices implements AutoCloseable {
     }
 
     private ServiceApi prepare(Service service, Ports ports) throws SQLException, IOException {
-        try (var connection = postgres.getPostgresDatabase().getConnection();
+        try (var connection = postgres.dataSource().getConnection();
                 var statement = connection.createStatement()) {
             statement.execute("create database \"" + service.id + "\"");
         }
-        String database = postgres.getJdbcUrl("postgres", service.id);
+        String database = postgres.jdbcUrl(service.id);
         URI base = URI.create("http://127.0.0.1:" + ports.take(0));
         variables.put(service.name() + "_SERVICE__YIKE_DB_URL", database);
         variables.put(service.name() + "_SERVICE__YIKE_PORT", String.valueOf(base.getPort()));

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import io.yike.engines.Executables;
 import io.yike.local.engine.Folders;
 import io.yike.local.engine.RabbitInstallation;
-import io.yike.local.process.Executables;
 import io.yike.local.process.Ports;
 import io.yike.pages.Browsers;
 import io.yike.platform.opening.InstallGuide.Step;

@@ -3,7 +3,7 @@ package io.yike.platform.opening;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.yike.local.process.Executables;
+import io.yike.engines.Executables;
 import io.yike.local.process.HealthProbe;
 import io.yike.local.process.Ports;
 import java.nio.file.Files;

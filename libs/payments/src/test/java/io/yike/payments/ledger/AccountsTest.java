@@ -3,10 +3,10 @@ package io.yike.payments.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.yike.engines.TemporaryPostgres;
 import io.yike.kit.migration.Migrations;
 import io.yike.kit.page.Cursor;
 import io.yike.payments.Money;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -36,7 +36,7 @@ class AccountsTest {
     private static final DayRange WEEK = new DayRange(MONDAY, MONDAY.plusDays(6));
     private static final String REFUND = "refund_" + "a".repeat(32);
 
-    private static EmbeddedPostgres postgres;
+    private static TemporaryPostgres postgres;
     private static TransactionTemplate transaction;
     private static Ledger ledger;
     private static Accounts accounts;
@@ -45,8 +45,8 @@ class AccountsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
-        DataSource database = postgres.getPostgresDatabase();
+        postgres = TemporaryPostgres.start();
+        DataSource database = postgres.dataSource();
         jdbc = JdbcClient.create(database);
         transaction = new TransactionTemplate(new JdbcTransactionManager(database));
         ledger = new Ledger(jdbc);

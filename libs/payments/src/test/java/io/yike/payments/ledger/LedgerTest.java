@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.yike.engines.TemporaryPostgres;
 import io.yike.kit.migration.Migrations;
 import io.yike.payments.Money;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -35,7 +35,7 @@ class LedgerTest {
     private static final LocalDate MONDAY = LocalDate.of(2026, 11, 23);
     private static final Instant NOON = Instant.parse("2026-11-23T04:00:00Z");
 
-    private static EmbeddedPostgres postgres;
+    private static TemporaryPostgres postgres;
     private static DataSource database;
     private static JdbcClient jdbc;
     private static TransactionTemplate transaction;
@@ -43,8 +43,8 @@ class LedgerTest {
 
     @BeforeAll
     static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
-        database = postgres.getPostgresDatabase();
+        postgres = TemporaryPostgres.start();
+        database = postgres.dataSource();
         Migrations.flyway()
                 .dataSource(database)
                 .locations("classpath:db/payments")

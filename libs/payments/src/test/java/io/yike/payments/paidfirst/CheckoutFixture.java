@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.yike.engines.TemporaryPostgres;
 import io.yike.kit.id.Ids;
 import io.yike.kit.migration.Migrations;
 import io.yike.kit.step.LeasedSteps;
@@ -25,7 +26,6 @@ import io.yike.payments.rows.JdbcPayments;
 import io.yike.payments.steps.PaymentOutcomes;
 import io.yike.payments.steps.Payments;
 import io.yike.payments.steps.TakePaymentStep;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -157,7 +157,7 @@ abstract class CheckoutFixture {
             return;
         }
         // The subclasses share the server, which stops with the JVM.
-        database.setDataSource(EmbeddedPostgres.start().getPostgresDatabase());
+        database.setDataSource(TemporaryPostgres.start().dataSource());
         database.setMaximumPoolSize(3);
         Migrations.flyway()
                 .dataSource(database)

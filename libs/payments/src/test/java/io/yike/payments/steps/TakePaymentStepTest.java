@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.yike.engines.TemporaryPostgres;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.payments.Authorisation;
 import io.yike.payments.HeldPayment;
@@ -15,7 +16,6 @@ import io.yike.payments.ProviderStatus;
 import io.yike.payments.provider.OfferedProvider;
 import io.yike.payments.rows.DueSteps;
 import io.yike.payments.rows.JdbcPayments;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,7 +49,7 @@ class TakePaymentStepTest {
     private static final Money BY_PROVIDER = new Money(7, "CNY");
     private static final PaymentState PENDING = new PaymentState.Pending("tok");
 
-    private static EmbeddedPostgres postgres;
+    private static TemporaryPostgres postgres;
     private static JdbcClient jdbc;
     private static TransactionTemplate transaction;
     private static Payments<Rent> payments;
@@ -147,8 +147,8 @@ class TakePaymentStepTest {
 
     @BeforeAll
     static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
-        var database = postgres.getPostgresDatabase();
+        postgres = TemporaryPostgres.start();
+        var database = postgres.dataSource();
         jdbc = JdbcClient.create(database);
         transaction = new TransactionTemplate(new JdbcTransactionManager(database));
         jdbc.sql("""

@@ -3,11 +3,11 @@ package io.yike.payments.tariff;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.yike.engines.TemporaryPostgres;
 import io.yike.kit.loop.Activity;
 import io.yike.kit.migration.Migrations;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.ProblemException;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -38,15 +38,15 @@ class EditableTariffTest {
 
     private static final Instant NOON = Instant.parse("2026-11-23T12:00:00Z");
 
-    private static EmbeddedPostgres postgres;
+    private static TemporaryPostgres postgres;
     private static JdbcClient jdbc;
 
     record Fee(long base) {}
 
     @BeforeAll
     static void startDatabase() throws IOException {
-        postgres = EmbeddedPostgres.start();
-        jdbc = JdbcClient.create(postgres.getPostgresDatabase());
+        postgres = TemporaryPostgres.start();
+        jdbc = JdbcClient.create(postgres.dataSource());
     }
 
     @AfterAll
@@ -57,7 +57,7 @@ class EditableTariffTest {
     @BeforeEach
     void emptyDatabase() {
         Flyway flyway = Migrations.flyway()
-                .dataSource(postgres.getPostgresDatabase())
+                .dataSource(postgres.dataSource())
                 .locations("classpath:db/tariff")
                 .cleanDisabled(false)
                 .load();

@@ -1,25 +1,26 @@
 package io.yike.kit.testing;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.yike.engines.TemporaryPostgres;
+import io.yike.engines.TemporaryRedis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.qpid.server.SystemLauncher;
 import org.jspecify.annotations.Nullable;
-import redis.embedded.RedisServer;
 
 /// PostgreSQL, Redis and an AMQP broker for tests. Each starts on first use and stops with the JVM.
 public final class Engines {
 
     private static final AtomicInteger COUNT = new AtomicInteger();
-    private static @Nullable EmbeddedPostgres postgres;
+    private static @Nullable TemporaryPostgres postgres;
     private static @Nullable Amqp amqp;
     private static @Nullable Integer redisPort;
 
@@ -35,19 +36,19 @@ public final class Engines {
     public static synchronized Database freshDatabase() {
         int number = COUNT.incrementAndGet();
         String name = "t" + number;
-        try (Connection connection = postgres().getPostgresDatabase().getConnection();
+        try (Connection connection = postgres().dataSource().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE ROLE " + name + " LOGIN PASSWORD '" + name + "'");
             statement.execute("CREATE DATABASE " + name + " OWNER " + name);
         } catch (SQLException e) {
             throw new IllegalStateException("cannot make a database", e);
         }
-        return new Database("jdbc:postgresql://127.0.0.1:" + postgres().getPort() + "/" + name, name, name);
+        return new Database("jdbc:postgresql://127.0.0.1:" + postgres().port() + "/" + name, name, name);
     }
 
     /// Connects as superuser, for actions that a service's role may not take, such as disabling triggers.
     static synchronized Connection asSuperuser(Database database) throws SQLException {
-        return postgres().getDatabase("postgres", database.user()).getConnection();
+        return DriverManager.getConnection(postgres().jdbcUrl(database.user()));
     }
 
     /// Returns the RabbitMQ named by `YIKE_TEST_AMQP` (`host:port:user:password`), or else an embedded broker.
@@ -72,22 +73,9 @@ public final class Engines {
     /// Returns the URL of the next logical Redis database, as `redis://127.0.0.1:port/n`.
     public static synchronized String freshRedis() {
         if (redisPort == null) {
-            try {
-                int port = freePort();
-                RedisServer server = RedisServer.newRedisServer()
-                        .port(port)
-                        .setting("bind 127.0.0.1")
-                        .setting("save \"\"")
-                        .setting("databases 64")
-                        .build();
-                server.start();
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server)));
-                redisPort = port;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            redisPort = TemporaryRedis.start().port();
         }
-        return "redis://127.0.0.1:" + redisPort + "/" + COUNT.incrementAndGet() % 64;
+        return "redis://127.0.0.1:" + redisPort + "/" + COUNT.incrementAndGet() % TemporaryRedis.DATABASES;
     }
 
     /// Returns a port that is currently free.
@@ -99,14 +87,10 @@ public final class Engines {
         }
     }
 
-    private static EmbeddedPostgres postgres() {
+    private static TemporaryPostgres postgres() {
         if (postgres == null) {
             try {
-                postgres = EmbeddedPostgres.builder()
-                        .setServerConfig("max_connections", "400")
-                        .setServerConfig("fsync", "off")
-                        .setServerConfig("full_page_writes", "off")
-                        .start();
+                postgres = TemporaryPostgres.start();
             } catch (IOException e) {
                 throw new UncheckedIOException("PostgreSQL did not start", e);
             }
@@ -146,13 +130,5 @@ public final class Engines {
             throw new IllegalStateException("the embedded broker did not start", e);
         }
         return new Amqp("127.0.0.1", port, "guest", "guest", false);
-    }
-
-    private static void stop(RedisServer server) {
-        try {
-            server.stop();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,15 +1,11 @@
-package io.yike.local.engine;
+package io.yike.engines;
 
-import io.yike.local.process.Executables;
-import io.yike.local.process.SystemProperty;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// Runs PostgreSQL as an ordinary user, because it refuses to run as root.
 ///
@@ -25,7 +21,7 @@ public sealed interface OrdinaryUser {
     default void takeOwnership(Path folder) throws IOException {}
 
     static OrdinaryUser find() throws IOException {
-        if (!SystemProperty.get("user.name").equals("root")) {
+        if (!System.getProperty("user.name", "").equals("root")) {
             return new CurrentUser();
         }
         for (var method : List.of(new Namespace(), new Nobody())) {
@@ -34,7 +30,7 @@ public sealed interface OrdinaryUser {
             }
         }
         throw new IOException("PostgreSQL does not run as root, and neither unshare nor setpriv may change the user"
-                + " here: run ./yike as an ordinary user");
+                + " here: run the command as an ordinary user");
     }
 
     private static boolean works(OrdinaryUser method) {
@@ -44,15 +40,8 @@ public sealed interface OrdinaryUser {
         var command = new ArrayList<>(method.prefix());
         command.addAll(List.of("id", "-u"));
         try {
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            var answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor(5, TimeUnit.SECONDS)
-                    && process.exitValue() == 0
-                    && !answer.strip().equals("0");
+            return !Executables.run(command).equals("0");
         } catch (IOException notAllowed) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return false;
         }
     }

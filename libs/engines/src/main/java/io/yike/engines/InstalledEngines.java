@@ -1,12 +1,9 @@
-package io.yike.local.engine;
+package io.yike.engines;
 
-import io.yike.local.process.Executables;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,10 +24,10 @@ public record InstalledEngines(Optional<Path> postgres, Optional<Path> redis) {
         // of another version.
         Optional<Path> postgres = Stream.concat(
                         Executables.findAll("postgres"),
-                        Stream.of("/usr/lib/postgresql/%d", "/usr/pgsql-%d")
-                                .map(folder -> Path.of(folder.formatted(PostgresServer.VERSION), "bin", "postgres")))
+                        Stream.of("/usr/lib/postgresql/", "/usr/pgsql-")
+                                .map(folder -> Path.of(folder + Binaries.POSTGRES_MAJOR, "bin", "postgres")))
                 .filter(program -> Files.isExecutable(program.resolveSibling("initdb")))
-                .filter(program -> version(program) / 100 == PostgresServer.VERSION)
+                .filter(program -> version(program) / 100 == Binaries.POSTGRES_MAJOR)
                 .map(program -> program.resolveSibling("..").normalize())
                 .findFirst();
         Optional<Path> redis = Stream.of("redis-server", "valkey-server")
@@ -43,20 +40,12 @@ public record InstalledEngines(Optional<Path> postgres, Optional<Path> redis) {
     /// The program's version as major × 100 + minor; 0 if the program does not run.
     private static int version(Path program) {
         try {
-            Process process = new ProcessBuilder(program.toString(), "--version").start();
-            if (!process.waitFor(10, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                return 0;
-            }
-            var found = VERSION.matcher(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            var found = VERSION.matcher(Executables.version(program));
             return found.find()
                     ? 100 * Integer.parseInt(String.valueOf(found.group(1)))
                             + Integer.parseInt(String.valueOf(found.group(2)))
                     : 0;
         } catch (IOException e) {
-            return 0;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return 0;
         }
     }

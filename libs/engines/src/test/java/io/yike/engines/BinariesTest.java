@@ -1,0 +1,89 @@
+package io.yike.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BinariesTest {
+
+    private static final int STACKS = 4;
+    private static final String REDIS =
+            "redis-" + Binaries.REDIS_VERSION + "-" + Machine.here().name();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void unpackOnceForStacksThatStartTogether() throws Exception {
+        var together = new CyclicBarrier(STACKS);
+        var found = new HashSet<Path>();
+        try (var threads = Executors.newFixedThreadPool(STACKS)) {
+            var unpacked = new ArrayList<Future<Path>>();
+            for (int stack = 0; stack < STACKS; stack++) {
+                unpacked.add(threads.submit(() -> {
+                    var binaries = new Binaries(folder);
+                    together.await();
+                    return binaries.redis();
+                }));
+            }
+            for (var one : unpacked) {
+                found.add(one.get());
+            }
+        }
+
+        assertThat(found).singleElement().satisfies(server -> assertThat(server).isExecutable());
+        try (var left = Files.list(folder)) {
+            assertThat(left).containsExactly(folder.resolve(REDIS));
+        }
+    }
+
+    @Test
+    void theFoldersAreNamedAfterTheRealVersions() throws Exception {
+        var binaries = TemporaryServer.binaries();
+        assumeTrue(binaries.postgres().toString().contains("unpacked"), "an installed PostgreSQL is in use");
+
+        assertThat(Executables.version(binaries.postgres().resolve("bin/postgres")))
+                .endsWith(" " + Binaries.POSTGRES_VERSION);
+        assertThat(Executables.version(binaries.redis())).contains("v=" + Binaries.REDIS_VERSION);
+    }
+
+    @Test
+    void anUpgradeReplacesTheUnpackedPrograms() throws Exception {
+        Files.createDirectories(folder.resolve("postgresql-18/bin"));
+        Files.createDirectories(folder.resolve("redis-6.2"));
+        Files.createDirectories(folder.resolve("libraries"));
+        var binaries = new Binaries(folder);
+
+        binaries.redis();
+        binaries.deleteOtherVersions();
+
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder(REDIS, "libraries");
+    }
+
+    @Test
+    void aProgramThatDoesNotRunIsReplacedByAnInstalledOneOrExplained() throws Exception {
+        Path broken = Files.createDirectories(folder.resolve(REDIS)).resolve("redis-server");
+        Files.writeString(broken, "#!/bin/sh\necho libssl.so.3 is missing >&2; exit 127");
+        Files.setPosixFilePermissions(broken, PosixFilePermissions.fromString("rwx------"));
+        Path valkey = Path.of("/usr/bin/valkey-server");
+        var installed = new InstalledEngines(Optional.empty(), Optional.of(valkey));
+
+        assertThat(new Binaries(folder, InstalledEngines.NONE, () -> installed).redis())
+                .isEqualTo(valkey);
+        assertThatIOException()
+                .isThrownBy(new Binaries(folder, InstalledEngines.NONE, () -> InstalledEngines.NONE)::redis)
+                .withMessageContainingAll("libssl.so.3 is missing", "install Redis or Valkey");
+    }
+}
