@@ -35,7 +35,25 @@ jobs:
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: test-reports
+          path: '**/target/*-reports'
+
+  # The two commands of README.md on Apple silicon. This job has not run yet.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+      - run: ./yike up --exit
+      - run: ./mvnw verify
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-macos
           path: '**/target/*-reports'
