@@ -76,6 +76,8 @@ public sealed interface OrdinaryUser {
                     "--reuid=" + NOBODY,
                     "--regid=" + NOBODY,
                     "--clear-groups",
+                    // PostgreSQL checks its own files with access(), which otherwise ignores the capability.
+                    "--securebits=+no_setuid_fixup",
                     "--inh-caps=+dac_override",
                     "--ambient-caps=+dac_override");
         }
