@@ -64,7 +64,8 @@ spring:
             pool:
               type: elastic
               # Below the services' idle timeout, so that the gateway closes an idle connection first.
-              max-idle-time: 10s
+              # It also limits how long a connection to a vanished address stays in the pool.
+              max-idle-time: 5s
 
 server:
   port: ${YIKE_PORT:8080}

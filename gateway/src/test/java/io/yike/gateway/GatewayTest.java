@@ -808,6 +808,35 @@ class GatewayTest {
     }
 
     @Test
+    void reportsAServiceAsUnavailableWhileAnotherHasItsAddress() {
+        CITY.handleWith(exchange -> {
+            boolean isMisdirected =
+                    "city-service".equals(exchange.getRequestHeaders().getFirst("X-Forwarded-Service"));
+            if (isMisdirected) {
+                exchange.getResponseHeaders().add("X-Forwarded-Service", "store-service");
+            }
+            Upstream.respond(exchange, isMisdirected ? 503 : 404, "application/json", "");
+        });
+
+        GatewayClient.Response response = gateway.get("/v1/services/city-service/dead-letters");
+        GatewayClient.Response health = anonymous.get("/health");
+
+        assertThat(response.code()).isEqualTo("unavailable");
+        assertThat(response.header("Retry-After")).isNotBlank();
+        assertThat(health.status()).isEqualTo(503);
+        assertThat(health.body()).contains("another service has its address");
+    }
+
+    @Test
+    void refusesARequestThatIsMeantForAService() {
+        GatewayClient.Response response =
+                anonymous.with("X-Forwarded-Service", "order-service").get("/actuator/health/readiness");
+
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.header("Connection")).isEqualTo("close");
+    }
+
+    @Test
     void reportsThePlatformsHealthWithReasons() {
         GatewayClient.Response healthy = anonymous.get("/health");
         STORES.respondWith(503, "application/json", "{}");

@@ -16,7 +16,7 @@ public final class IdentityPoll<T> {
 
     private static final Logger log = LoggerFactory.getLogger(IdentityPoll.class);
     private static final Duration CACHED_FOR = Duration.ofSeconds(2);
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    public static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /// How long a request waits for identity-service. A later response still updates the value.
     private static final Duration LONGEST_WAIT = Duration.ofMillis(500);

@@ -2,6 +2,7 @@ package io.yike.gateway.brand;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.yike.gateway.GatewayProperties;
+import io.yike.gateway.request.ServiceConnections;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,8 @@ public class SavedBrand {
     private final IdentityPoll<Brand> poll;
 
     SavedBrand(GatewayProperties properties, WebClient.Builder builder) {
-        this.http = builder.codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(MAX_RESPONSE_BYTES))
+        this.http = builder.clientConnector(ServiceConnections.connector(IdentityPoll.TIMEOUT))
+                .codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(MAX_RESPONSE_BYTES))
                 .build();
         this.poll = new IdentityPoll<>(properties, "branding", Brand.NONE, this::read);
     }

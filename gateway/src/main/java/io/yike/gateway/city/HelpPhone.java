@@ -2,6 +2,7 @@ package io.yike.gateway.city;
 
 import io.yike.gateway.GatewayProperties;
 import io.yike.gateway.brand.IdentityPoll;
+import io.yike.gateway.request.ServiceConnections;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,8 @@ public class HelpPhone {
             WebClient.Builder builder,
             @Value("${yike.gateway.session.help-phone:}") String configured) {
         this.configured = configured;
-        WebClient http = builder.build();
+        WebClient http = builder.clientConnector(ServiceConnections.connector(IdentityPoll.TIMEOUT))
+                .build();
         this.saved = new IdentityPoll<>(
                 properties,
                 "help phone",

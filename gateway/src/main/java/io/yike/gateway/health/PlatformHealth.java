@@ -1,5 +1,7 @@
 package io.yike.gateway.health;
 
+import io.yike.gateway.request.IntendedService;
+import io.yike.gateway.request.ServiceConnections;
 import io.yike.gateway.routing.Instances;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -27,7 +29,8 @@ class PlatformHealth {
 
     PlatformHealth(Instances instances, WebClient.Builder http) {
         this.instances = instances;
-        this.http = http.build();
+        this.http = http.clientConnector(ServiceConnections.connector(TIMEOUT.multipliedBy(2)))
+                .build();
     }
 
     record Report(String status, List<Service> services) {
@@ -61,6 +64,7 @@ class PlatformHealth {
     private Mono<Instance> check(ServiceInstance instance) {
         return http.get()
                 .uri(instance.getUri().resolve("/actuator/health/readiness"))
+                .header(IntendedService.HEADER, instance.getServiceId())
                 .exchangeToMono(response -> response.releaseBody().thenReturn(read(instance, response)))
                 .timeout(TIMEOUT)
                 .onErrorResume(
@@ -69,6 +73,9 @@ class PlatformHealth {
     }
 
     private static Instance read(ServiceInstance instance, ClientResponse response) {
+        if (!response.headers().header(IntendedService.HEADER).isEmpty()) {
+            return down(instance, "another service has its address");
+        }
         return response.statusCode().isSameCodeAs(HttpStatus.OK)
                 ? new Instance(Instances.nameOf(instance), "up", null)
                 : down(instance, "answers " + response.statusCode().value());

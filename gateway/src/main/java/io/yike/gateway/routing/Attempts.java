@@ -2,6 +2,7 @@ package io.yike.gateway.routing;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 
+import io.yike.gateway.request.IntendedService;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -24,7 +25,8 @@ import reactor.core.publisher.Mono;
 /// retried. The failed instance is reported to [Instances], so that the next attempt goes to another one.
 ///
 /// A stopping server returns 503 on its open connections without processing the request. Unlike a service's
-/// own 503, that one has no `Retry-After`, and it counts as a refused connection.
+/// own 503, that one has no `Retry-After`, and it counts as a refused connection. A service
+/// returns the same for a request that is meant for another service.
 final class Attempts implements GatewayFilter {
 
     private static final int RETRIES = 2;
@@ -97,10 +99,12 @@ final class Attempts implements GatewayFilter {
 
     /// Discards the stopping server's response.
     private Mono<Void> refusal(ServerWebExchange exchange) {
+        String other = exchange.getResponse().getHeaders().getFirst(IntendedService.HEADER);
+        String reason = other == null ? "The instance is stopping" : "The address now belongs to " + other;
         ServerWebExchangeUtils.reset(exchange);
         return Mono.error(
                 bodyIsKept
-                        ? new ConnectException("The instance is stopping")
-                        : new IOException("The instance is stopping, and the request body cannot be sent again"));
+                        ? new ConnectException(reason)
+                        : new IOException(reason + ", and the request body cannot be sent again"));
     }
 }

@@ -7,6 +7,7 @@ import com.nimbusds.jose.proc.JWKSecurityContext;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jwt.proc.ConfigurableJWTProcessor;
 import io.yike.gateway.GatewayProperties;
+import io.yike.gateway.request.ServiceConnections;
 import java.net.URI;
 import java.text.ParseException;
 import java.time.Clock;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.security.oauth2.core.DelegatingOAuth2TokenValidator;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtClaimNames;
@@ -27,7 +27,6 @@ import org.springframework.security.oauth2.jwt.ReactiveJwtDecoder;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.netty.http.client.HttpClient;
 
 /// Creates the token decoder that [SecurityFilter] uses.
 @Configuration(proxyBeanMethods = false)
@@ -69,8 +68,11 @@ class SecurityConfiguration {
     /// have the same list.
     @Bean
     EndedTokens endedTokens(GatewayProperties properties) {
-        Mono<String> fetch = Flux.fromIterable(properties.services().getOrDefault("identity-service", List.of()))
-                .concatMapDelayError(instance -> get(instance.resolve("/v1/ended-tokens")))
+        List<Mono<String>> requests = properties.services().getOrDefault("identity-service", List.of()).stream()
+                .map(instance -> get(instance.resolve("/v1/ended-tokens")))
+                .toList();
+        Mono<String> fetch = Flux.fromIterable(requests)
+                .concatMapDelayError(request -> request)
                 .next();
         return new EndedTokens(fetch, properties.askForEndedTokensEvery());
     }
@@ -80,9 +82,8 @@ class SecurityConfiguration {
     }
 
     private static Mono<String> get(URI uri) {
-        HttpClient client = HttpClient.create().responseTimeout(Duration.ofSeconds(3));
         return WebClient.builder()
-                .clientConnector(new ReactorClientHttpConnector(client))
+                .clientConnector(ServiceConnections.connector(Duration.ofSeconds(3)))
                 .build()
                 .get()
                 .uri(uri)

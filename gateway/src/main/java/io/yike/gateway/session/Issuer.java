@@ -5,6 +5,7 @@ import com.nimbusds.jwt.JWTParser;
 import io.yike.gateway.GatewayProperties;
 import io.yike.gateway.problem.Problem;
 import io.yike.gateway.problem.ProblemException;
+import io.yike.gateway.request.ServiceConnections;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -17,7 +18,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.stereotype.Component;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.reactive.function.BodyInserters;
@@ -25,7 +25,6 @@ import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
 import reactor.core.publisher.Mono;
-import reactor.netty.http.client.HttpClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -56,8 +55,7 @@ class Issuer {
         this.json = json;
         this.clock = clock;
         this.http = WebClient.builder()
-                .clientConnector(
-                        new ReactorClientHttpConnector(HttpClient.create().responseTimeout(TIMEOUT)))
+                .clientConnector(ServiceConnections.connector(TIMEOUT))
                 .defaultHeaders(headers ->
                         headers.setBasicAuth(encoded(properties.clientId()), encoded(properties.clientSecret())))
                 .build();

@@ -4,6 +4,8 @@ import com.nimbusds.jwt.JWTParser;
 import io.yike.gateway.GatewayProperties;
 import io.yike.gateway.problem.Problem;
 import io.yike.gateway.problem.ProblemException;
+import io.yike.gateway.request.IntendedService;
+import io.yike.gateway.request.ServiceConnections;
 import java.net.ConnectException;
 import java.net.URI;
 import java.text.ParseException;
@@ -14,12 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
-import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
 import reactor.core.publisher.Mono;
-import reactor.netty.http.client.HttpClient;
 
 /// Ends sign-ins at identity-service. They last a month, so a logout from a web app must end them too.
 @Component
@@ -38,8 +38,8 @@ class SignIns {
                 : List.of();
         this.retryAfter = gateway.retryAfter();
         this.http = WebClient.builder()
-                .clientConnector(
-                        new ReactorClientHttpConnector(HttpClient.create().responseTimeout(TIMEOUT)))
+                .clientConnector(ServiceConnections.connector(TIMEOUT))
+                .defaultHeader(IntendedService.HEADER, "identity-service")
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.yike.kit;
 
+import java.security.Security;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,7 @@ public final class KitEnvironment implements EnvironmentPostProcessor {
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+        shortenDnsCache();
         Map<String, Object> derived = new HashMap<>();
         if ("ecs".equals(environment.getProperty("yike.log-format"))) {
             derived.put("logging.structured.format.console", "ecs");
@@ -35,6 +37,16 @@ public final class KitEnvironment implements EnvironmentPostProcessor {
         // Without a collector, spans are not recorded. Logs and events still carry their trace ids.
         derived.put("management.tracing.sampling.probability", collector.isBlank() ? "0.0" : "1.0");
         environment.getPropertySources().addLast(new MapPropertySource("yike-kit", derived));
+    }
+
+    /// The JVM caches an address for 30 s and an unknown name for 10 s, which is too long to follow a restarted
+    /// container. It reads these properties once, at its first lookup. An operator's own setting stays.
+    private static void shortenDnsCache() {
+        if (Security.getProperty("networkaddress.cache.ttl") == null
+                && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty("networkaddress.cache.ttl", "2");
+            Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        }
     }
 
     private static String traces(String collector) {

@@ -22,15 +22,20 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.http.ResponseEntity;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.service.annotation.GetExchange;
 
 /// Tests calls to another service that responds, refuses, fails or times out.
@@ -134,8 +139,28 @@ class ServiceClientsTest {
         assertThat(RECEIVED_REQUESTS).singleElement().satisfies(seen -> {
             assertThat(seen.header("Authorization")).startsWith("Bearer ey");
             assertThat(seen.header("X-request-id")).isEqualTo("request-1");
+            assertThat(seen.header("X-forwarded-service")).isEqualTo("peer-service");
             assertThat(seen.header("Traceparent")).contains(trace);
         });
+    }
+
+    @Test
+    void servesOnlyRequestsThatAreMeantForThisService(
+            @LocalServerPort int port, @Value("${spring.application.name}") String self) {
+        Function<String, ResponseEntity<Void>> readinessOf = service -> RestClient.create()
+                .get()
+                .uri("http://127.0.0.1:" + port + "/actuator/health/readiness")
+                .header(IntendedServiceFilter.HEADER, service)
+                .retrieve()
+                .onStatus(_ -> true, (_, _) -> {})
+                .toBodilessEntity();
+
+        ResponseEntity<Void> refusal = readinessOf.apply("peer-service");
+
+        assertThat(refusal.getStatusCode().value()).isEqualTo(503);
+        assertThat(refusal.getHeaders().getConnection()).contains("close");
+        assertThat(refusal.getHeaders().getFirst("Retry-After")).isNull();
+        assertThat(readinessOf.apply(self).getStatusCode().value()).isEqualTo(200);
     }
 
     @Test

@@ -103,6 +103,20 @@ class FollowPrimaryTest {
     }
 
     @Test
+    void endsItsConnectionsOnlyWhenTheAddressOfThePrimaryChanges() {
+        watch.observe(FIRST, 1);
+        var term = watch.term();
+        watch.observeAddresses(FIRST, "a to b");
+        watch.observeAddresses(SECOND, "a to c");
+        watch.observeAddresses(FIRST, "a to b");
+        assertThat(watch.hasEnded(term)).isFalse();
+
+        watch.observeAddresses(FIRST, "a to d");
+
+        assertThat(watch.hasEnded(term)).isTrue();
+    }
+
+    @Test
     void neverReturnsToAFormerPrimary() {
         watch.observe(SECOND, 2);
         watch.observe(SECOND, 0);

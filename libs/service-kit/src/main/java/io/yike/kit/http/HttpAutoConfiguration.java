@@ -56,6 +56,15 @@ class HttpAutoConfiguration {
     }
 
     @Bean
+    FilterRegistrationBean<IntendedServiceFilter> intendedServiceFilter(
+            @Value("${spring.application.name}") String self) {
+        FilterRegistrationBean<IntendedServiceFilter> filter =
+                new FilterRegistrationBean<>(new IntendedServiceFilter(self));
+        filter.setOrder(Ordered.HIGHEST_PRECEDENCE + 5);
+        return filter;
+    }
+
+    @Bean
     FilterRegistrationBean<BodyLimitFilter> bodyLimitFilter(HttpProperties properties, Problems problems) {
         FilterRegistrationBean<BodyLimitFilter> filter = new FilterRegistrationBean<>(
                 new BodyLimitFilter(properties.bodyLimit(), properties.bodyLimits(), problems));

@@ -22,6 +22,9 @@ final class PooledRequests extends HttpComponentsClientHttpRequestFactory {
     /// closes a connection just as it is reused.
     private static final TimeValue MAX_IDLE = TimeValue.ofSeconds(10);
 
+    /// How long a connection is reused. The next one resolves the name again, and so follows a service that has moved.
+    private static final TimeValue MAX_AGE = TimeValue.ofSeconds(5);
+
     PooledRequests(Duration connectTimeout, Duration readTimeout) {
         super(HttpClients.custom()
                 .useSystemProperties()
@@ -32,6 +35,7 @@ final class PooledRequests extends HttpComponentsClientHttpRequestFactory {
                         .setDefaultConnectionConfig(ConnectionConfig.custom()
                                 .setConnectTimeout(Timeout.of(connectTimeout))
                                 .setSocketTimeout(Timeout.of(readTimeout))
+                                .setTimeToLive(MAX_AGE)
                                 // Validate the connection before every use. A request
                                 // on a connection that the server has closed fails in
                                 // a way that is not safe to retry.

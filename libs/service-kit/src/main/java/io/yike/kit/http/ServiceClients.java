@@ -45,7 +45,10 @@ public final class ServiceClients implements DisposableBean {
 
     /// Creates a client, e.g. `create(SupplyApi.class, "dispatch-service")`. Create it once and reuse it.
     public <T> T create(Class<T> httpInterface, String serviceName) {
-        RestClient client = clients.get().baseUrl("http://" + serviceName).build();
+        RestClient client = clients.get()
+                .baseUrl("http://" + serviceName)
+                .defaultHeader(IntendedServiceFilter.HEADER, serviceName)
+                .build();
         CircuitBreakerConfig config = CircuitBreakerConfig.from(circuitBreakers.getDefaultConfig())
                 .ignoreExceptions(HttpClientErrorException.class)
                 .build();

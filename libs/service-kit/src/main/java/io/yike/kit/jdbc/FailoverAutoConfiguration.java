@@ -9,10 +9,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
-/// Makes the connection pool follow a PostgreSQL failover.
+/// Makes the connection pool wait for PostgreSQL at the start, and follow a failover.
 @AutoConfiguration
 class FailoverAutoConfiguration {
 
@@ -22,9 +26,43 @@ class FailoverAutoConfiguration {
                 && environment.getProperty("yike.watch-primary", Boolean.class, true));
     }
 
+    @Bean
+    static AwaitDatabase awaitDatabase(ApplicationContext service) {
+        return new AwaitDatabase(service);
+    }
+
+    /// Wraps the pool in a [StartupDataSource], which waits until the service is ready.
+    static final class AwaitDatabase implements BeanPostProcessor, ApplicationListener<ApplicationReadyEvent> {
+
+        private final ApplicationContext service;
+        private final List<StartupDataSource> sources = new CopyOnWriteArrayList<>();
+
+        AwaitDatabase(ApplicationContext service) {
+            this.service = service;
+        }
+
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            if (!(bean instanceof HikariDataSource pool)) {
+                return bean;
+            }
+            var source = new StartupDataSource(pool);
+            sources.add(source);
+            return source;
+        }
+
+        @Override
+        public void onApplicationEvent(ApplicationReadyEvent event) {
+            // The events of child contexts arrive here too.
+            if (event.getApplicationContext().equals(service)) {
+                sources.forEach(StartupDataSource::endStartup);
+            }
+        }
+    }
+
     /// Connects a pool through a [PrimaryWatch] if its JDBC URL has several hosts. In production it also does so
     /// for a single host, whose address may move to a new primary, unless `yike.watch-primary` is false.
-    static final class FollowPrimary implements BeanPostProcessor, DisposableBean {
+    static final class FollowPrimary implements BeanPostProcessor, DisposableBean, Ordered {
 
         private final boolean watchesSingleHost;
         private final List<PrimaryWatch> watches = new CopyOnWriteArrayList<>();
@@ -54,6 +92,12 @@ class FailoverAutoConfiguration {
             var source = new PrimaryDataSource(watch, properties, Duration.ofMillis(pool.getConnectionTimeout()));
             watch.start(source::abortEnded);
             pool.setDataSource(source);
+        }
+
+        /// Any order runs this before the unordered [AwaitDatabase] hides the pool.
+        @Override
+        public int getOrder() {
+            return LOWEST_PRECEDENCE;
         }
 
         @Override

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +26,12 @@ final class PrimaryWatch implements AutoCloseable {
     /// The JDBC options for polling a host. They are appended to the URL and override its own options.
     private static final String PROBE_OPTIONS = "targetServerType=any&connectTimeout=3&socketTimeout=3";
 
-    /// SQL that returns the server's timeline from the name of its current WAL file, or 0 on a standby. It needs
-    /// no privileges.
+    /// SQL that returns the server's timeline from the name of its current WAL file, or 0 on a standby. It also
+    /// returns the addresses of both ends of the connection, and needs no privileges.
     private static final String TIMELINE = """
             SELECT CASE WHEN pg_is_in_recovery() THEN 0
-                        ELSE ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint END""";
+                        ELSE ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint END,
+                   concat(host(inet_client_addr()), ' to ', host(inet_server_addr()))""";
 
     private final Properties properties;
     private final List<Thread> threads = new ArrayList<>();
@@ -37,6 +39,7 @@ final class PrimaryWatch implements AutoCloseable {
     private volatile boolean isClosed;
     private Runnable onFailover = () -> {};
     private long timeline;
+    private @Nullable String addresses;
     private boolean isPrimaryAvailable;
 
     /// The period during which one server is the primary.
@@ -90,7 +93,7 @@ final class PrimaryWatch implements AutoCloseable {
             while (!isClosed) {
                 try (Connection connection = DriverManager.getConnection(probeUrl, properties)) {
                     while (!isClosed) {
-                        observe(url, timeline(connection));
+                        poll(url, connection);
                         Thread.sleep(INTERVAL);
                     }
                 } catch (SQLException failure) {
@@ -104,12 +107,32 @@ final class PrimaryWatch implements AutoCloseable {
         }
     }
 
-    private static long timeline(Connection connection) throws SQLException {
+    private void poll(String url, Connection connection) throws SQLException {
         try (var statement = connection.createStatement();
                 var row = statement.executeQuery(TIMELINE)) {
             row.next();
-            return row.getLong(1);
+            observe(url, row.getLong(1));
+            observeAddresses(url, String.valueOf(row.getString(2)));
         }
+    }
+
+    /// Ends the term if the primary or this instance has a new IP address. No packet reaches the old connections, so
+    /// they would hang until their socket timeout.
+    synchronized void observeAddresses(String url, String current) {
+        if (!url.equals(term.url())) {
+            return;
+        }
+        if (addresses != null && !addresses.equals(current)) {
+            log.warn("Connections to PostgreSQL now go from {}; closing the old connections", current);
+            beginTerm(url);
+        }
+        addresses = current;
+    }
+
+    private void beginTerm(String url) {
+        addresses = null;
+        term = new Term(url, term.number() + 1);
+        onFailover.run();
     }
 
     /// Processes the result of polling one host, and switches to the host if it is the new primary.
@@ -130,8 +153,7 @@ final class PrimaryWatch implements AutoCloseable {
         } else if (!isCurrent || hostTimeline != timeline) {
             log.warn(
                     "PostgreSQL failed over to {} (timeline {}); closing the old connections", host(url), hostTimeline);
-            term = new Term(url, term.number() + 1);
-            onFailover.run();
+            beginTerm(url);
         }
         timeline = hostTimeline;
         isPrimaryAvailable = true;

@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.net.MalformedURLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -57,6 +58,9 @@ class CallerAutoConfiguration {
 
     private static final long KEY_OUTAGE_TOLERANCE_MILLIS = Duration.ofHours(12).toMillis();
 
+    /// With the default of 30 s, a service that started before the issuer would refuse tokens for that long.
+    private static final long KEY_FETCH_INTERVAL_MILLIS = 5_000;
+
     @Bean
     CurrentCaller currentCaller() {
         return new Callers();
@@ -67,8 +71,12 @@ class CallerAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     JwtDecoder jwtDecoder(SecurityProperties properties) throws MalformedURLException {
+        var retriever = new DefaultResourceRetriever(CONNECT_MILLIS, READ_MILLIS);
+        // A kept connection could lead to the service that took over the issuer's address.
+        retriever.setHeaders(Map.of("Connection", List.of("close")));
         JWKSource<SecurityContext> keys = JWKSourceBuilder.<SecurityContext>create(
-                        properties.jwkSetUri().toURL(), new DefaultResourceRetriever(CONNECT_MILLIS, READ_MILLIS))
+                        properties.jwkSetUri().toURL(), retriever)
+                .rateLimited(KEY_FETCH_INTERVAL_MILLIS)
                 .retrying(true)
                 .outageTolerant(KEY_OUTAGE_TOLERANCE_MILLIS)
                 .build();
