@@ -33,14 +33,14 @@ import picocli.CommandLine.Parameters;
 /// large city.
 @Command(
         name = "addresses",
-        description = "Address search: the share of an extract's house numbers that is found in several spellings,"
-                + " and the latency in a generated city.",
+        description = "Address search: the share of an extract's house numbers and named buildings that is found"
+                + " in several spellings, and the latency in a generated city.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class AddressesBench implements Callable<Integer> {
 
     private static final double FOUND_METRES = 30;
-    private static final int SUGGESTIONS = 8;
+    static final int SUGGESTIONS = 8;
     private static final long MAX_POINTS = 20_000_000;
 
     @Parameters(
@@ -58,7 +58,7 @@ public final class AddressesBench implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "1000", description = "Queries per kind (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--misses", description = "Lists the house numbers that were not suggested first.")
+    @Option(names = "--misses", description = "Lists the addresses that were not suggested first.")
     private boolean listsMisses;
 
     @CommandLine.Spec
@@ -127,6 +127,9 @@ public final class AddressesBench implements Callable<Integer> {
                     "%-22s %6.1f %% %10.1f %%%n",
                     spelling.label(), 100.0 * first / count, 100.0 * suggestedCount / count);
         }
+        List<Feature<String>> buildings =
+                Features.read(file, MAX_POINTS, (_, tags) -> tags.containsKey("building") ? tags.get("name") : null);
+        new NamedBuildings(buildings, index, style, listsMisses).measure(out);
     }
 
     private static @Nullable House house(Map<String, String> tags) {

@@ -17,6 +17,7 @@ public final class AddressCollector {
     private final Map<String, SiteDraft> streets = new LinkedHashMap<>();
     private final Map<String, SiteDraft> estates = new LinkedHashMap<>();
     private final List<SiteDraft> namedPlaces = new ArrayList<>();
+    private NumberedNames numberedNames = new NumberedNames();
 
     /// Shares one parsed instance per house number, because a million houses use only a few thousand numbers.
     private final Map<String, HouseNumber> numbers = new HashMap<>();
@@ -58,6 +59,11 @@ public final class AddressCollector {
         SiteDraft draft = new SiteDraft(kind);
         draft.add(names, address, null, point, source);
         namedPlaces.add(draft);
+    }
+
+    /// Lets a building be found by its own name, such as 南7楼, without its estate.
+    void addNumberedName(String name, Place building) {
+        numberedNames.add(name, building);
     }
 
     /// Adds a row of the city's address list. The row may have the estate and its building in one column or in
@@ -123,7 +129,9 @@ public final class AddressCollector {
         streets.clear();
         estates.clear();
         namedPlaces.clear();
-        return new AddressIndex(sites, towns);
+        AddressIndex index = new AddressIndex(sites, numberedNames, towns);
+        numberedNames = new NumberedNames();
+        return index;
     }
 
     private SiteDraft draft(Map<String, SiteDraft> drafts, Kind kind, PlaceNames names) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// 2. [NameAligner] scores how well a part of the text spells each of them.
 /// 3. [NumberSearch] looks up the number beside that part among the houses of the best sites.
 /// 4. If that finds no house, steps 2 and 3 are repeated for other [WordOrders].
+/// 5. [NumberedNames] adds the buildings whose short name was typed whole.
 public final class AddressIndex {
 
     /// Reverse geocoding returns places up to this distance.
@@ -38,10 +39,12 @@ public final class AddressIndex {
     private final List<Phrase> names = new ArrayList<>();
     private final List<Site> siteByNameIndex = new ArrayList<>();
     private final NameGrams grams;
+    private final NumberedNames numberedNames;
     private final PointGrid grid;
     private final Set<String> townKeys;
 
-    AddressIndex(List<SiteDraft.Built> sites, Set<String> townKeys) {
+    AddressIndex(List<SiteDraft.Built> sites, NumberedNames numberedNames, Set<String> townKeys) {
+        this.numberedNames = numberedNames;
         this.townKeys = Set.copyOf(townKeys);
         for (SiteDraft.Built built : sites) {
             for (String spelling : built.spellings()) {
@@ -82,6 +85,9 @@ public final class AddressIndex {
                     .flatMap(site -> new NumberSearch(other.phrase(), site, style, near, limit).matches().stream())
                     .forEach(match -> matches.add(new Match(match.place(), match.score() - REORDER_PENALTY, false)));
         }
+        Match best =
+                matches.stream().max(Comparator.comparingDouble(Match::score)).orElse(null);
+        matches.addAll(numberedNames.find(query, best, near, limit));
         return Match.relevant(matches, limit);
     }
 

@@ -24,7 +24,7 @@ record AddressParts(String name, String number) {
 
     private static final List<Pattern> FORMS = List.of(
             pattern("(?<name>.+?)[, ]*(?<number>" + HAN_BUILDING + "|\\b" + BLOCK + ")"),
-            pattern("(?<name>.*?\\p{IsHan}) ?(?<number>[甲乙丙丁]?(?:[0-9]+ ?弄 ?)?" + HAN_NUMBER + " ?[号號][甲乙丙丁]?)"),
+            pattern("(?<name>.*?\\p{IsHan}) ?(?<number>[甲乙丙丁]?(?:[0-9]+ ?弄 ?)?" + HAN_NUMBER + " ?[号號]院?[甲乙丙丁]?)"),
             pattern("(?<name>[^,]*?\\p{L}\\.?)[, ]+(?:n\\.?[o°]?\\.? ?)?(?<number>" + LATIN_NUMBER + ")(?:,.*)?"),
             pattern("(?<number>[0-9]+[A-Za-z]?(?:-[0-9]+)?)[, ]+(?<name>\\p{L}[^,]*)(?:,.*)?"));
 
@@ -42,6 +42,11 @@ record AddressParts(String name, String number) {
     /// Whether the text is a number such as `3`, `B座` or `Bloco 2`, which names nothing by itself.
     static boolean isNumber(String text) {
         return ONLY_NUMBER.matcher(normalise(text)).matches();
+    }
+
+    /// Whether a [number][#isNumber] has a prefix that makes it a name, as 南7楼 has.
+    static boolean hasPrefix(String number) {
+        return "甲乙丙丁东南西北中".indexOf(number.charAt(0)) >= 0;
     }
 
     /// Whether the text ends in the number of a building rather than of a house on a street.

@@ -174,6 +174,26 @@ public final class ExtractAddresses {
         if (estate != null) {
             split(number).forEach(each -> collector.addBuilding(estate, "", each, point, Source.EXTRACT));
         }
+        if (names != null && isBuilding) {
+            addByOwnName(names, estate, tagged.number().isEmpty() ? "" : address, point);
+        }
+    }
+
+    /// Adds what lets a building be found if its name is mostly a number.
+    ///
+    /// @param house the street with the house number; may be empty
+    private void addByOwnName(PlaceNames names, @Nullable PlaceNames estate, String house, Coordinate point) {
+        String name = names.name();
+        boolean isNumber = AddressParts.isNumber(name);
+        String shown = isNumber && estate != null ? style.building(estate.name(), name) : name;
+        collector.addNumberedName(name, new Place(shown, house, Kind.BUILDING, point, Source.EXTRACT, ""));
+        if (isNumber && estate == null && AddressParts.hasPrefix(name)) {
+            collector.addNamedPlace(Kind.LANDMARK, names, house, point, Source.EXTRACT);
+        }
+        // A Chinese compound is often known only by its address, as in 成府路85号院2号楼.
+        if (isNumber && !house.isEmpty() && Phrase.of(name).hasHan()) {
+            collector.addBuilding(PlaceNames.of(house), "", name, point, Source.EXTRACT);
+        }
     }
 
     private static List<Coordinate> pointsAlong(Line line) {

@@ -45,6 +45,10 @@ record HouseNumber(String text, List<Part> parts) {
             while (at < to && phrase.term(at).isNumberMarker() && !phrase.hasCommaBefore(at)) {
                 at++;
             }
+            // 85号院 is the compound at number 85.
+            if (at > end && at < to && phrase.term(at).text().equals("院")) {
+                at++;
+            }
             boolean isClosed = at > end || phrase.hasCommaBefore(at);
             parts.add(
                     numeral == null

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExtractAddressesTest {
 
@@ -41,6 +43,41 @@ class ExtractAddressesTest {
         assertThat(index.lookUp(new Coordinate(31.0002, 121.012), LOCAL, 5))
                 .extracting(match -> match.place().name())
                 .containsExactly("桂影街");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            南7楼, 南7楼, ''
+            南7楼3单元201, 南7楼, 3单元201
+            北京市海淀区南七号楼, 南7楼, ''
+            望篱大学南7楼201, 南7楼, 201
+            西南11楼2单元, 西南11, 2单元
+            西南11号楼, 西南11, ''
+            10楼2单元, 10号楼, 2单元
+            10号楼 桂影里, 桂影里, 10号楼
+            成府路85号院2号楼501, 成府路85号2号楼, 501
+            成府路85号院9号楼, 成府路85号, 9号楼
+            """)
+    void findsABuildingByItsNameOnTheMap(String typed, String name, String unit, @TempDir Path folder)
+            throws IOException {
+        Path file = new ExtractWriter()
+                .way(Map.of("building", "yes", "name", "南7楼"), square(31.001, 121, 0.0001))
+                .way(Map.of("building", "yes", "name", "西南1"), square(31.002, 121, 0.0001))
+                .way(Map.of("building", "yes", "name", "西南11"), square(31.003, 121, 0.0001))
+                .way(Map.of("building", "yes", "name", "10号楼"), square(31.004, 121, 0.0001))
+                .way(
+                        Map.of("building", "yes", "name", "2号楼", "addr:street", "成府路", "addr:housenumber", "85"),
+                        square(31.005, 121, 0.0001))
+                .way(Map.of("landuse", "residential", "name", "桂影里"), square(31.02, 121, 0.001))
+                .node(Map.of("amenity", "university", "name", "望篱大学"), 31.002, 121.002)
+                .write(folder.resolve("campus.osm.pbf"));
+        AddressCollector collector = new AddressCollector();
+
+        new ExtractAddresses("CN", List.of("zh"), collector).read(file, 1_000);
+
+        assertThat(first(collector.build(), typed))
+                .extracting(Place::name, Place::detail)
+                .containsExactly(name, unit);
     }
 
     private static Place first(AddressIndex index, String text) {
