@@ -1631,6 +1631,9 @@ components:
           description: >-
             The names of at most 50 events that are not past, but were left out. They last part of a day or more than 31
             days, repeat other than yearly, have an unreadable date, or are China's make-up working days.
+        daysOff: {type: array, items: {type: string, format: date}, description: 'The dates of `items` that the file marks as days off. The others may be mere observances, such as solar terms.'}
+        workingDays: {type: array, items: {$ref: '#/components/schemas/PublicHoliday'}, description: 'The first 366 days that the file marks as working days. They are never in `items`.'}
+        endedOn: {type: string, format: date, description: "The last day of the file's events, if they are all past."}
     OutletImport:
       type: object
       additionalProperties: false

@@ -3026,6 +3026,7 @@ components:
         name: {type: string, description: The name of the sender. Absent if the operator has set none.}
         colour: {type: string, description: 'The main colour, as `#rrggbb`. Absent if the operator has set none.'}
         logoUrl: {type: string, description: The public URL of the logo. Absent if there is none.}
+        legalName: {type: string, description: "The operator's legal name. Absent if none is set."}
         footer: {type: string, description: "The operator's legal name, contact and filing number. Absent if none is set."}
     HelpContact:
       type: object

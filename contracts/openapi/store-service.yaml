@@ -1046,9 +1046,12 @@ paths:
         content, not from the content type. The header row contains `sku` and any of `name`, `price`, `currency`, `onHand`, `countedAt`,
         `capability`, `licence`, `category`, `picture`, `barcode`, `weightGrams`, `volumeMillilitres`, `cold`, `onSale`, `unit`, `weighed`,
         `secondName`, `size`, `keywords`, `details`, `secondDetails`, `taxRate`, in any letter case or
-        under a common Chinese, English or Portuguese name (`条码`, `售价`, `库存`). Without a SKU, `barcode` is used as `sku`. A missing column
+        under a common Chinese, English or Portuguese name (`条码`, `售价`, `库存`). A line without a SKU uses its `barcode`. A missing column
         changes nothing, and an empty cell is an absent value. Other columns are ignored and listed in the response. A new item requires a name
         and a price.
+
+        A status column (`Status`, `商品状态`) sets `onSale` if its word is known. The exports of Pospal, Sixun, Meituan, Square, Shopify and
+        Loyverse are recognised by their headings.
 
         `sku` may be a barcode of an existing item, and leading zeros are ignored. A `barcode` cell may hold several barcodes. A `unit` such as
         `kg`, `lb`, `斤` or `500 g` makes the item sold by weight, and `price` and `onHand` are then in that unit. `称重`, `weight`, or `weighed` without
@@ -1065,6 +1068,8 @@ paths:
         - {$ref: '#/components/parameters/FileEncoding'}
         - {$ref: '#/components/parameters/FileLicences'}
         - {$ref: '#/components/parameters/FileUnits'}
+        - {$ref: '#/components/parameters/FileReview'}
+        - {$ref: '#/components/parameters/FileConfirmedLines'}
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
@@ -1108,6 +1113,8 @@ paths:
         - {$ref: '#/components/parameters/FileEncoding'}
         - {$ref: '#/components/parameters/FileLicences'}
         - {$ref: '#/components/parameters/FileUnits'}
+        - {$ref: '#/components/parameters/FileReview'}
+        - {$ref: '#/components/parameters/FileConfirmedLines'}
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
@@ -2089,6 +2096,16 @@ components:
       in: query
       description: 'How to read a text of the column `unit`, one pair per line: `100:100 g` means by weight, with price and stock per 100 g, and `0:500 g` by the piece. Default: detected.'
       schema: {type: string, maxLength: 2000}
+    FileReview:
+      name: review
+      in: query
+      description: 'Whether to hold back the lines that a dry run lists in `changes.doubts`. An item whose name suggests a licence gets that licence, and the other lines are rejected. Default: false.'
+      schema: {type: boolean}
+    FileConfirmedLines:
+      name: confirmedLines
+      in: query
+      description: 'The numbers of the lines that `review` imports as they are, separated by commas. Default: none.'
+      schema: {type: string, maxLength: 5000, pattern: '^[0-9,]+$'}
     FileCountedAt:
       name: countedAt
       in: query
@@ -2334,7 +2351,7 @@ components:
           maxItems: 366
           description: 'Dates on which other periods replace the weekly ones. Default: none.'
           items: {$ref: '#/components/schemas/HoursException'}
-        followsHolidays: {type: boolean, description: "Whether the city's holidays are closed days. A date in `exceptions` keeps its own periods. A request without it keeps the saved choice, and a response has it only if it is false. Default: true. It has no effect on an unattended store or a capability's hours."}
+        followsHolidays: {type: boolean, description: "Whether the city's holidays are closed days. A date in `exceptions` keeps its own periods. A request without it keeps the saved choice, and a response has it only if it is false. Default: true, unless the city turns off `yike.store.close-on-holidays`. It has no effect on an unattended store or a capability's hours."}
         holidays:
           type: array
           maxItems: 400
@@ -2348,6 +2365,18 @@ components:
           type: array
           description: All affected orders.
           items: {$ref: '#/components/schemas/HolidayOrder'}
+        closingStores:
+          type: array
+          description: The stores that would close, with or without orders.
+          items: {$ref: '#/components/schemas/HolidayClosure'}
+        deliveriesStop: {type: boolean, description: Whether one of the days would lose its delivery hours.}
+    HolidayClosure:
+      type: object
+      required: [storeId, name, dates]
+      properties:
+        storeId: {type: string, format: uuid, description: The store.}
+        name: {type: string, description: The store's name.}
+        dates: {type: array, items: {type: string, format: date}, description: 'The days on which it would otherwise open, in order.'}
     HolidayOrder:
       type: object
       required: [orderId, storeName, start, storeCloses]
@@ -2874,6 +2903,7 @@ components:
           maxItems: 100
           description: The first 100 errors. `listImportErrors` returns all of them.
           items: {$ref: '#/components/schemas/ImportError'}
+        mainError: {$ref: '#/components/schemas/ImportMainError'}
         ignoredColumns: {type: array, items: {type: string}, description: Columns of the file that were not read.}
         priceUnit: {type: string, enum: [major, minor], description: 'The unit in which prices were read: `major` (euros, yuan) or `minor` (cents, fen). Absent if the file has no prices.'}
         changes: {$ref: '#/components/schemas/ImportChanges'}
@@ -2946,6 +2976,32 @@ components:
           description: The categories that gain items. If there are more than 100, those without an answer come first. Answer for them with `setStoreCategories`.
           items: {$ref: '#/components/schemas/ImportedCategory'}
         waivedLicences: {type: array, items: {$ref: '#/components/schemas/Licence'}, description: The licences that no item needs in this city.}
+        doubtCount: {type: integer, format: int64, description: Number of valid lines that look wrong.}
+        heldBack: {type: integer, format: int64, description: 'Number of those lines that `review` rejects unless they are confirmed.'}
+        doubts:
+          type: array
+          maxItems: 500
+          description: The first 500 of the lines counted in `doubtCount`.
+          items: {$ref: '#/components/schemas/ImportDoubt'}
+    ImportDoubt:
+      type: object
+      description: A valid line that looks wrong. It is not listed again after its item has been imported that way.
+      required: [line, name, reason]
+      properties:
+        line: {type: integer, format: int64, description: 'Line number, starting at 1 and counting the header.'}
+        name: {type: string, description: The display name of the item.}
+        category: {type: string, description: "The item's category, if it has one."}
+        reason: {type: string, description: "`price_zero`: the item would go on sale for nothing. `status_unknown`: a new item's status word is unknown. `restricted_name`: the name looks like alcohol, tobacco or medicine."}
+        licence: {$ref: '#/components/schemas/Licence', description: 'The licence that the name suggests. With another reason than `restricted_name`, the item gets it even if the line is confirmed.'}
+    ImportMainError:
+      type: object
+      description: The error that more than half of the lines have. Absent if there is none, and in lists of imports.
+      required: [code, lines]
+      properties:
+        code: {type: string, description: 'Stable, machine-readable reason why the lines were rejected.'}
+        lines: {type: integer, format: int64, description: Number of lines with this error.}
+        column: {type: string, description: "The heading of the file's column. Absent if the error concerns no single column."}
+        message: {type: string, description: 'How to fix the error, in Chinese or English (`Accept-Language`).'}
     ImportedCategory:
       type: object
       description: A category of the new items in a file.
@@ -3467,6 +3523,7 @@ components:
         hours: {$ref: '#/components/schemas/Hours', description: 'The hours in which couriers deliver, in `timeZone`. Absent if they deliver at any time.'}
         timeZone: {type: string, description: The city's IANA time zone.}
         needsCourier: {type: boolean, description: 'Whether immediate delivery is offered only while a courier is on shift. It is the setting `yike.store.needs-courier`.'}
+        closeOnHolidays: {type: boolean, description: 'The default of `followsHolidays` for new stores and new delivery hours. It is the setting `yike.store.close-on-holidays`.'}
     DeliveryHoursChange:
       type: object
       additionalProperties: false
