@@ -22,7 +22,9 @@ export function earlierColumns(reading, earlier) {
   const fields = reading.columns.map(({ heading, field }) => {
     const index = unmatched.findIndex(each => each.heading.toLowerCase() === heading.toLowerCase());
     const before = index < 0 ? undefined : unmatched.splice(index, 1)[0]?.field;
-    return before === field ? 'auto' : (before ?? 'ignore');
+    // The user did not choose to ignore a field that an earlier release did not have.
+    const isNewField = !before && field && !same.fields.includes(field);
+    return before === field || isNewField ? 'auto' : (before ?? 'ignore');
   });
   return fields.every(field => field === 'auto') ? '' : fields.join(',');
 }

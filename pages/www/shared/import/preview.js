@@ -12,6 +12,7 @@ const SHOWN_FIELDS = [
   'sku',
   'price',
   'onHand',
+  'onSale',
   'unit',
   'category',
   'kind',

@@ -18,6 +18,9 @@ const answers = new Map();
 
 export const forgetAnswers = () => answers.clear();
 
+/** @param {string} category */
+export const answeredLicence = category => answers.get(category)?.licence;
+
 /** @param {ItemImport} dryRun */
 const newCategories = dryRun =>
   (dryRun.changes?.categories ?? [])

@@ -8,6 +8,7 @@ import { preview, progress, rowList } from '../../shared/import/preview.js';
 import { formatTime, localDate, formatMoney } from '../../shared/i18n.js';
 import { readItems, storeState } from '../store-state.js';
 import { categoryQuestions, forgetAnswers, openQuestions, saveAnswers } from './categories.js';
+import { doubtQuestions, forgetDoubts, reviewQuery, takenCount } from './doubts.js';
 import { texts } from './texts.js';
 import { recallUnits, unitFields, unitsQuery } from './units.js';
 
@@ -51,7 +52,7 @@ const draft = new Draft(
     const query = `countedAt=${countedAt()}${choices && `&${choices}`}${unitsQuery()}`;
     return isDryRun
       ? requestJson('POST', `/v1/stores/${storeState.id}/import-trials?${query}`, upload)
-      : requestJson('POST', `/v1/stores/${storeState.id}/imports?${query}`, upload);
+      : requestJson('POST', `/v1/stores/${storeState.id}/imports?${query}${reviewQuery(draft.dryRun)}`, upload);
   },
   texts.problems,
   { earlier: earlierReadings, lacksColumn },
@@ -85,6 +86,7 @@ const importFile = dryRun =>
 /** @param {File} chosen */
 export function openFile(chosen) {
   forgetAnswers();
+  forgetDoubts();
   earlierImports = readEarlierImports();
   draft.open(chosen);
 }
@@ -154,9 +156,32 @@ function depositNote({ ignoredColumns = [] }) {
 function importButton(dryRun) {
   const open = openQuestions(dryRun);
   return html`${open ? html`<p class="hot" role="status">${texts.answerFirst(open)}</p>` : nothing}
-    <button class="go big" ?disabled=${open > 0 || isRunning('import')} @click=${() => importFile(dryRun)}>
-      ${texts.takeThem(dryRun.accepted)}
+    <button
+      class="go big"
+      ?disabled=${open > 0 || !takenCount(dryRun) || isRunning('import')}
+      @click=${() => importFile(dryRun)}
+    >
+      ${texts.takeThem(takenCount(dryRun))}
     </button>`;
+}
+
+/** @param {ItemImport} dryRun */
+function summary(dryRun) {
+  const held = dryRun.accepted - takenCount(dryRun);
+  return held
+    ? texts.someHeld(takenCount(dryRun), held)
+    : texts.wouldChange(dryRun.accepted, dryRun.changes?.added ?? 0);
+}
+
+/** @param {ItemImport} dryRun */
+function mainErrorNote({ mainError, lines }) {
+  if (!mainError || mainError.lines < 2) return nothing;
+  const { column, message, code } = mainError;
+  return html`<p class="note hot">
+    ${icon('warn')}<span
+      >${texts.mostFail(mainError.lines, lines, message ?? code)} ${column ? texts.checkColumn(column) : nothing}</span
+    >
+  </p>`;
 }
 
 export function fileSheet() {
@@ -164,14 +189,11 @@ export function fileSheet() {
   return file
     ? modal(
         file.name,
-        html` ${
-          dryRun?.accepted
-            ? html`<p><b>${texts.wouldChange(dryRun.accepted, dryRun.changes?.added ?? 0)}</b></p>`
-            : nothing
-        }
-        ${preview(draft, { price: amount => price(Number(amount)) })} ${dryRun?.accepted ? changes(dryRun) : nothing}
-        ${dryRun?.rejected ? errors(dryRun) : nothing}
-        ${dryRun ? html`${depositNote(dryRun)}${unitFields(draft)}${categoryQuestions(dryRun)}` : nothing}
+        html` ${dryRun?.accepted ? html`<p><b>${summary(dryRun)}</b></p>` : nothing}
+        ${dryRun ? mainErrorNote(dryRun) : nothing}
+        ${preview(draft, { price: amount => price(Number(amount)), onSale: () => texts.offSale })}
+        ${dryRun?.accepted ? changes(dryRun) : nothing} ${dryRun?.rejected ? errors(dryRun) : nothing}
+        ${dryRun ? html`${depositNote(dryRun)}${unitFields(draft)}${categoryQuestions(dryRun)}${doubtQuestions(dryRun)}` : nothing}
         ${
           dryRun?.accepted
             ? html`<p class="soft">${texts.countedThen(`${localDate(countedAt())} ${formatTime(countedAt())}`)}</p>`

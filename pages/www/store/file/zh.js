@@ -19,11 +19,27 @@ export default {
   newCategories: '新分类',
   whichRestricted: '请逐一注明是否有年龄限制或需要证照。每个分类只需回答一次。',
   answerFirst: (/** @type {number} */ count) => `还有 ${count} 个分类未选择，选择后才能导入。`,
+  offSale: '否',
+  someHeld: (/** @type {number} */ count, /** @type {number} */ held) =>
+    `将更新 ${count} 种商品，另有 ${held} 种暂不导入`,
+  mostFail: (/** @type {number} */ count, /** @type {number} */ all, /** @type {string} */ reason) =>
+    `${all} 行中有 ${count} 行出现同一个错误：${reason}`,
+  checkColumn: (/** @type {string} */ column) => `请修改“${column}”列，或在“调整列和格式”中更改它的用途。`,
+  pleaseCheck: '请核对这些商品',
+  doubts: {
+    price_zero: '售价为 0，勾选的暂不导入。确实免费的请取消勾选。',
+    status_unknown: '商品状态无法识别，勾选的暂不导入。确实在售的请取消勾选。',
+    alcohol: '疑似酒类，勾选的按酒类管理，须核验年龄。不是的请取消勾选。',
+    tobacco: '疑似烟草，勾选的按烟草管理。不是的请取消勾选。',
+    medicine: '疑似药品，勾选的按药品管理。不是的请取消勾选。',
+  },
+  moreDoubts: (/** @type {number} */ count) => `展开其余 ${count} 种`,
+  unlistedDoubts: (/** @type {number} */ count) => `另有 ${count} 行未列出，按已勾选处理。`,
   toMend: '下载错误行，修改后重新上传',
   countedThen: (/** @type {string} */ time) => `库存盘点时间：${time}`,
   takeThem: (/** @type {number} */ count) => `导入 ${count} 种`,
   problems: {
     price_unit_unclear: '请确认售价的单位。',
-    currency_not_supported: '售价的表头写的不是本市使用的货币。',
+    currency_not_supported: '售价的表头写的不是本城区使用的货币。',
   },
 };

@@ -196,6 +196,31 @@ class ImportPageTest extends PageTest {
     }
 
     @Test
+    void aShopConfirmsSomeOfTheRowsThatLookWrong() {
+        Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
+        respondToItemImports(_ -> """
+                {"id": "1", "lines": 10, "accepted": 4, "rejected": 6, "errors": [],
+                 "mainError": {"code": "malformed", "lines": 6, "column": "PVP", "message": "It is no amount."},
+                 "changes": {"doubtCount": 4, "heldBack": 2, "doubts": [
+                  {"line": 2, "name": "Test", "reason": "price_zero"}, {"line": 3, "name": "Free bag", "reason": "price_zero"},
+                  {"line": 4, "name": "Lager", "reason": "restricted_name", "licence": "alcohol"},
+                  {"line": 5, "name": "Beer nuts", "reason": "restricted_name", "licence": "alcohol"}]}}""");
+        Locator sheet = page.getByRole(AriaRole.DIALOG);
+
+        choose(page.locator("main"));
+        assertThat(sheet).containsText("2 items will be updated, and 2 held back");
+        assertThat(sheet).containsText("6 of 10 rows have the same error. It is no amount. Correct the column “PVP”");
+        sheet.getByLabel("Free bag").uncheck();
+        sheet.getByLabel("Beer nuts").uncheck();
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        screenshot(page, "import-doubts");
+        press(page, "Import 3 items");
+
+        assertThat(sheet).hasCount(0);
+        assertThat(uploads.getLast()).contains("/imports?").endsWith("&review=true&confirmedLines=3,5");
+    }
+
+    @Test
     void aShopSeesHowUnitsAreReadAndThatDepositsAreIgnored() {
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
         earlierImports =

@@ -12,6 +12,7 @@ import io.yike.store.indexing.StoreIndex;
 import io.yike.store.inventory.ImportItems;
 import io.yike.store.inventory.ImportLines;
 import io.yike.store.inventory.ImportReport;
+import io.yike.store.inventory.ImportReview;
 import io.yike.store.inventory.ItemImports;
 import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemSetting;
@@ -99,6 +100,64 @@ class ItemFilesIT {
         assertThat(pos.post(imports + "?columns=colour", file, CSV).text("/fields/0/code"))
                 .isEqualTo("unknown_field");
         assertThat(pos.post(imports + "?decimalMark=dash", file, CSV).status()).isEqualTo(400);
+    }
+
+    @Test
+    void aReviewHoldsBackWhatLooksWrongAndDoesNotAskTwice() {
+        String file = """
+                名称,分类,条码,售价,商品状态
+                月饼,零食,7001,8.00,禁用
+                纸巾,日用,7002,0,启用
+                购物袋,日用,7003,0,启用
+                啤酒6听,零食,7004,21.00,启用
+                红酒味软糖,零食,7005,5.50,启用
+                饼干,零食,7006,5.50,待审核
+                黄酒,酒类,7007,9.00,启用
+                赠品啤酒,零食,7008,0,启用
+                纸巾,日用,7002,0,启用
+                """;
+        assertThat(doubts(file))
+                .containsExactly(
+                        "3 price_zero",
+                        "4 price_zero",
+                        "5 restricted_name",
+                        "6 restricted_name",
+                        "7 status_unknown",
+                        "9 price_zero",
+                        "10 price_zero");
+
+        ApiResponse imported = pos.post(imports + "?review=true&confirmedLines=4,6,9", file, CSV);
+
+        assertThat(imported.text("/accepted")).as(imported.body()).isEqualTo("6");
+        assertThat(city.item(store, "7001").path("onSale").asBoolean(true)).isFalse();
+        assertThat(pos.get("/v1/stores/" + store + "/items/7002").status()).isEqualTo(404);
+        assertThat(List.of("7004", "7005", "7008"))
+                .extracting(sku -> city.item(store, sku).path("licence").asString(""))
+                .containsExactly("alcohol", "", "alcohol");
+        assertThat(doubts(file)).containsExactly("3 price_zero", "7 status_unknown", "10 price_zero");
+        assertThat(pos.post(imports, file, CSV).text("/accepted"))
+                .as("without a review")
+                .isEqualTo("9");
+        assertThat(pos.post(imports + "?confirmedLines=1,,2", file, CSV).status())
+                .isEqualTo(400);
+    }
+
+    private List<String> doubts(String file) {
+        return pos.post("/v1/stores/" + store + "/import-trials", file, CSV)
+                .json()
+                .at("/changes/doubts")
+                .valueStream()
+                .map(doubt -> doubt.path("line") + " " + doubt.path("reason").asString())
+                .toList();
+    }
+
+    @Test
+    void namesTheErrorAndTheColumnOfMostLines() {
+        ApiResponse imported = pos.post(imports, "货号,条码,名称,售价\n,6.9E+12,水,2.5\n,6.8E+12,面,3.5\n,6901,伞,9.5\n", CSV);
+
+        assertThat(List.of("code", "column", "lines"))
+                .extracting(field -> imported.text("/mainError/" + field))
+                .containsExactly("was_number", "条码", "2");
     }
 
     @Test
@@ -269,7 +328,7 @@ class ItemFilesIT {
             public void close() {}
         };
 
-        assertThat(importItems.read(startImport(), lines, "hash"))
+        assertThat(importItems.read(startImport(), lines, ImportReview.NONE, "hash"))
                 .isInstanceOf(ImportItems.ReadOutcome.Superseded.class);
         assertThat(price("milk")).isEqualTo(200);
     }

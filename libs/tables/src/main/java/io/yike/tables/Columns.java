@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,47 @@ public final class Columns {
     private final List<String> fields;
     private final Set<String> numbers;
     private final Set<String> counts;
+    private final List<Dialect> dialects;
+
+    /// The headings of one program's export. They apply only to that export, where they outrank all other names, so
+    /// they may be as vague as `Type`.
+    public static final class Dialect {
+
+        private final List<String> signature;
+        private final Map<String, Match> byName = new HashMap<>();
+        private final Map<String, Match> byPrefix = new TreeMap<>();
+
+        /// Creates a dialect.
+        ///
+        /// @param signature the headings that together identify the export
+        /// @param aliases each column's headings, best first. A final `*` stands for any text
+        public Dialect(List<String> signature, Map<String, List<String>> aliases) {
+            this.signature = signature.stream().map(Columns::folded).toList();
+            aliases.forEach((column, names) -> {
+                for (int i = 0; i < names.size(); i++) {
+                    (names.get(i).endsWith("*") ? byPrefix : byName)
+                            .put(folded(names.get(i)), new Match(column, i - names.size()));
+                }
+            });
+        }
+
+        public boolean matches(List<String> headings) {
+            return isAmong(folded(headings));
+        }
+
+        private boolean isAmong(List<String> foldedHeadings) {
+            return foldedHeadings.containsAll(signature);
+        }
+
+        @Nullable Match find(String heading) {
+            String name = folded(heading);
+            return byPrefix.entrySet().stream()
+                    .filter(prefix -> name.startsWith(prefix.getKey()))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElse(byName.get(name));
+        }
+    }
 
     /// Maps any heading that contains one of the words to a column.
     public record KeywordRule(String column, List<String> words) {
@@ -65,7 +107,8 @@ public final class Columns {
                 List.copyOf(keywordRules),
                 aliases.keySet().stream().sorted().toList(),
                 Set.of(),
-                Set.of());
+                Set.of(),
+                List.of());
         aliases.forEach((column, others) -> {
             byName.put(folded(column), new Match(column, 0));
             for (int i = 0; i < others.size(); i++) {
@@ -79,24 +122,36 @@ public final class Columns {
             List<KeywordRule> keywordRules,
             List<String> fields,
             Set<String> numbers,
-            Set<String> counts) {
+            Set<String> counts,
+            List<Dialect> dialects) {
         this.byName = byName;
         this.keywordRules = keywordRules;
         this.fields = fields;
         this.numbers = numbers;
         this.counts = counts;
+        this.dialects = dialects;
     }
 
     /// Names the columns from which the decimal mark is detected. Coordinates do not belong here: they are often
     /// pasted from a map, with a point, into a file that has decimal commas.
     public Columns withNumbers(String... columns) {
-        return new Columns(byName, keywordRules, fields, Set.of(columns), counts);
+        return new Columns(byName, keywordRules, fields, Set.of(columns), counts, dialects);
     }
 
     /// Returns a copy that treats these columns as counts, which are usually whole numbers. In a column that also
     /// has `840`, `1.250` is read as 1250.
     public Columns withCounts(String... columns) {
-        return new Columns(byName, keywordRules, fields, numbers, Set.of(columns));
+        return new Columns(byName, keywordRules, fields, numbers, Set.of(columns), dialects);
+    }
+
+    /// Returns a copy that reads a header row in the first of these dialects that matches it.
+    public Columns withDialects(List<Dialect> known) {
+        return new Columns(byName, keywordRules, fields, numbers, counts, List.copyOf(known));
+    }
+
+    @Nullable Dialect dialectOf(List<String> headings) {
+        List<String> names = dialects.isEmpty() ? List.of() : folded(headings);
+        return dialects.stream().filter(each -> each.isAmong(names)).findFirst().orElse(null);
     }
 
     List<String> fields() {
@@ -115,7 +170,11 @@ public final class Columns {
         return !keywordRules.isEmpty();
     }
 
-    @Nullable Match find(String heading) {
+    @Nullable Match find(String heading, @Nullable Dialect dialect) {
+        Match ofDialect = dialect == null ? null : dialect.find(heading);
+        if (ofDialect != null) {
+            return ofDialect;
+        }
         // `Product #` is the product's number, whereas `Product` is its name.
         Match fullMatch = byName.getOrDefault(folded(normal(heading).replace("#", "no")), byName.get(folded(heading)));
         if (fullMatch != null) {
@@ -132,6 +191,10 @@ public final class Columns {
                 .findFirst()
                 .map(keywordRule -> new Match(keywordRule.column(), KEYWORD_RANK))
                 .orElse(null);
+    }
+
+    private static List<String> folded(List<String> names) {
+        return names.stream().map(Columns::folded).toList();
     }
 
     private static String folded(String name) {

@@ -26,8 +26,9 @@ public record Heading(List<String> texts, Map<String, Integer> places) {
         Map<String, Integer> places = new HashMap<>();
         Map<String, Integer> ranks = new HashMap<>();
         String duplicateHeading = null;
+        Columns.Dialect dialect = columns.dialectOf(texts);
         for (int i = 0; i < texts.size(); i++) {
-            Match match = texts.get(i).isEmpty() ? null : columns.find(texts.get(i));
+            Match match = texts.get(i).isEmpty() ? null : columns.find(texts.get(i), dialect);
             if (match == null) {
                 continue;
             }

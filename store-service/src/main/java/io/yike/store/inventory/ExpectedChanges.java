@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ExpectedChanges {
 
     private static final int PRICES_SHOWN = 100;
+    private static final int DOUBTS_SHOWN = 500;
     private static final int CATEGORIES_SHOWN = 100;
     private static final int CATEGORIES_KEPT = 10_000;
     private static final int BATCH_SIZE = 5_000;
@@ -28,7 +29,18 @@ final class ExpectedChanges {
     private final SkuSet added = new SkuSet();
     private final List<PriceMove> prices = new ArrayList<>();
     private final Set<String> categories = new LinkedHashSet<>();
+    private final List<ImportDoubt> doubts = new ArrayList<>();
     private long priceMoves;
+    private long doubtCount;
+    private long heldBack;
+
+    void recordDoubt(ImportDoubt doubt) {
+        doubtCount++;
+        heldBack += doubt.holdsBack() ? 1 : 0;
+        if (doubts.size() < DOUBTS_SHOWN) {
+            doubts.add(doubt);
+        }
+    }
 
     /// Records that the file lists the item, whether or not its line is valid.
     void markListed(String sku) {
@@ -76,7 +88,8 @@ final class ExpectedChanges {
                                 category -> categories.size() > CATEGORIES_SHOWN && !category.needsAnswer()))
                         .limit(CATEGORIES_SHOWN)
                         .toList(),
-                rules.city().waived());
+                rules.city().waived(),
+                new ImportReport.Doubts(doubtCount, heldBack, List.copyOf(doubts)));
     }
 
     private static Category category(String name, StoreRules rules) {

@@ -131,7 +131,8 @@ public class ImportItems {
     /// Reads and applies all lines.
     ///
     /// @param hash the hash that was passed to [#begin]
-    public ReadOutcome read(ItemImport started, ImportLines lines, String hash) throws IOException {
+    public ReadOutcome read(ItemImport started, ImportLines lines, ImportReview review, String hash)
+            throws IOException {
         ItemImport progress = started;
         ExpectedChanges changes = new ExpectedChanges();
         boolean ended = false;
@@ -140,7 +141,7 @@ public class ImportItems {
             for (@Nullable Line line = lines.next(); line != null; line = lines.next()) {
                 batch.add(line);
                 if (batch.size() == settings.importBatch()) {
-                    Optional<ItemImport> applied = applyBatch(progress, batch, lines.report(), changes, null);
+                    Optional<ItemImport> applied = applyBatch(progress, batch, lines.report(), review, changes, null);
                     if (applied.isEmpty()) {
                         return new ReadOutcome.Superseded();
                     }
@@ -148,7 +149,7 @@ public class ImportItems {
                     batch.clear();
                 }
             }
-            Optional<ItemImport> finished = applyBatch(progress, batch, lines.report(), changes, hash);
+            Optional<ItemImport> finished = applyBatch(progress, batch, lines.report(), review, changes, hash);
             ended = true;
             return finished.<ReadOutcome>map(ReadOutcome.Finished::new).orElseGet(ReadOutcome.Superseded::new);
         } finally {
@@ -171,6 +172,7 @@ public class ImportItems {
             ItemImport progress,
             List<Line> batch,
             ImportReport report,
+            ImportReview review,
             ExpectedChanges changes,
             @Nullable String hash) {
         Instant now = clock.instant();
@@ -178,7 +180,17 @@ public class ImportItems {
             imports.liftStatementTimeout();
             List<LineError> errors = new ArrayList<>();
             List<Line.Valid> validLines = validLines(batch, errors);
-            List<ItemDecision> decisions = decide(progress, validLines, changes);
+            if (review.isRequested()) {
+                Map<Long, ImportDoubt> doubts =
+                        findDoubts(progress, validLines, setItems.evaluate(progress.storeId(), updates(validLines)));
+                doubts.values().forEach(changes::recordDoubt);
+                validLines = validLines(
+                        validLines.stream()
+                                .map(line -> review.apply(line, doubts.get(line.number())))
+                                .toList(),
+                        errors);
+            }
+            List<ItemDecision> decisions = decide(progress, validLines, review, changes);
             for (int i = 0; i < decisions.size(); i++) {
                 if (decisions.get(i) instanceof ItemDecision.Rejected(ItemRefusal refusal)) {
                     errors.add(error(validLines.get(i), refusal));
@@ -203,13 +215,27 @@ public class ImportItems {
         return Objects.requireNonNull(applied);
     }
 
-    private List<ItemDecision> decide(ItemImport progress, List<Line.Valid> lines, ExpectedChanges changes) {
-        List<ItemSetting> updates = lines.stream().map(Line.Valid::setting).toList();
+    private Map<Long, ImportDoubt> findDoubts(
+            ItemImport progress, List<Line.Valid> lines, List<SetItems.Evaluation> evaluations) {
+        return ImportDoubt.find(lines, evaluations, restricted.rulesOf(progress.storeId()));
+    }
+
+    private static List<ItemSetting> updates(List<Line.Valid> lines) {
+        return lines.stream().map(Line.Valid::setting).toList();
+    }
+
+    private List<ItemDecision> decide(
+            ItemImport progress, List<Line.Valid> lines, ImportReview review, ExpectedChanges changes) {
+        List<ItemSetting> updates = updates(lines);
         if (!progress.isDryRun()) {
             return setItems.setAll(progress.storeId(), updates);
         }
         List<ItemDecision> decisions = new ArrayList<>();
-        for (SetItems.Evaluation evaluation : setItems.evaluate(progress.storeId(), updates)) {
+        List<SetItems.Evaluation> evaluations = setItems.evaluate(progress.storeId(), updates);
+        if (!review.isRequested()) {
+            findDoubts(progress, lines, evaluations).values().forEach(changes::recordDoubt);
+        }
+        for (SetItems.Evaluation evaluation : evaluations) {
             if (evaluation.decision() instanceof ItemDecision.Applied(Item after)) {
                 changes.recordChange(evaluation.before(), after);
             }

@@ -21,7 +21,13 @@ public interface ImportLines extends Closeable {
         /// A valid line.
         ///
         /// @param cells the original cells, for the error export if the line is rejected later
-        record Valid(long number, List<String> cells, ItemSetting setting) implements Line {}
+        /// @param hasUnknownStatus whether the line has a status word that may or may not mean "on sale"
+        record Valid(long number, List<String> cells, ItemSetting setting, boolean hasUnknownStatus) implements Line {
+
+            public Valid(long number, List<String> cells, ItemSetting setting) {
+                this(number, cells, setting, false);
+            }
+        }
 
         record Invalid(LineError error) implements Line {}
     }

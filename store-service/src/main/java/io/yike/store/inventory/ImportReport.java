@@ -42,13 +42,20 @@ public record ImportReport(
     /// @param prices the first of those price changes
     /// @param categories the first categories that gain items; null for dry runs of earlier releases
     /// @param waived the licences that no item needs; null for dry runs of earlier releases
+    /// @param doubts null for dry runs of earlier releases
     public record Changes(
             long added,
             long absent,
             long priceMoves,
             List<PriceMove> prices,
             @Nullable List<Category> categories,
-            @Nullable List<Licence> waived) {}
+            @Nullable List<Licence> waived,
+            @Nullable Doubts doubts) {}
+
+    /// The valid lines that look wrong.
+    ///
+    /// @param heldBack the number of those that a review rejects unless they are confirmed
+    public record Doubts(long count, long heldBack, List<ImportDoubt> first) {}
 
     /// A category with the licence and age limit that the operator's list sets for it, if any.
     ///

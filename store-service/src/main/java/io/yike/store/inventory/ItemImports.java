@@ -251,6 +251,32 @@ public class ItemImports {
                 .list();
     }
 
+    /// An error that many lines have.
+    public record MainError(LineError first, long lines) {}
+
+    /// Finds the error that more than half of the import's lines have.
+    public Optional<MainError> findMainError(ItemImport of) {
+        if (of.rejected() * 2 <= of.lines()) {
+            return Optional.empty();
+        }
+        return jdbc.sql("""
+                        SELECT field, code, min(line) AS line, count(*) AS lines FROM item_import_error
+                         WHERE import_id = :import
+                         GROUP BY field, code HAVING count(*) * 2 > :lines
+                         LIMIT 1""")
+                .param("import", of.id())
+                .param("lines", of.lines())
+                .query(Row.to(row -> new MainError(
+                        new LineError(
+                                row.number("line"),
+                                row.findText("field").orElse(null),
+                                row.text("code"),
+                                null,
+                                List.of()),
+                        row.number("lines"))))
+                .optional();
+    }
+
     /// Deletes the dry runs that have made no progress since `before`, with their rejected lines.
     public void deleteDryRuns(Instant before) {
         jdbc.sql("DELETE FROM item_import_error USING item_import"

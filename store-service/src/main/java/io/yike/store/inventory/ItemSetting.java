@@ -1,6 +1,7 @@
 package io.yike.store.inventory;
 
 import io.yike.store.inventory.domain.DescriptionUpdate;
+import io.yike.store.registering.domain.Licence;
 import java.math.BigDecimal;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,10 @@ public record ItemSetting(
             @Nullable Integer counted,
             @Nullable Instant countedAt) {
         this(sku, statement, onSale, counted == null ? null : BigDecimal.valueOf(counted), countedAt, true);
+    }
+
+    ItemSetting withLicence(Licence licence) {
+        return new ItemSetting(sku, statement.withLicence(licence), onSale, counted, countedAt, inOwnUnit, kept);
     }
 
     ItemSetting withSku(String itemSku) {

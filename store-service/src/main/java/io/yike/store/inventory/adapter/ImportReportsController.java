@@ -75,8 +75,7 @@ class ImportReportsController {
             @PathVariable("importId") UUID importId,
             @RequestHeader(value = HttpHeaders.ACCEPT_LANGUAGE, required = false) @Nullable String language) {
         ItemImport found = requireImport(storeId, importId);
-        return ResponseEntity.ok(ImportWire.json(
-                found, imports.errors(found.id(), 0, ImportWire.ERRORS_SHOWN), LineProblems.language(language)));
+        return ResponseEntity.ok(ImportWire.withErrors(found, imports, LineProblems.language(language)));
     }
 
     @GetMapping(

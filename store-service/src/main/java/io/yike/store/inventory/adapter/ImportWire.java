@@ -5,7 +5,9 @@ import static io.yike.kit.wire.WireValues.timeOrNull;
 import static io.yike.kit.wire.WireValues.wireValue;
 
 import io.yike.contracts.store.model.ImportChangesJson;
+import io.yike.contracts.store.model.ImportDoubtJson;
 import io.yike.contracts.store.model.ImportErrorJson;
+import io.yike.contracts.store.model.ImportMainErrorJson;
 import io.yike.contracts.store.model.ImportedCategoryJson;
 import io.yike.contracts.store.model.ItemFileColumnJson;
 import io.yike.contracts.store.model.ItemFileReadingJson;
@@ -14,22 +16,56 @@ import io.yike.contracts.store.model.ItemFileSkippedRowJson;
 import io.yike.contracts.store.model.ItemFileUnitJson;
 import io.yike.contracts.store.model.ItemImportJson;
 import io.yike.contracts.store.model.PriceMoveJson;
+import io.yike.store.inventory.ImportDoubt;
 import io.yike.store.inventory.ImportReport;
+import io.yike.store.inventory.ItemImports;
 import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemImports.LineError;
 import io.yike.store.registering.domain.Licence;
 import io.yike.store.wire.Wire;
 import io.yike.tables.TableReading;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Converts imports to JSON.
 final class ImportWire {
 
-    static final int ERRORS_SHOWN = 100;
+    private static final int ERRORS_SHOWN = 100;
 
     private ImportWire() {}
+
+    /// Returns the import with its first errors and its main error.
+    static ItemImportJson withErrors(ItemImport found, ItemImports imports, Locale language) {
+        return json(found, imports.errors(found.id(), 0, ERRORS_SHOWN), language)
+                .mainError(imports.findMainError(found)
+                        .map(main -> new ImportMainErrorJson(main.first().code(), main.lines())
+                                .column(headingOf(
+                                        main.first().field(), found.report().reading()))
+                                .message(LineProblems.text(main.first(), language)))
+                        .orElse(null));
+    }
+
+    /// Returns the heading of the column that a field was read from. For a SKU, that is the first code that is filled.
+    private static @Nullable String headingOf(@Nullable String field, @Nullable TableReading reading) {
+        if (field == null || reading == null) {
+            return null;
+        }
+        return (field.equals("sku") ? TillRows.CODES : List.of(field))
+                .stream()
+                        .flatMap(source -> reading.columns().stream().filter(column -> source.equals(column.field())))
+                        .min(Comparator.comparing(column -> column.example().isEmpty()))
+                        .map(TableReading.Column::heading)
+                        .orElse(null);
+    }
+
+    private static ImportDoubtJson doubt(ImportDoubt doubt) {
+        return new ImportDoubtJson(doubt.line(), doubt.name(), wireValue(doubt.reason()))
+                .category(doubt.category())
+                .licence(doubt.licence() == null ? null : Wire.licence(doubt.licence()));
+    }
 
     static ItemImportJson json(ItemImport found, List<LineError> errors, Locale language) {
         ImportReport report = found.report();
@@ -88,6 +124,8 @@ final class ImportWire {
     }
 
     private static ImportChangesJson changes(ImportReport.Changes changes) {
+        ImportReport.Doubts doubts =
+                Objects.requireNonNullElse(changes.doubts(), new ImportReport.Doubts(0, 0, List.of()));
         return new ImportChangesJson(
                         changes.added(),
                         changes.absent(),
@@ -99,6 +137,9 @@ final class ImportWire {
                 .categories(Objects.requireNonNullElse(changes.categories(), List.<ImportReport.Category>of()).stream()
                         .map(ImportWire::category)
                         .toList())
+                .doubtCount(doubts.count())
+                .heldBack(doubts.heldBack())
+                .doubts(doubts.first().stream().map(ImportWire::doubt).toList())
                 .waivedLicences(Objects.requireNonNullElse(changes.waived(), List.<Licence>of()).stream()
                         .map(Wire::licence)
                         .toList());

@@ -16,6 +16,7 @@ import io.yike.store.inventory.ImportItems;
 import io.yike.store.inventory.ImportItems.ReadOutcome;
 import io.yike.store.inventory.ImportItems.StartOutcome;
 import io.yike.store.inventory.ImportLines;
+import io.yike.store.inventory.ImportReview;
 import io.yike.store.inventory.ItemImports;
 import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemImports.LineError;
@@ -38,7 +39,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
@@ -133,6 +136,9 @@ class ImportsController {
                     @Nullable String encoding,
             @RequestParam(value = "licences", required = false) @Size(max = 2000) @Nullable String licences,
             @RequestParam(value = "units", required = false) @Size(max = 2000) @Nullable String units,
+            @RequestParam(value = "review", required = false) @Nullable Boolean review,
+            @RequestParam(value = "confirmedLines", required = false)
+                    @Pattern(regexp = "[0-9,]+") @Size(max = 5000) @Nullable String confirmedLines,
             HttpServletRequest request)
             throws IOException, HttpMediaTypeNotSupportedException {
         Store store = access.editable(storeId);
@@ -151,11 +157,13 @@ class ImportsController {
                 UnitChoices.parse(units, city.country())
                         .orElseThrow(
                                 () -> malformed("units", "malformed", "Write each line like 100:100 g, or 0:500 g")));
+        ImportReview answers = new ImportReview(Boolean.TRUE.equals(review), lineNumbers(confirmedLines));
         String parameters = (priceUnit == null ? "" : priceUnit)
                 + (countedAt == null ? "" : countedAt.toInstant())
                 + importOptions.options().choices()
                 + Objects.requireNonNullElse(licences, "")
-                + Objects.requireNonNullElse(units, "");
+                + Objects.requireNonNullElse(units, "")
+                + (answers.isRequested() ? "review" + confirmedLines : "");
         boolean isDryRun = request.getRequestURI().endsWith("/import-trials");
         boolean isNdjson = NDJSON.equalsTypeAndSubtype(contentType);
         try (Upload upload = Upload.receive(request.getInputStream(), parameters)) {
@@ -163,7 +171,7 @@ class ImportsController {
                 try (ImportLines lines = open(storeId, upload, importOptions, isNdjson)) {
                     return switch (importItems.begin(
                             storeId, isDryRun, currentCaller.get().keyScope(), key, upload.hash())) {
-                        case StartOutcome.Started(ItemImport started) -> read(started, lines, upload.hash());
+                        case StartOutcome.Started(ItemImport started) -> read(started, lines, answers, upload.hash());
                         case StartOutcome.Repeated(ItemImport finished) -> finished;
                         case StartOutcome.InProgress _ -> throw inProgress();
                         case StartOutcome.KeyReused _ -> throw keyReused();
@@ -176,6 +184,16 @@ class ImportsController {
         } catch (BodyTooLarge tooLarge) {
             throw new ProblemException(
                     new Problem(413, "body_too_large", "The body is too large", null, List.of(), null));
+        }
+    }
+
+    private static Set<Long> lineNumbers(@Nullable String list) {
+        try {
+            return list == null
+                    ? Set.of()
+                    : Stream.of(list.split(",", -1)).map(Long::valueOf).collect(Collectors.toSet());
+        } catch (NumberFormatException notANumber) {
+            throw malformed("confirmedLines", "malformed", "Write the line numbers like 3,17");
         }
     }
 
@@ -218,8 +236,9 @@ class ImportsController {
         return table;
     }
 
-    private ItemImport read(ItemImport started, ImportLines lines, String hash) throws IOException {
-        return switch (importItems.read(started, lines, hash)) {
+    private ItemImport read(ItemImport started, ImportLines lines, ImportReview review, String hash)
+            throws IOException {
+        return switch (importItems.read(started, lines, review, hash)) {
             case ReadOutcome.Finished(ItemImport finished) -> finished;
             case ReadOutcome.Superseded _ -> throw inProgress();
         };
@@ -236,8 +255,7 @@ class ImportsController {
             throw new ProblemException(new Problem(
                     422, "nothing_imported", "No line of the file was imported", place.toString(), first, null));
         }
-        return ResponseEntity.created(place)
-                .body(ImportWire.json(ended, imports.errors(ended.id(), 0, ImportWire.ERRORS_SHOWN), language));
+        return ResponseEntity.created(place).body(ImportWire.withErrors(ended, imports, language));
     }
 
     private static FieldProblem problem(LineError error, Locale language) {

@@ -58,7 +58,8 @@ final class ItemTable implements ImportLines {
     private final Table table;
     private final ImportOptions terms;
     private final @Nullable String priceColumn;
-    private final String skuColumn;
+    private final TillRows tillRows;
+    private final boolean readsStatus;
     private final Map<String, Long> firstPrices;
     private final @Nullable Integer headingUnit;
     private final Predicate<String> isKnownSku;
@@ -68,13 +69,19 @@ final class ItemTable implements ImportLines {
     /// The number of rows for each reading of a unit.
     private final Map<UnitReading, Long> units = new LinkedHashMap<>();
 
-    private ItemTable(Table table, Prices prices, @Nullable Integer headingUnit, Predicate<String> isKnownSku) {
+    private ItemTable(
+            Table table,
+            Prices prices,
+            @Nullable Integer headingUnit,
+            boolean readsStatus,
+            Predicate<String> isKnownSku) {
         this.isKnownSku = isKnownSku;
         this.headingUnit = headingUnit;
         this.table = table;
         this.terms = prices.terms();
         this.priceColumn = priceColumn(table.heading());
-        this.skuColumn = skuColumn(table.heading());
+        this.tillRows = new TillRows(table.heading(), table.decimalMark());
+        this.readsStatus = readsStatus;
         this.firstPrices = prices.first();
         this.mayHoldTaxCodes = !terms.options().assignsColumns()
                 && table.heading().has("taxRate")
@@ -96,6 +103,7 @@ final class ItemTable implements ImportLines {
         try {
             Prices prices;
             Integer headingUnit;
+            boolean hasStatus;
             // The table is closed before the second pass, because an open workbook keeps all its strings
             // in memory.
             try (Table table = Table.open(file, columns, terms.options())) {
@@ -104,11 +112,27 @@ final class ItemTable implements ImportLines {
                 }
                 prices = prices(table, terms);
                 headingUnit = headingUnit(table.heading());
+                hasStatus = table.heading().has("saleStatus");
             }
-            return new ItemTable(Table.open(file, columns, terms.options()), prices, headingUnit, isKnownSku);
+            boolean readsStatus = hasStatus && hasKnownStatus(file, columns, terms);
+            return new ItemTable(
+                    Table.open(file, columns, terms.options()), prices, headingUnit, readsStatus, isKnownSku);
         } catch (UnreadableTable unreadable) {
             throw new Malformed(
                     "body", unreadable.kind().name().toLowerCase(Locale.ROOT), String.valueOf(unreadable.getMessage()));
+        }
+    }
+
+    /// Whether the status column has any known word. Otherwise it means something else, and is ignored.
+    private static boolean hasKnownStatus(Path file, Columns columns, ImportOptions terms) throws IOException {
+        try (Table table = Table.open(file, columns, terms.options())) {
+            Till till = Till.of(table.heading());
+            for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
+                if (till.isOnSale(row.fields().getOrDefault("saleStatus", "")) != null) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 
@@ -133,11 +157,11 @@ final class ItemTable implements ImportLines {
     }
 
     private static String skuColumn(Heading heading) {
-        return heading.has("sku") ? "sku" : "barcode";
+        return TillRows.CODES.stream().filter(heading::has).findFirst().orElse("sku");
     }
 
     private static @Nullable String priceColumn(Heading heading) {
-        for (String column : List.of(ItemColumns.PRICE_IN_MINOR, ItemColumns.PRICE_IN_MAJOR, "price")) {
+        for (String column : List.of(ItemColumns.PRICE_IN_MINOR, ItemColumns.PRICE_IN_MAJOR, "price", "otherPrice")) {
             if (heading.has(column)) {
                 return column;
             }
@@ -164,14 +188,14 @@ final class ItemTable implements ImportLines {
         if (terms.currencyDigits() == 0) {
             return new Prices(terms.withPriceUnit(MoneyUnit.MAJOR), Map.of());
         }
-        if (!price.equals("price")) {
+        if (price.equals(ItemColumns.PRICE_IN_MAJOR) || price.equals(ItemColumns.PRICE_IN_MINOR)) {
             boolean isMajor = price.equals(ItemColumns.PRICE_IN_MAJOR);
             return new Prices(terms.withPriceUnit(isMajor ? MoneyUnit.MAJOR : MoneyUnit.MINOR), Map.of());
         }
         if (terms.priceUnit() != null) {
             return new Prices(terms, Map.of());
         }
-        if (sign.isPresent()) {
+        if (sign.isPresent() || Till.of(heading).isKnown()) {
             return new Prices(terms.withPriceUnit(MoneyUnit.MAJOR), Map.of());
         }
         MoneyUnit.Census census = new MoneyUnit.Census();
@@ -179,7 +203,7 @@ final class ItemTable implements ImportLines {
         for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
             Optional<Figure> figure = Figure.read(row.fields().getOrDefault(price, ""), table.decimalMark());
             figure.ifPresent(census::add);
-            String code = row.fields().getOrDefault(skuColumn(heading), "");
+            String code = row.fields().getOrDefault("sku", row.fields().getOrDefault("barcode", ""));
             if (figure.isPresent() && first.size() < FIRST_PRICES && LineFields.isSku(code)) {
                 first.put(code, figure.get());
             }
@@ -211,6 +235,9 @@ final class ItemTable implements ImportLines {
         if (priceColumn != null && !priceColumn.equals("price") && heading.has("price")) {
             ignored.add(heading.text("price"));
         }
+        ItemColumns.TILL_FIELDS.stream()
+                .filter(field -> heading.has(field) && !isRead(field))
+                .forEach(field -> ignored.add(heading.text(field)));
         MoneyUnit unit = terms.priceUnit();
         return new ImportReport(
                 heading.texts(),
@@ -228,17 +255,31 @@ final class ItemTable implements ImportLines {
     private TableReading reading() {
         TableReading reading = table.reading();
         return reading.with(
-                ItemColumns.FIELDS,
+                Stream.concat(
+                                ItemColumns.FIELDS.stream(),
+                                ItemColumns.TILL_FIELDS.stream().filter(this::isOffered))
+                        .toList(),
                 reading.columns().stream()
                         .map(column -> new Column(column.heading(), shownField(column.field()), column.example()))
                         .toList());
     }
 
+    /// Whether the preview lets the store assign a column to this field of a till.
+    private boolean isOffered(String field) {
+        return field.equals("saleStatus")
+                || field.equals("archived")
+                || (table.heading().has(field) && isRead(field));
+    }
+
+    private boolean isRead(String field) {
+        return field.equals("saleStatus") ? readsStatus : tillRows.reads(field);
+    }
+
     private @Nullable String shownField(@Nullable String field) {
-        if (field == null || !field.startsWith("price")) {
-            return field;
+        if (field == null || field.equals(priceColumn)) {
+            return field == null ? null : "price";
         }
-        return field.equals(priceColumn) ? "price" : null;
+        return field.startsWith("price") || !isRead(field) ? null : field;
     }
 
     private static Map<String, String> sample(ItemSetting setting) {
@@ -256,13 +297,16 @@ final class ItemTable implements ImportLines {
         Optional.ofNullable(setting.statement().unitGrams())
                 .filter(grams -> grams != Units.PIECE)
                 .ifPresent(grams -> values.put("unit", Units.text(grams)));
+        if (Boolean.FALSE.equals(setting.onSale())) {
+            values.put("onSale", "false");
+        }
         return values;
     }
 
     @Override
     public @Nullable Line next() throws IOException {
         TableRow row = table.next();
-        for (; row != null && isTotal(row); row = table.next()) {
+        for (; row != null && (isTotal(row) || tillRows.isFurtherPicture(row.fields())); row = table.next()) {
             table.log().skipped(row, "note");
         }
         if (row == null) {
@@ -271,14 +315,8 @@ final class ItemTable implements ImportLines {
         if (row.flaw() != null) {
             return new Line.Invalid(new LineError(row.line(), null, code(row.flaw()), null, row.cells()));
         }
-        Line line = new LineFields(
-                        row.line(),
-                        row.cells(),
-                        fields(row),
-                        table.heading().places().keySet(),
-                        terms,
-                        table.decimalMark())
-                .read(true);
+        Map<String, String> fields = fields(row);
+        Line line = parse(row, fields);
         if (line instanceof Line.Valid validLine) {
             if (mayBeGroupedNumber(validLine.setting().sku())) {
                 return new Line.Invalid(new LineError(row.line(), "sku", "may_be_number", null, row.cells()));
@@ -288,8 +326,27 @@ final class ItemTable implements ImportLines {
             }
             table.log().used(row, () -> sample(validLine.setting()));
             countUnit(row, validLine.setting().statement());
+            if (readsStatus && tillRows.hasUnknownStatus(fields)) {
+                return new Line.Valid(row.line(), row.cells(), validLine.setting(), true);
+            }
         }
         return line;
+    }
+
+    private Line parse(TableRow row, Map<String, String> fields) {
+        Line line = new LineFields(
+                        row.line(),
+                        row.cells(),
+                        fields,
+                        table.heading().places().keySet(),
+                        terms,
+                        table.decimalMark())
+                .read(true);
+        return line instanceof Line.Invalid(LineError error)
+                        && tillRows.canOmit(error)
+                        && fields.remove(error.field()) != null
+                ? parse(row, fields)
+                : line;
     }
 
     private boolean mayBeTaxCode(TableRow row, @Nullable String rate) {
@@ -334,17 +391,14 @@ final class ItemTable implements ImportLines {
 
     /// Returns the row's values, keyed by the contract's field names.
     private Map<String, String> fields(TableRow row) {
-        if (headingUnit == null && skuColumn.equals("sku") && (priceColumn == null || priceColumn.equals("price"))) {
-            return row.fields();
-        }
         Map<String, String> fields = new HashMap<>(row.fields());
         if (headingUnit != null) {
             fields.putIfAbsent("unit", Units.text(headingUnit));
         }
-        move(fields, skuColumn, "sku");
         if (priceColumn != null) {
             move(fields, priceColumn, "price");
         }
+        tillRows.convert(fields);
         return fields;
     }
 

@@ -57,10 +57,10 @@ final class LineFields {
     private static final long MAX_PIECES = 1_000_000;
     private static final long LARGEST_SIZE = 1_000_000;
 
-    private static final Set<String> YES = Set.of("true", "yes", "y", "1", "是", "sim", "verdadeiro");
-    private static final Set<String> NO = Set.of("false", "no", "n", "0", "否", "não", "nao", "falso");
-    private static final Set<String> ON_SALE = Set.of("上架", "在售", "已上架", "ativo", "activo");
-    private static final Set<String> OFF_SALE = Set.of("下架", "停售", "已下架", "未上架", "inativo", "inactivo");
+    static final Set<String> YES = Set.of("true", "yes", "y", "1", "是", "sim", "verdadeiro");
+    static final Set<String> NO = Set.of("false", "no", "n", "0", "否", "não", "nao", "falso");
+    private static final Set<String> ON_SALE = Set.copyOf(Till.ANY.words("on"));
+    private static final Set<String> OFF_SALE = Set.copyOf(Till.ANY.words("off"));
 
     private static final Set<String> TAX_EXEMPT = Set.of("exempt", "免税", "isento");
 
@@ -191,6 +191,12 @@ final class LineFields {
             throw new InvalidField("sku", "malformed");
         }
         return sku;
+    }
+
+    /// Whether the text is a SKU, or was one before a spreadsheet took it for a number.
+    static boolean isCode(String text) {
+        String code = Normalizer.normalize(text, Normalizer.Form.NFKC);
+        return isSku(code) || Figure.isMangledCode(code);
     }
 
     static boolean isSku(String text) {

@@ -67,6 +67,24 @@ public record DescriptionUpdate(
     /// A value that the update sets explicitly. A null value clears the field.
     public record Stated<T>(@Nullable T value) {}
 
+    public DescriptionUpdate withLicence(Licence required) {
+        return new DescriptionUpdate(
+                name,
+                price,
+                capability,
+                new Stated<>(required),
+                category,
+                picture,
+                barcode,
+                grams,
+                millilitres,
+                cold,
+                barcodes,
+                unitGrams,
+                presentation,
+                taxRate);
+    }
+
     /// Returns the barcodes that this update sets.
     public List<String> statedBarcodes() {
         if (barcodes != null) {

@@ -434,6 +434,98 @@ class ImportLinesTest {
                 .containsExactly("2 ok", "3 taxRate malformed", "4 taxRate malformed", "5 ok");
     }
 
+    @Test
+    void aRowTakesItsItemNumberOrElseItsBarcode() throws IOException {
+        assertThat(items("""
+                名称（必填）,分类（必填）,条码,库存量,进货价（必填）,销售价（必填）,货号,商品状态
+                水,饮料,6901,24,1,2,,启用
+                面,粮油,6902,-3,5,7,A12,禁用
+                蛋,生鲜,69030001/69030002,1,5,7,-,
+                葱,生鲜,6904,1,1,2,本地,启用
+                """))
+                .containsExactly(
+                        "6901|水|饮料|200|24|true",
+                        "A12|面|粮油|700|0|false",
+                        "69030001|蛋|生鲜|700|1|null",
+                        "6904|葱|生鲜|200|1|true");
+    }
+
+    @Test
+    void readsSixunAndMeituan() throws IOException {
+        assertThat(items("货号,自编码,品名,类别,类别名称,零售价,商品状态\n6901,11,水,0101,饮料,2,正常\n6902,12,面,0102,粮油,7,淘汰\n"))
+                .containsExactly("6901|水|饮料|200|null|true", "6902|面|粮油|700|null|false");
+        assertThat(items("""
+                sku_id,条形码(upc/ean等),商品名称,商品图片,店内分类,店内码/货号,价格,库存,售卖状态
+                81,6901,水,http://example.org/a.jpg,饮料,,2,5,0
+                82,,葱,,生鲜,,3,5,1
+                """)).containsExactly("6901|水|饮料|200|5|true", "82|葱|生鲜|300|5|false");
+    }
+
+    @Test
+    void readsSquare() throws IOException {
+        assertThat(items("""
+                Token,Item Name,Variation Name,SKU,Description,Categories,Reporting Category,GTIN,Price,Archived,Current Quantity Main St,New Quantity Main St
+                T1,Tea,Regular,,Green,Drinks > Hot,,,3,N,4,
+                T2,Coffee,Large,C-L,,"Drinks, Offers",Drinks,,5,Y,2,
+                """)).containsExactly("T1|Tea|Hot|300|4|true", "C-L|Coffee Large|Drinks|500|2|false");
+        assertUnreadable(
+                "Token,Item Name,Variation Name,Current Quantity A,Current Quantity B\nT,Tea,,1,2",
+                "body",
+                "column_twice");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Handle,Title,Product Category,Type,Option1 Value,Variant SKU,Variant Inventory Qty,Variant Price,Image Src,Status",
+                "URL handle,Title,Product category,Type,Option1 value,SKU,Inventory quantity,Price,Product image URL,Status"
+            })
+    void readsShopifysVariantsAndSkipsItsPictureRows(String heading) throws IOException {
+        assertThat(items(heading + """
+
+                jam,Jam,Food > Spreads,Pantry,Small,J-S,3,2.50,https://example.org/1.jpg,draft
+                jam,,,,Large,,1,4.00,,
+                jam,,,,,,,,https://example.org/2.jpg,
+                salt,Salt,Food > Spices,,Default Title,,9,1.00,,active
+                """))
+                .containsExactly(
+                        "J-S|Jam Small|Pantry|250|3|false",
+                        "jam_Large|Jam Large|Pantry|400|1|false",
+                        "salt|Salt|Spices|100|9|true");
+    }
+
+    @Test
+    void readsLoyverse() throws IOException {
+        assertThat(items("""
+                Handle,SKU,Name,Category,Sold by weight,Option 1 value,Default price,Available for sale [Deli],Price [Deli],In stock [Deli]
+                cap,10001,Cap,Hats,N,S,8,Y,9,3
+                cap,10002,,,,M,8,N,,-2
+                """)).containsExactly("10001|Cap S|Hats|900|3|true", "10002|Cap M|Hats|800|0|false");
+    }
+
+    @Test
+    void anotherProgramsColumnsAreNotTakenForATills() throws IOException {
+        String file = "sku,name,price,Type,Status,Variant\na,Tea,300,simple,0,x\n";
+
+        assertThat(items(file)).containsExactly("a|Tea|null|300|null|null");
+        try (ItemTable table = ItemTable.open(file(file), ItemColumns.with(Map.of()), TERMS, _ -> false)) {
+            assertThat(table.report().ignored()).containsExactly("Type", "Status", "Variant");
+        }
+    }
+
+    private List<String> items(String text) throws IOException {
+        return settings(text).stream()
+                .map(item -> "%s|%s|%s|%d|%s|%s"
+                        .formatted(
+                                item.sku(),
+                                item.statement().name(),
+                                item.statement().category(),
+                                Objects.requireNonNull(item.statement().price()).amount(),
+                                item.counted(),
+                                item.onSale()))
+                .toList();
+    }
+
     private static ImportOptions berlin(@Nullable String units) {
         return new ImportOptions(
                 ReadOptions.in("DE"),

@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.store.inventory;
+
+import org.jspecify.annotations.NullMarked;
