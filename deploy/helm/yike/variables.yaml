@@ -39,7 +39,7 @@
     - {name: YIKE_CODE_SENDER_KEY, requiredWith: YIKE_CODE_SENDER_URL}
 
 - services: [store-service]
-  settings: [YIKE_NEEDS_COURIER, YIKE_LAST_STORE_WAIT]
+  settings: [YIKE_NEEDS_COURIER, YIKE_LAST_STORE_WAIT, YIKE_CLOSE_ON_HOLIDAYS]
 
 # Messages. "settings" also accepts the templates, YIKE_MESSAGES_TEMPLATES_CHANNEL_MOMENT.
 - services: [identity-service, webhook-service]

@@ -71,7 +71,8 @@ export async function loadStore(id, listener) {
   poll(readReadyOffers, 15_000);
   poll(readReturned, 60_000);
   // While a proposal exists, polls the whole profile to show the operator's decision. It includes the availability.
-  poll(() => (storeState.profile?.proposed ? readProfile() : readAvailability()), 15_000);
+  // So does the board, to show new holidays. Other views keep the version that they may be editing.
+  poll(() => (storeState.profile?.proposed || location.hash.length < 3 ? readProfile() : readAvailability()), 15_000);
   poll(readDeliveries, 8000);
 }
 

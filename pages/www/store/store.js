@@ -39,6 +39,10 @@ const deliver = lazyView(
   () => import('./deliver/deliver.js'),
   () => html``,
 );
+const holidays = lazyView(
+  () => import('./holiday-note.js'),
+  () => html``,
+);
 const settings = lazyView(() => import('./settings.js'));
 
 const orders = () => board(module => module.orders());
@@ -137,9 +141,11 @@ function page() {
   if (name === 'deliver' && storeState.isStaff)
     return html`${newOrderLink}${deliver(module => module.deliverPage(id))}${statusNotes}`;
   const delivers = storeState.isStaff && [...storeState.deliveries.values()].some(each => each.handledBy);
+  const ownHours = storeState.profile?.hours;
+  const closure = !name && ownHours?.holidays?.length ? holidays(module => module.holidayNote(ownHours)) : nothing;
   return html`${bar(
     name,
-    html`${statusNotes}${newOrderLink}${delivers ? deliver(module => module.tripLink()) : nothing}${reviewNote(name)}${
+    html`${statusNotes}${newOrderLink}${delivers ? deliver(module => module.tripLink()) : nothing}${reviewNote(name)}${closure}${
       storeState.profile?.unattended ? html`<p class="note">${texts.machine}</p>` : nothing
     }`,
   )}${(VIEWS[name] ?? orders)()}`;

@@ -26,7 +26,7 @@ const courierNote = needsCourier =>
     <span>${needsCourier ? texts.needsCourier : texts.assumesCourier}</span>
   </p>`;
 
-/** @type {() => import('../../shared/polling.js').Polled<{hours?: Hours, needsCourier: boolean, tag: string}>} */
+/** @type {() => import('../../shared/polling.js').Polled<{hours?: Hours, needsCourier: boolean, closeOnHolidays?: boolean, tag: string}>} */
 const saved = polled(async () => {
   const response = await sendRequest('GET', '/v1/delivery-hours');
   return { ...(await response.json()), tag: response.headers.get('ETag') ?? '' };
@@ -100,7 +100,11 @@ export function deliveryHoursPage() {
   const { value } = source;
   if (!value) return html`<main>${loadingOrError(source)}</main>`;
   if (!draft) scrollTo(0, 0);
-  const edited = (draft ??= { hours: value.hours ?? SUGGESTED, tag: value.tag, error: '' });
+  const edited = (draft ??= {
+    hours: value.hours ?? { ...SUGGESTED, followsHolidays: value.closeOnHolidays },
+    tag: value.tag,
+    error: '',
+  });
   const cards = hoursCards(edited.hours, hours => {
     Object.assign(edited, { hours, error: '' });
     redraw();

@@ -12,6 +12,7 @@ export default {
   specialDaysToo: 'Holidays and other exceptions',
   followsHolidays: 'Closed on the city’s holidays',
   followsHolidaysHint: 'To open on one of them, add it as a special day',
+  closesForHoliday: days => `Closed for the city’s holidays: ${days}. To take orders, change your hours.`,
   addDay: 'Add a day',
   asUsual: 'As usual',
   nextDayToo: 'Copy to the next day',

@@ -14,6 +14,7 @@ export default {
   specialDaysToo: 'Feriados e outras exceções',
   followsHolidays: 'Fechado nos feriados da cidade',
   followsHolidaysHint: 'Para abrir num deles, acrescente-o como dia especial',
+  closesForHoliday: days => `Fechado nos feriados da cidade: ${days}. Para receber encomendas, altere o horário.`,
   addDay: 'Adicionar dia',
   asUsual: 'Horário normal',
   nextDayToo: 'Também no dia seguinte',

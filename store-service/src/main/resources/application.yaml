@@ -22,6 +22,7 @@ yike:
   store:
     currency: ${yike.city.currency}
     needs-courier: ${YIKE_NEEDS_COURIER:false}
+    close-on-holidays: ${YIKE_CLOSE_ON_HOLIDAYS:true}
     last-store-wait: ${YIKE_LAST_STORE_WAIT:0}
   routing-engine:
     kind: ${YIKE_ROUTING_ENGINE:built-in}

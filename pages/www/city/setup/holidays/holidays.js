@@ -5,6 +5,7 @@ import { addDays, commonTexts, formatDate, localDate, UserError } from '../../..
 import { polled } from '../../../shared/polling.js';
 import { html, icon, live, nothing, redraw, showToast } from '../../../shared/render.js';
 import { editorPage, waitingFor } from '../site/parts.js';
+import { closureList, loadClosures } from './closing.js';
 import { loadSold, soldList } from './sold.js';
 import { texts } from './texts.js';
 
@@ -26,7 +27,7 @@ const holidays = polled(readHolidays, 60);
 
 /**
  * The new days of an imported file, until the operator has chosen among them.
- * @type {{days: (Holiday & {isChosen: boolean})[], skipped: string[]} | null}
+ * @type {{days: (Holiday & {isChosen: boolean})[], skipped: string[], working: Holiday[], hasMarks: boolean} | null}
  */
 let imported = null;
 
@@ -49,21 +50,23 @@ async function save(change) {
 }
 
 /**
- * Shows what was sold for the days, and adds them if the operator agrees.
+ * Shows what the days would close and what was sold for them, and adds them if the operator agrees.
  * @param {Holiday[]} days
  */
 async function review(days) {
   const dates = days.map(each => each.date);
-  let sold = await loadSold(dates);
+  const { sold: soldAtFirst, effects } = await loadSold(dates);
+  const closures = await loadClosures(dates, effects);
+  let sold = soldAtFirst;
   openFormDialog({
     title: days.length === 1 ? texts.addOne(dayName(dates[0] ?? '')) : texts.addSome(days.length),
-    text: () => soldList(sold),
+    text: () => html`${closureList(closures, effects)}${soldList(sold)}`,
     button: texts.addToList,
-    isDestructive: sold.length > 0,
+    isDestructive: sold.length > 0 || closures.length > 0,
     successText: commonTexts.saved,
     async run() {
       const shown = new Set(sold.map(each => each.href));
-      sold = await loadSold(dates);
+      ({ sold } = await loadSold(dates));
       if (sold.some(each => !shown.has(each.href))) throw new UserError(texts.soldMeanwhile);
       await save(items => [...items.filter(each => !dates.includes(each.date)), ...days]);
       // The services settle everything else by themselves.
@@ -92,17 +95,24 @@ function addTyped(event) {
 /** @param {File} file */
 async function readCalendar(file) {
   if (!file.size || file.size > MAX_BYTES) throw new UserError(texts.notACalendar);
-  /** @type {{items: Holiday[], skipped: string[]}} */
-  const { items, skipped } = await requestJson('POST', '/v1/holiday-import-trials', {
+  /** @type {{items: Holiday[], skipped: string[], daysOff?: string[], workingDays?: Holiday[], endedOn?: string}} */
+  const {
+    items,
+    skipped,
+    daysOff = [],
+    workingDays: working = [],
+    endedOn,
+  } = await requestJson('POST', '/v1/holiday-import-trials', {
     body: file,
     type: 'text/calendar',
     timeoutMs: 60_000,
   }).catch(failure => {
     throw failure instanceof ApiError && failure.status === 422 ? new UserError(texts.notACalendar) : failure;
   });
-  const days = newOnes(items).map(day => ({ ...day, isChosen: true }));
-  imported = days.length || skipped.length ? { days, skipped } : null;
-  if (!days.length) showToast(texts.noNewDays);
+  const days = newOnes(items).map(day => ({ ...day, isChosen: daysOff.includes(day.date) }));
+  const others = skipped.filter(name => !working.some(day => day.name === name));
+  imported = days.length || skipped.length ? { days, skipped: others, working, hasMarks: daysOff.length > 0 } : null;
+  if (!days.length) showToast(endedOn ? texts.fileEnded(dayName(endedOn)) : texts.noNewDays);
 }
 
 /** @param {Holiday} holiday */
@@ -115,16 +125,34 @@ const remove = ({ date }) =>
     run: () => save(items => items.filter(each => each.date !== date)),
   });
 
+/** @param {Holiday[]} days */
+const removeAll = days =>
+  openFormDialog({
+    title: texts.removeSome(days.length),
+    text: () => html`<p>${texts.removeMeans}</p>`,
+    button: texts.remove,
+    isDestructive: true,
+    successText: commonTexts.saved,
+    run: () => save(items => items.filter(each => !days.some(({ date }) => date === each.date))),
+  });
+
 /** @param {NonNullable<typeof imported>} file */
-function importedCard({ days, skipped }) {
+function importedCard({ days, skipped, working, hasMarks }) {
   const chosen = days.filter(day => day.isChosen).map(({ date, name }) => ({ date, name }));
   /** @param {() => unknown} change */
   const changing = change => () => {
     change();
     redraw();
   };
+  /** @param {boolean} isChosen */
+  const chooseAll = isChosen => changing(() => days.forEach(day => (day.isChosen = isChosen)));
+  const workingDates = working.map(({ date }) => dayName(date)).join(' · ');
   return html`<section class="card" aria-labelledby="imported">
-    <h3 id="imported">${texts.inFile}<small>${texts.inFileMeans}</small></h3>
+    <h3 id="imported">${texts.inFile}<small>${hasMarks ? texts.inFileMeans : texts.noMarks}</small></h3>
+    <div class="row wrap">
+      <button ?disabled=${chosen.length === days.length} @click=${chooseAll(true)}>${texts.tickAll}</button>
+      <button ?disabled=${!chosen.length} @click=${chooseAll(false)}>${texts.untickAll}</button>
+    </div>
     ${days.map(
       day =>
         html`<label class="tick"
@@ -135,6 +163,7 @@ function importedCard({ days, skipped }) {
           /><span class="grow">${dayName(day.date)}<small>${day.name}</small></span></label
         >`,
     )}
+    ${working.length ? html`<p class="note"><span class="grow">${texts.workingDays(workingDates)}</span></p>` : nothing}
     ${skipped.length ? html`<p class="note"><span class="grow">${texts.skipped(skipped.join(commonTexts.comma))}</span></p>` : nothing}
     <div class="row wrap">
       <button
@@ -197,6 +226,7 @@ const listCard = items =>
           </ul>`
         : html`<p class="soft">${texts.none}</p>`
     }
+    ${items.length > 1 ? html`<button class="plain" @click=${() => removeAll(items)}>${texts.removeAll}</button>` : nothing}
   </section>`;
 
 export function holidaysPage() {

@@ -6,6 +6,7 @@ import { recordLink } from '../../lists.js';
 import { texts } from './texts.js';
 
 /** @typedef {{start: string, what: string, effect: string, href: string, roundId?: string}} Sold */
+/** @typedef {import('./closing.js').StoreEffects} StoreEffects */
 
 const MAX_LISTED = 50;
 
@@ -13,13 +14,13 @@ const MAX_LISTED = 50;
  * Lists the orders, bookings and pickups of these days, earliest first. It fails if any service is unavailable, because
  * a short list would mislead.
  * @param {string[]} days
- * @returns {Promise<Sold[]>}
+ * @returns {Promise<{sold: Sold[], effects: StoreEffects}>}
  */
 export async function loadSold(days) {
   const dates = days.join(',');
   /**
    * @type {[
-   *   {items: {orderId: string, roundId?: string, storeName: string, start: string, storeCloses: boolean}[]},
+   *   StoreEffects & {items: {orderId: string, roundId?: string, storeName: string, start: string, storeCloses: boolean}[]},
    *   {items: {bookingId: string, facilityName: string, start: string, returnMoves: boolean}[]},
    *   {items: {pickupId: string, start: string, newStart?: string}[]},
    * ]}
@@ -29,7 +30,7 @@ export async function loadSold(days) {
     requestJson('GET', `/v1/holiday-bookings?dates=${dates}`),
     requestJson('GET', `/v1/holiday-pickups?dates=${dates}`),
   ]);
-  return [
+  const sold = [
     ...orders.items.map(({ orderId, roundId, storeName, start, storeCloses }) => ({
       start,
       what: texts.order(storeName),
@@ -50,6 +51,7 @@ export async function loadSold(days) {
       href: recordLink('pickups', pickupId),
     })),
   ].sort((a, b) => Date.parse(a.start) - Date.parse(b.start));
+  return { sold, effects: orders };
 }
 
 /** @param {string} at */

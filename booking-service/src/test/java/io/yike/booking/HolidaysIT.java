@@ -9,6 +9,7 @@ import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
 import io.yike.kit.testing.Tokens;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -46,6 +48,26 @@ class HolidaysIT extends WithFakeProviders {
     @AfterEach
     void removeTheHolidays() {
         setHolidays();
+    }
+
+    @Test
+    void theListingHasTheHolidays() {
+        String day = LocalDate.ofInstant(clock.instant(), ZONE).plusDays(40).toString();
+        TestFacility hall = TestFacility.open(api);
+        awaitListedDay(hall, "");
+
+        setHolidays(day);
+
+        awaitListedDay(hall, day);
+    }
+
+    private void awaitListedDay(TestFacility facility, String day) {
+        Awaitility.await().until(() -> {
+            clock.advance(Duration.ofSeconds(10));
+            return events.all("facility.listed.v1", facility.id).stream()
+                    .anyMatch(event ->
+                            event.at("/data/specialDays/0/date").asString("").equals(day));
+        });
     }
 
     @Test

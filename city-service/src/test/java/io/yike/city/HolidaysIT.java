@@ -8,9 +8,14 @@ import io.yike.kit.testing.Tokens;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class HolidaysIT extends CityTestBase {
 
@@ -49,6 +54,29 @@ class HolidaysIT extends CityTestBase {
                         .post("/v1/holiday-import-trials", "x", "image/png")
                         .status())
                 .isEqualTo(415);
+    }
+
+    @Test
+    void anOutletClosesWithItsStoreEvenAfterAnOperatorRenamedIt() {
+        UUID store = UUID.randomUUID();
+        Map<String, Object> listing = new HashMap<>(city.listing(store, "Holiday Shop", -83_500, true));
+        city.publishListing(store, 1, listing);
+        CityFixture.eventually(() -> assertThat(city.outletOf(store)).isNotNull());
+        String path = "/v1/outlets/"
+                + Objects.requireNonNull(city.outletOf(store)).path("outletId").asString();
+        ApiResponse read = api.get(path);
+        ObjectNode edit = ((ObjectNode) read.json())
+                .retain("point", "categories", "hours")
+                .put("name", "Renamed");
+        city.operator().withHeader("If-Match", read.header("ETag")).put(path, edit);
+
+        listing.put("specialDays", List.of(Map.of("date", day(3), "openings", List.of())));
+        city.publishListing(store, 2, listing);
+
+        CityFixture.eventually(
+                () -> assertThat(api.get(path).json().at("/hours/exceptions").toString())
+                        .contains(day(3)));
+        assertThat(api.get(path).text("/name")).isEqualTo("Renamed");
     }
 
     private String day(int fromToday) {

@@ -42,7 +42,7 @@ class HolidaysPageTest extends PageTest {
         page.getByLabel("Name", new Page.GetByLabelOptions().setExact(true)).fill("<b>Fest");
         page.getByLabel("Date", new Page.GetByLabelOptions().setExact(true)).fill(day.toString());
         page.getByLabel("Last day").fill(day.plusDays(1).toString());
-        press(page, "Check what is sold");
+        press(page, "Check the effects");
 
         var dialog = page.getByRole(AriaRole.DIALOG);
         assertThat(dialog.locator("li")).containsText(new String[] {"Order at Deli", "Moves to"});
@@ -67,21 +67,62 @@ class HolidaysPageTest extends PageTest {
         platform.stubs.put(
                 "POST /v1/holiday-import-trials",
                 _ -> Map.of(
-                        "items", List.of(holiday(0, "Again"), holiday(5, "Easter"), holiday(9, "Mother's Day")),
-                        "skipped", List.of("Parade")));
+                        "items",
+                        List.of(holiday(0, "Again"), holiday(5, "Easter"), holiday(9, "Mother's Day")),
+                        "daysOff",
+                        List.of(day.plusDays(5).toString()),
+                        "workingDays",
+                        List.of(holiday(7, "Make-up")),
+                        "skipped",
+                        List.of("Parade", "Make-up")));
         Page page = openEditor();
 
         page.getByLabel("Import a calendar file")
                 .setInputFiles(new FilePayload("days.ics", "", "BEGIN".getBytes(StandardCharsets.UTF_8)));
-        assertThat(page.locator(".site .note")).containsText("Parade");
-        assertThat(page.getByText("Untick the days")).hasCSS("display", "block");
+        assertThat(page.locator(".site .note")).containsText(new String[] {"working days", "whole days off: Parade"});
+        assertThat(page.getByText("Only the days")).hasCSS("display", "block");
         assertThat(page.getByText("Easter")).hasCSS("display", "block");
-        page.getByLabel("Mother's Day").uncheck();
-        press(page, "Check what is sold");
+        screenshot(page, "holidays-file");
+        press(page, "Check the effects");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("No order, booking or pickup is affected");
         press(page, "Add to the holidays");
 
         assertThat(page.locator(".site li small")).hasText(new String[] {"Known", "Easter"});
+        press(page, "Remove all");
+        page.getByRole(AriaRole.DIALOG).getByText("Remove").click();
+        assertThat(page.locator(".site")).containsText("No holidays yet");
+    }
+
+    @Test
+    void namesWhatAnUnmarkedCalendarWouldClose() {
+        String date = day.toString();
+        platform.stubs.put("POST /v1/holiday-import-trials", _ -> Map.of("items", List.of(holiday(0, "Fest"))));
+        platform.stubs.put(
+                "GET /v1/holiday-orders",
+                _ -> Map.of(
+                        "deliveriesStop",
+                        true,
+                        "closingStores",
+                        List.of(
+                                Map.of("storeId", "s1", "name", "Deli", "dates", List.of(date)),
+                                Map.of("storeId", "s2", "name", "Kiosk", "dates", List.of(date)))));
+        lists(
+                "/v1/facilities",
+                Map.of("facilityId", "f1", "name", "Winter Fair", "hours", Map.of("weekly", List.of())));
+        lists("/v1/campaigns", Map.of("festivalId", "f1", "storeIds", List.of("s2"), "from", date, "until", date));
+        Page page = openEditor();
+
+        page.getByLabel("Import a calendar file").setInputFiles(new FilePayload("days.ics", "", new byte[1]));
+        assertThat(page.getByText("Check the effects")).isDisabled();
+        page.getByText("Tick all", new Page.GetByTextOptions().setExact(true)).click();
+        press(page, "Check the effects");
+
+        assertThat(page.locator("dialog .note")).hasText(new String[] {
+            "2 stores close: Deli, Kiosk",
+            "The vouchers of Winter Fair cannot be used on those days at: Kiosk",
+            "Couriers do not deliver on these days."
+        });
+        screenshot(page, "holidays-closures");
     }
 
     private Page openEditor() {

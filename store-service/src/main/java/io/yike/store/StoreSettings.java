@@ -21,6 +21,7 @@ import org.springframework.validation.annotation.Validated;
 /// @param importBytes Maximum size of an import, in bytes.
 /// @param needsCourier Whether immediate delivery by courier is offered only while a courier is on shift.
 /// @param lastStoreWait How long an offer stays open if no other store can serve the order. 0 uses `answer-within`.
+/// @param closeOnHolidays Whether new stores and new delivery hours close on the city's holidays by default.
 @Validated
 @ConfigurationProperties("yike.store")
 public record StoreSettings(
@@ -34,4 +35,5 @@ public record StoreSettings(
         @DefaultValue("5000") @Min(1) @Max(10_000) int importBatch,
         @DefaultValue("67108864") @Min(1024) long importBytes,
         @DefaultValue("false") boolean needsCourier,
-        @DefaultValue("0") Duration lastStoreWait) {}
+        @DefaultValue("0") Duration lastStoreWait,
+        @DefaultValue("true") boolean closeOnHolidays) {}

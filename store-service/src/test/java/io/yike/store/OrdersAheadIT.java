@@ -296,7 +296,7 @@ class OrdersAheadIT {
     }
 
     @Test
-    void aHolidayClosesTheStoresThatFollowItUntilItIsRemoved() {
+    void aHolidayClosesTheStoresThatFollowItUntilItIsRemoved(@Autowired PublishedEvents published) {
         LocalDate day = moveToAnAfternoon();
         UUID moved = hold(Map.of());
         UUID named = hold(Map.of("onlyStoreId", store));
@@ -308,6 +308,13 @@ class OrdersAheadIT {
         index.catchUp();
         UUID kept = hold(Map.of("onlyStoreId", kiosk));
         assertThat(ids(holidayOrders(day))).contains(moved, named).doesNotContain(kept);
+        assertThat(city.operator()
+                        .get("/v1/holiday-orders?dates=" + day)
+                        .json()
+                        .path("closingStores")
+                        .toString())
+                .contains(store.toString())
+                .doesNotContain(kiosk.toString());
 
         setHolidays(day.toString());
         try {
@@ -318,6 +325,11 @@ class OrdersAheadIT {
                             city.routing(moved).path("storeId").asString("").equals(kiosk.toString()));
             assertThat(api.get("/v1/sellers/" + store).text("/hours/exceptions/0/date"))
                     .isEqualTo(day.toString());
+            Awaitility.await()
+                    .until(() -> published.all("store.listed.v1", store).stream()
+                            .anyMatch(event -> event.at("/data/specialDays/0/date")
+                                    .asString("")
+                                    .equals(day.toString())));
             assertThat(edit(Map.of("hours", weekly))).isEqualTo(200);
             assertThat(quote(Map.of("onlyStoreId", store)).path("reason").asString())
                     .isEqualTo("store_closed");
@@ -349,6 +361,8 @@ class OrdersAheadIT {
                     .filteredOn(each -> each.path("orderId").asString().equals(order.toString()))
                     .extracting(each -> each.path("storeCloses").asBoolean())
                     .containsExactly(false);
+            assertThat(city.operator().get("/v1/holiday-orders?dates=" + day).text("/deliveriesStop"))
+                    .isEqualTo("true");
             setHolidays(day.toString());
             assertThat(quote(Map.of()).path("serviceable").asBoolean()).isFalse();
 

@@ -30,7 +30,12 @@ import tools.jackson.databind.JsonNode;
 
 /// A district with few stores and often no courier, with the settings that `yike init` writes.
 @ServiceTest
-@TestPropertySource(properties = {"yike.store.needs-courier=true", "yike.store.last-store-wait=10m"})
+@TestPropertySource(
+        properties = {
+            "yike.store.needs-courier=true",
+            "yike.store.last-store-wait=10m",
+            "yike.store.close-on-holidays=false"
+        })
 class QuietDistrictIT {
 
     private static final String HOURS = "/v1/delivery-hours";
@@ -68,6 +73,20 @@ class QuietDistrictIT {
     void couriersDeliverAtAnyTime() {
         supply.updateCouriersOnShift(null);
         setHours(Map.of());
+    }
+
+    @Test
+    void aNewStoreStaysOpenOnHolidaysUnlessItOptsIn() {
+        UUID open = city.store("Open", 300);
+        UUID closing = city.store(
+                "Closing",
+                400,
+                profile -> profile.put(
+                        "hours", Map.of("weekly", StoreFixtures.everyDay("08:00", "20:00"), "followsHolidays", true)));
+
+        assertThat(city.operator().get("/v1/holiday-orders?dates=2040-01-01").body())
+                .contains(closing.toString())
+                .doesNotContain(open.toString());
     }
 
     @Test

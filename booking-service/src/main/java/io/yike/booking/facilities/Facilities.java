@@ -116,7 +116,7 @@ public class Facilities {
     /// @return false if it already has them
     boolean copyHolidays(UUID facilityId) {
         return jdbc.sql("""
-                        update facility set holidays = city_holidays.dates from city_holidays
+                        update facility set holidays = city_holidays.dates, listed = false from city_holidays
                         where id = :id and holidays <> city_holidays.dates
                         """).param("id", facilityId).update() > 0;
     }

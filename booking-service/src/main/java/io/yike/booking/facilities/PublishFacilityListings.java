@@ -10,7 +10,9 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.WireValues;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
@@ -29,12 +31,15 @@ class PublishFacilityListings {
     private final Facilities facilities;
     private final Outbox outbox;
     private final TransactionTemplate transactions;
+    private final Clock clock;
 
-    PublishFacilityListings(JdbcClient jdbc, Facilities facilities, Outbox outbox, TransactionTemplate transactions) {
+    PublishFacilityListings(
+            JdbcClient jdbc, Facilities facilities, Outbox outbox, TransactionTemplate transactions, Clock clock) {
         this.jdbc = jdbc;
         this.facilities = facilities;
         this.outbox = outbox;
         this.transactions = transactions;
+        this.clock = clock;
     }
 
     @Bean
@@ -89,6 +94,8 @@ class PublishFacilityListings {
                                 due.rooms(),
                                 due.items(),
                                 facility.retired() ? FacilityListed.State.GONE : FacilityListed.State.THERE)
+                        .specialDays(WireValues.specialDays(
+                                facility.hours(), LocalDate.ofInstant(clock.instant(), facility.zone())))
                         .secondName(facility.secondName())
                         .address(facility.address())
                         .secondAddress(facility.secondAddress())));

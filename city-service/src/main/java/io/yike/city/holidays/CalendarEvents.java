@@ -26,7 +26,12 @@ final class CalendarEvents implements ContentHandler {
 
     /// The lines that are needed. The others are dropped before parsing, so that their mistakes do no harm.
     private static final Pattern NEEDED = Pattern.compile("(?i)(?:(?:BEGIN|END):(?:VCALENDAR|VEVENT|VALARM|VTIMEZONE)$"
-            + "|(?:UID|SUMMARY|STATUS|DTSTART|DTEND|DURATION|RRULE|RDATE|EXDATE|RECURRENCE-ID)[;:])");
+            + "|(?:UID|SUMMARY|DESCRIPTION|CATEGORIES|X-APPLE-SPECIAL-DAY|STATUS|DTSTART|DTEND|DURATION|RRULE"
+            + "|RDATE|EXDATE|RECURRENCE-ID)[;:])");
+
+    /// Matches the parameters of a description, which may hold a whole web page.
+    private static final Pattern DESCRIPTION_PARAMETERS =
+            Pattern.compile("(?i)^DESCRIPTION;(?:\"[^\"]*+\"|[^:\"]++){0,20}+:?");
 
     /// One event. A property that occurs several times has its values joined by commas.
     record Event(Map<String, String> properties) {
@@ -60,6 +65,7 @@ final class CalendarEvents implements ContentHandler {
                 .lines()
                 .map(String::strip)
                 .filter(line -> NEEDED.matcher(line).lookingAt())
+                .map(line -> DESCRIPTION_PARAMETERS.matcher(line).replaceFirst("DESCRIPTION:"))
                 .collect(Collectors.joining("\r\n", "", "\r\n"));
         if (!text.toUpperCase(Locale.ROOT).startsWith("BEGIN:VCALENDAR")) {
             throw new Unreadable("The file has no line BEGIN:VCALENDAR");

@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.fortuna.ical4j.model.Recur;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the holidays in an iCalendar file: the days of its all-day events.
 final class HolidayCalendar {
@@ -34,9 +36,6 @@ final class HolidayCalendar {
     private static final int MAX_SKIPPED = 50;
     private static final int MAX_NAME_LENGTH = 80;
 
-    /// Calendars of China's holidays also list the weekend days on which people work instead.
-    private static final Pattern WORKING_DAY = Pattern.compile("[补補上]班|[（(]班[）)]");
-
     /// Matches the rules by which holidays repeat. Others can have millions of occurrences.
     private static final Pattern YEARLY = Pattern.compile(
             "(?=.*FREQ=YEARLY)(?:(?:FREQ|INTERVAL|COUNT|UNTIL|WKST|BYMONTH|BYMONTHDAY|BYDAY|BYSETPOS)=[^;]{1,30};?){1,9}");
@@ -45,7 +44,10 @@ final class HolidayCalendar {
     private final LocalDate today;
     private final LocalDate lastDay;
     private final Map<LocalDate, String> names = new TreeMap<>();
+    private final Set<LocalDate> daysOff = new HashSet<>();
+    private final Map<LocalDate, String> workingDays = new TreeMap<>();
     private final Set<String> skipped = new LinkedHashSet<>();
+    private LocalDate latest = LocalDate.MIN;
 
     private HolidayCalendar(ZoneId zone, LocalDate today) {
         this.zone = zone;
@@ -72,12 +74,31 @@ final class HolidayCalendar {
         return calendar;
     }
 
-    /// The days from today on, in order. The first event of a day names it.
+    /// The days from today on, in order, without working days. The first event that marks a day as off names it, or
+    /// else the first event.
     List<Holiday> holidays() {
         return names.entrySet().stream()
+                .filter(day -> !workingDays.containsKey(day.getKey()))
                 .limit(MAX_HOLIDAYS)
                 .map(day -> new Holiday(day.getKey(), day.getValue()))
                 .toList();
+    }
+
+    /// The dates of [#holidays] that the file marks as days off.
+    List<LocalDate> daysOff() {
+        return holidays().stream().map(Holiday::date).filter(daysOff::contains).toList();
+    }
+
+    List<Holiday> workingDays() {
+        return workingDays.entrySet().stream()
+                .limit(MAX_HOLIDAYS)
+                .map(day -> new Holiday(day.getKey(), day.getValue()))
+                .toList();
+    }
+
+    /// The last day of the file's events, if they are all past.
+    @Nullable LocalDate endedOn() {
+        return latest.isAfter(LocalDate.MIN) && latest.isBefore(today) ? latest : null;
     }
 
     /// The names of the events that are not past, and that give no holiday.
@@ -93,23 +114,36 @@ final class HolidayCalendar {
             // Some calendars end a whole day at 23:59.
             long days = ChronoUnit.DAYS.between(start, end.plusMinutes(1));
             Set<LocalDate> starts = starts(event, start.toLocalDate());
+            LocalDate last = Collections.max(starts).plusDays(Math.max(1, days) - 1);
+            latest = last.isAfter(latest) ? last : latest;
             dates(event.get("EXDATE") + "," + replacedDates).forEach(starts::remove);
             starts.removeIf(first ->
                     first.isAfter(lastDay) || !first.plusDays(Math.max(1, days)).isAfter(today));
-            boolean isHoliday = start.toLocalTime().equals(LocalTime.MIDNIGHT)
-                    && days >= 1
-                    && days <= MAX_DAYS_OF_EVENT
-                    && !WORKING_DAY.matcher(name).find();
-            if (isHoliday) {
+            DayKind kind = DayKind.of(event);
+            boolean isWholeDays = start.toLocalTime().equals(LocalTime.MIDNIGHT) && days >= 1;
+            // A working day is often entered with its office hours.
+            boolean isRead = days <= MAX_DAYS_OF_EVENT && (isWholeDays || kind == DayKind.WORKING_DAY);
+            if (isRead) {
                 starts.stream()
-                        .flatMap(first -> first.datesUntil(first.plusDays(days)))
+                        .flatMap(first -> first.datesUntil(first.plusDays(Math.max(1, days))))
                         .filter(date -> !date.isBefore(today))
-                        .forEach(date -> names.putIfAbsent(date, name));
-            } else if (!starts.isEmpty()) {
+                        .forEach(date -> addDay(date, name, kind));
+            }
+            if ((!isRead || kind == DayKind.WORKING_DAY) && !starts.isEmpty()) {
                 skipped.add(name);
             }
         } catch (DateTimeException | IllegalArgumentException | ArithmeticException unreadable) {
             skipped.add(name);
+        }
+    }
+
+    private void addDay(LocalDate date, String name, DayKind kind) {
+        if (kind == DayKind.WORKING_DAY) {
+            workingDays.putIfAbsent(date, name);
+        } else if (kind == DayKind.DAY_OFF && daysOff.add(date)) {
+            names.put(date, name);
+        } else {
+            names.putIfAbsent(date, name);
         }
     }
 

@@ -91,7 +91,10 @@ class HolidaysController implements HolidaysApi {
         currentCaller.get().require(Role.OPERATOR);
         try {
             HolidayCalendar calendar = HolidayCalendar.read(body.getContentAsByteArray(), city, today());
-            return ResponseEntity.ok(new CalendarReadingJson(wire(calendar.holidays()), calendar.skipped()));
+            return ResponseEntity.ok(new CalendarReadingJson(wire(calendar.holidays()), calendar.skipped())
+                    .daysOff(calendar.daysOff())
+                    .workingDays(wire(calendar.workingDays()))
+                    .endedOn(calendar.endedOn()));
         } catch (CalendarEvents.Unreadable unreadable) {
             throw new ProblemException(
                     Problem.unprocessable("calendar_unreadable", "The file is not a readable iCalendar file")

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -78,10 +79,9 @@ public class ApplyListing {
 
     /// Applies a listing. Returns false if a newer one is stored, or if a new listing matches no category.
     public boolean apply(Listing listing, long sequence) {
-        List<String> statedBefore =
-                listings.findStored(listing).map(ApplyListing::statedSkills).orElse(List.of());
+        Listing previous = listings.findStored(listing).orElse(null);
         return listings.putIfNewer(listing, sequence, clock.instant())
-                .map(update -> classify(update, statedBefore, rulebooks.get()))
+                .map(update -> classify(update, previous, rulebooks.get()))
                 .orElse(false);
     }
 
@@ -91,14 +91,14 @@ public class ApplyListing {
     public boolean reclassifyBatch() {
         Rulebook rulebook = rulebooks.get();
         List<ListingUpdate> updates = listings.lockClassifiedBefore(rulebook.version(), BATCH_SIZE);
-        updates.forEach(update -> classify(update, List.of(), rulebook));
+        updates.forEach(update -> classify(update, null, rulebook));
         return updates.size() == BATCH_SIZE;
     }
 
     /// Updates the listing's outlet, or creates it.
     ///
-    /// @param statedBefore the skills that the previous listing stated. The outlet loses those that this one omits
-    private boolean classify(ListingUpdate update, List<String> statedBefore, Rulebook rulebook) {
+    /// @param previous the listing that this one replaces. The outlet loses the skills that only that one stated
+    private boolean classify(ListingUpdate update, @Nullable Listing previous, Rulebook rulebook) {
         Listing listing = update.listing();
         Rules rules = rulebook.rules();
         List<String> categories = rules.providedBy(listing.providers());
@@ -123,7 +123,7 @@ public class ApplyListing {
             outlet = newOutlet(update, categories, rules);
             outlets.add(outlet);
         } else {
-            outlets.save(outlet, updated(outlet, update, statedBefore, categories, rules));
+            outlets.save(outlet, updated(outlet, update, previous, categories, rules));
         }
         sources.put(
                 listing.source(),
@@ -160,12 +160,14 @@ public class ApplyListing {
                 clock.instant());
     }
 
-    /// Applies a listing to an existing outlet. A profile that an operator edited is kept.
+    /// Applies a listing to an existing outlet. A profile that an operator edited is kept, but its hours follow
+    /// the listing unless the operator changed them too.
     private Outlet updated(
-            Outlet outlet, ListingUpdate update, List<String> statedBefore, List<String> categories, Rules rules) {
+            Outlet outlet, ListingUpdate update, @Nullable Listing previous, List<String> categories, Rules rules) {
         Listing listing = update.listing();
         Outlet after = outlet;
         if (!outlet.edited()) {
+            List<String> statedBefore = previous == null ? List.of() : statedSkills(previous);
             OtherSources others = sources.others(outlet.id(), listing.source(), listing.id());
             Profile kept = outlet.profile()
                     .withSkills(outlet.profile().skills().stream()
@@ -173,6 +175,8 @@ public class ApplyListing {
                             .toList());
             after = outlet.withListing(
                     merged(kept, update, categories, others, rules), listing.chain() || others.chain());
+        } else if (previous != null && previous.hours().equals(outlet.profile().hours())) {
+            after = outlet.withListing(outlet.profile().withHours(listing.hours()), outlet.chain());
         }
         after = after.withEvidence(
                 Evidence.of(Evidence.Kind.LISTED, update.reportedAt(), rules.liveness()),

@@ -4,6 +4,7 @@ import io.yike.city.CitySettings;
 import io.yike.city.outlets.Sources.Source;
 import io.yike.contracts.event.BookingCompleted;
 import io.yike.contracts.event.FacilityListed;
+import io.yike.contracts.event.ListedDay;
 import io.yike.contracts.event.Point;
 import io.yike.contracts.event.RecyclingPointListed;
 import io.yike.contracts.event.RecyclingWeighInCredited;
@@ -62,7 +63,7 @@ class ListingMessages {
                             Stripped.optional(store.secondAddress()),
                             place(store.point()),
                             providers,
-                            hours(store.hours()),
+                            hours(store.hours(), store.specialDays()),
                             store.chain(),
                             store.state() == StoreListed.State.THERE,
                             day(store.awayUntil())));
@@ -91,7 +92,7 @@ class ListingMessages {
                             Stripped.optional(facility.secondAddress()),
                             place(facility.point()),
                             providers,
-                            hours(facility.hours()),
+                            hours(facility.hours(), facility.specialDays()),
                             false,
                             facility.state() == FacilityListed.State.THERE,
                             null));
@@ -114,7 +115,7 @@ class ListingMessages {
                                     null,
                                     place(point.point()),
                                     List.of("recycling_point"),
-                                    point.hours().isEmpty() ? OpeningHours.always() : hours(point.hours()),
+                                    point.hours().isEmpty() ? OpeningHours.always() : hours(point.hours(), null),
                                     false,
                                     point.state() == RecyclingPointListed.State.THERE,
                                     null));
@@ -179,14 +180,23 @@ class ListingMessages {
         return time == null ? null : time.atZone(settings.zone()).toLocalDate();
     }
 
-    private static OpeningHours hours(List<WeeklyOpening> week) {
+    private static OpeningHours hours(List<WeeklyOpening> week, @Nullable List<ListedDay> specialDays) {
         return new OpeningHours(
                 week.stream()
                         .collect(Collectors.groupingBy(
                                 one -> DayOfWeek.of(one.day()),
-                                Collectors.mapping(
-                                        one -> new Opening(one.opensMinute(), one.closesMinute()),
-                                        Collectors.toList()))),
-                Map.of());
+                                Collectors.mapping(ListingMessages::opening, Collectors.toList()))),
+                specialDays == null
+                        ? Map.of()
+                        : specialDays.stream()
+                                .collect(Collectors.toMap(
+                                        day -> LocalDate.parse(day.date()),
+                                        day -> day.openings().stream()
+                                                .map(ListingMessages::opening)
+                                                .toList())));
+    }
+
+    private static Opening opening(WeeklyOpening listed) {
+        return new Opening(listed.opensMinute(), listed.closesMinute());
     }
 }

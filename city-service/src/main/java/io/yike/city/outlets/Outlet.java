@@ -93,6 +93,22 @@ public record Outlet(
                     closedUntil);
         }
 
+        Profile withHours(OpeningHours newHours) {
+            return new Profile(
+                    name,
+                    secondName,
+                    address,
+                    secondAddress,
+                    point,
+                    categories,
+                    skills,
+                    phone,
+                    squareMetres,
+                    newHours,
+                    stops,
+                    closedUntil);
+        }
+
         Profile withStops(List<Stop> newStops) {
             return new Profile(
                     name,

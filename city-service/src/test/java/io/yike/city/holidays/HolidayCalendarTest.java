@@ -64,6 +64,54 @@ class HolidayCalendarTest {
         assertThat(calendar.skipped()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            X-APPLE-SPECIAL-DAY:WORK-HOLIDAY                      | 1
+            SUMMARY:元旦（休）                                    | 1
+            SUMMARY:元旦 假期 第1天/共3天                         | 1
+            DESCRIPTION:Public holiday                            | 1
+            DESCRIPTION;ALTREP="data:a;b":Gesetzlicher Feiertag   | 1
+            DESCRIPTION:National holiday -  The "first day        | 1
+            SUMMARY:小寒                                          | 0
+            SUMMARY:妇女节 放假半天                               | 0
+            DESCRIPTION:Observance\\nIt is not a public holiday   | 0
+            DESCRIPTION:Public holiday in Bavaria                 | 0
+            DESCRIPTION;ALTREP="broken                            | 0
+            CATEGORIES:Holidays                                   | 0
+            """)
+    void onlyAMarkedDayIsADayOff(String line, int daysOff) throws Exception {
+        HolidayCalendar calendar =
+                read(file("DTSTART:20270101 LINE").replace("LINE", line).getBytes(UTF_8));
+
+        assertThat(calendar.holidays()).hasSize(1);
+        assertThat(calendar.daysOff()).hasSize(daysOff);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DTSTART:20270204 X-APPLE-SPECIAL-DAY:ALTERNATE-WORKDAY",
+                "DTSTART:20270204 SUMMARY:【班】春节",
+                "DTSTART:20270204 DESCRIPTION:调休上班",
+                "DTSTART:20270204T090000 DTEND:20270204T180000 SUMMARY:春节假期补班"
+            })
+    void aWorkingDayOverridesTheOtherEventsOfItsDate(String lines) throws Exception {
+        HolidayCalendar calendar = read(file("DTSTART:20270204 SUMMARY:春节（休） END:VEVENT BEGIN:VEVENT " + lines)
+                .getBytes(UTF_8));
+
+        assertThat(calendar.holidays()).isEmpty();
+        assertThat(calendar.workingDays()).extracting(Holiday::date).containsExactly(LocalDate.of(2027, 2, 4));
+    }
+
+    @Test
+    void saysWhenAPastCalendarEnded() throws Exception {
+        assertThat(read(file("DTSTART:20251001 DTEND:20251009").getBytes(UTF_8)).endedOn())
+                .isEqualTo("2025-10-08");
+        assertThat(read(file("DTSTART:20251001 RRULE:FREQ=YEARLY").getBytes(UTF_8))
+                        .endedOn())
+                .isNull();
+    }
+
     @Test
     void aMovedRepetitionReplacesTheOriginal() throws Exception {
         String file = file("UID:a DTSTART:20260501 RRULE:FREQ=YEARLY;COUNT=2 END:VEVENT"

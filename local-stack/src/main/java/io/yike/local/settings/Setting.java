@@ -134,6 +134,12 @@ public enum Setting {
             Check.matching("0, or a time from 1m to 10m", "0|([1-9]|10)m"),
             "0",
             "How long an offer stays open if no other store can serve the order. 0 gives the usual 60 seconds."),
+    CLOSE_ON_HOLIDAYS(
+            "orders.close-on-holidays",
+            "YIKE_CLOSE_ON_HOLIDAYS",
+            Check.BOOLEAN,
+            "true",
+            "Whether new stores and new delivery hours close on the city's holidays by default."),
     KEEP_OFFERS_OPEN(
             "orders.keep-offers-open",
             "YIKE_KEEP_OFFERS_OPEN",

@@ -68,6 +68,7 @@ class InitCommandTest {
         var settings = Settings.read(data(), Map.of());
         assertThat(settings.minorUnits(Amount.DELIVERY_FEE)).isEqualTo(fee);
         assertThat(settings.city().datum()).isEqualTo(datum);
+        assertThat(settings.variables()).containsEntry("YIKE_CLOSE_ON_HOLIDAYS", String.valueOf(!country.equals("CN")));
     }
 
     @ParameterizedTest

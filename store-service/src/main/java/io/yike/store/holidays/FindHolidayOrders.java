@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Service;
 
-/// Finds the orders held for later that new holidays would affect.
+/// Finds the orders held for later that new holidays would affect, and what those days would close.
 @Service
 public class FindHolidayOrders {
 
@@ -39,6 +39,26 @@ public class FindHolidayOrders {
     ///
     /// @param storeCloses false if the store stays open, and only the couriers rest
     public record Affected(ComingOrder order, Store store, boolean storeCloses) {}
+
+    /// A store that would close, with the days in order.
+    public record Closure(Store store, List<LocalDate> dates) {}
+
+    /// Returns the stores that would close, by name.
+    public List<Closure> closures(Set<LocalDate> dates) {
+        return stores.list(null, null, false, null, Integer.MAX_VALUE).stream()
+                .filter(store -> !store.isRetired() && !store.profile().unattended())
+                .map(store -> new Closure(store, store.profile().hours().closedBy(dates)))
+                .filter(closure -> !closure.dates().isEmpty())
+                .sorted(Comparator.comparing(
+                        closure -> closure.store().profile().name()))
+                .toList();
+    }
+
+    /// Whether one of the days would lose its delivery hours.
+    public boolean stopsDeliveries(Set<LocalDate> dates) {
+        OpeningHours hours = deliveryHours.get().hours();
+        return hours != null && !hours.closedBy(dates).isEmpty();
+    }
 
     /// Returns the orders, earliest first.
     public List<Affected> on(Set<LocalDate> dates) {

@@ -15,10 +15,14 @@ import io.yike.kit.wire.WireValues;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Standing;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -40,12 +44,15 @@ class PublishStoreListings {
     private final JsonMapper json;
     private final Outbox outbox;
     private final TransactionTemplate transactions;
+    private final Clock clock;
 
-    PublishStoreListings(JdbcClient jdbc, JsonMapper json, Outbox outbox, TransactionTemplate transactions) {
+    PublishStoreListings(
+            JdbcClient jdbc, JsonMapper json, Outbox outbox, TransactionTemplate transactions, Clock clock) {
         this.jdbc = jdbc;
         this.json = json;
         this.outbox = outbox;
         this.transactions = transactions;
+        this.clock = clock;
     }
 
     @Bean
@@ -82,7 +89,7 @@ class PublishStoreListings {
 
     /// Publishes the listings of the confirmed stores that have unpublished changes. Unattended stores are
     /// skipped, because city-service would count them as shops.
-    private void publish(List<UUID> storeIds) {
+    void publish(List<UUID> storeIds) {
         if (!storeIds.isEmpty()) {
             jdbc.sql("""
                             WITH marked AS (
@@ -101,14 +108,16 @@ class PublishStoreListings {
         Availability.State state = constant(Availability.State.class, row.text("availability"));
         Instant until = row.findInstant("available_until").orElse(null);
         boolean isRetired = constant(Standing.class, row.text("standing")) == Standing.RETIRED;
+        OpeningHours hours = state.withdrawsOffers() && until == null
+                ? new OpeningHours(Map.of(), Map.of())
+                : StoredJson.read(json, row.text("hours"), OpeningHours.class);
+        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneId.of(row.text("time_zone")));
         StoreListed listed = new StoreListed(
                 row.uuid("id"),
                 row.text("name"),
                 row.text("address"),
                 new Point(row.real("latitude"), row.real("longitude")),
-                state.withdrawsOffers() && until == null
-                        ? List.of()
-                        : WireValues.week(StoredJson.read(json, row.text("hours"), OpeningHours.class)),
+                WireValues.week(hours),
                 json.readTree(row.text("capabilities"))
                         .valueStream()
                         .map(PublishStoreListings::capabilityName)
@@ -122,6 +131,7 @@ class PublishStoreListings {
                 row.number("listings"),
                 listed.secondAddress(row.findText("second_address").orElse(null))
                         .secondName(row.findText("second_name").orElse(null))
+                        .specialDays(WireValues.specialDays(hours, today))
                         .sendsParcels(row.flag("sends_parcels") ? Boolean.TRUE : null)
                         .awayUntil(state == Availability.State.CLOSED ? until : null));
     }

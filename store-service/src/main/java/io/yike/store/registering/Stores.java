@@ -114,12 +114,17 @@ public class Stores {
     List<UUID> setHolidays(Set<LocalDate> dates) {
         changes.markChanged();
         StatementTimeout.lift(jdbc);
-        jdbc.sql("""
+        List<UUID> changed = jdbc.sql("""
                         UPDATE store
                            SET hours = jsonb_set(hours, '{holidays}', jsonb_build_object(
                                    'followed', coalesce(hours #> '{holidays,followed}', 'true'),
                                    'dates', CAST(:dates AS jsonb)))
-                         WHERE NOT unattended""").param("dates", json.writeValueAsString(dates)).update();
+                         WHERE NOT unattended
+                        RETURNING id""")
+                .param("dates", json.writeValueAsString(dates))
+                .query(Row.to(row -> row.uuid("id")))
+                .list();
+        publishListings.publish(changed);
         return jdbc.sql("SELECT DISTINCT store_id FROM reservation")
                 .query(Row.to(row -> row.uuid("store_id")))
                 .list();

@@ -92,6 +92,11 @@ public final class RestrictionRules {
         return waived.stream().sorted().toList();
     }
 
+    /// Whether the operator's list has the category among goods of this kind, even if their licence is waived.
+    public boolean lists(String category, Licence kind) {
+        return listed(category).kinds().contains(kind);
+    }
+
     private static boolean isOfKind(Licence kind, @Nullable Licence stated, CategorySetting own, Listed listed) {
         return stated == kind || own.licence() == kind || listed.kinds().contains(kind);
     }

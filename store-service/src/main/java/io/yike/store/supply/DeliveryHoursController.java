@@ -39,8 +39,9 @@ class DeliveryHoursController implements DeliveryHoursApi {
         Caller caller = currentCaller.get();
         caller.require(Role.OPERATOR);
         DeliveryHours before = stored.get();
-        OpeningHours hours =
-                change.getHours() == null ? null : ProfileWire.parseHoursAfter(change.getHours(), before.hours());
+        OpeningHours hours = change.getHours() == null
+                ? null
+                : ProfileWire.parseHoursAfter(change.getHours(), before.hours(), settings.closeOnHolidays());
         long version = before.version();
         if (!EntityTag.matches(ifMatch, version)) {
             throw Wire.stale();
@@ -55,6 +56,7 @@ class DeliveryHoursController implements DeliveryHoursApi {
                 .body(new DeliveryHoursJson()
                         .hours(hours == null ? null : ProfileWire.hours(hours))
                         .timeZone(current.zone().getId())
-                        .needsCourier(settings.needsCourier()));
+                        .needsCourier(settings.needsCourier())
+                        .closeOnHolidays(settings.closeOnHolidays()));
     }
 }

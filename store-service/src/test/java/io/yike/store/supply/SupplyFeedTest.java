@@ -35,7 +35,8 @@ class SupplyFeedTest {
             1_000,
             1_024,
             true,
-            Duration.ZERO);
+            Duration.ZERO,
+            true);
 
     private final MutableClock clock = new MutableClock();
     private final SupplyFeed feed = new SupplyFeed(SETTINGS, clock);

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The weekly opening hours of a place, with exceptions for single dates. Times are local, so a daylight
@@ -95,6 +96,16 @@ public record OpeningHours(
         }
         return Span.union(open).stream()
                 .flatMap(span -> span.within(within).stream())
+                .toList();
+    }
+
+    /// Returns those of the dates that would lose their opening periods if they were holidays, in order.
+    public List<LocalDate> closedBy(Set<LocalDate> dates) {
+        OpeningHours after = with(holidays.plus(dates));
+        return dates.stream()
+                .filter(date ->
+                        !openingsOf(date).isEmpty() && after.openingsOf(date).isEmpty())
+                .sorted()
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.yike.kit.wire;
 
+import io.yike.contracts.event.ListedDay;
 import io.yike.contracts.event.WeeklyOpening;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
@@ -7,12 +8,14 @@ import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Converts enum constants and times to and from their database and wire formats. Absent values stay null.
@@ -20,6 +23,8 @@ public final class WireValues {
 
     private static final int EARLIEST_YEAR = 1970;
     private static final int LATEST_YEAR = 9999;
+
+    private static final int MAX_SPECIAL_DAYS = 366;
 
     private WireValues() {}
 
@@ -80,10 +85,27 @@ public final class WireValues {
     /// The regular weekly hours in the format used by events, in order.
     public static List<WeeklyOpening> week(OpeningHours hours) {
         return Arrays.stream(DayOfWeek.values())
-                .flatMap(day -> hours.weekly().getOrDefault(day, List.of()).stream()
-                        .sorted(Comparator.comparingInt(Opening::opensMinute))
-                        .map(opening ->
-                                new WeeklyOpening(day.getValue(), opening.opensMinute(), opening.closesMinute())))
+                .flatMap(day -> openings(day, hours.weekly().getOrDefault(day, List.of())).stream())
+                .toList();
+    }
+
+    /// The exceptions and followed holidays in the format used by events, in order; null if there are none. They start
+    /// with yesterday, whose periods may last into today.
+    public static @Nullable List<ListedDay> specialDays(OpeningHours hours, LocalDate today) {
+        List<ListedDay> days = hours.withHolidaysAsExceptions().exceptions().entrySet().stream()
+                .filter(day -> !day.getKey().isBefore(today.minusDays(1)))
+                .sorted(Map.Entry.comparingByKey())
+                .limit(MAX_SPECIAL_DAYS)
+                .map(day -> new ListedDay(
+                        day.getKey().toString(), openings(day.getKey().getDayOfWeek(), day.getValue())))
+                .toList();
+        return days.isEmpty() ? null : days;
+    }
+
+    private static List<WeeklyOpening> openings(DayOfWeek day, List<Opening> openings) {
+        return openings.stream()
+                .sorted(Comparator.comparingInt(Opening::opensMinute))
+                .map(opening -> new WeeklyOpening(day.getValue(), opening.opensMinute(), opening.closesMinute()))
                 .toList();
     }
 }

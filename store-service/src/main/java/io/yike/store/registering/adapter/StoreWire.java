@@ -58,7 +58,8 @@ final class StoreWire {
     /// Converts and validates the profile in a request.
     ///
     /// @param before the store's current profile; null for a new store
-    static Profile profile(StoreProfileJson wire, @Nullable UUID chainId, @Nullable Profile before) {
+    static Profile profile(
+            StoreProfileJson wire, @Nullable UUID chainId, @Nullable Profile before, boolean closeOnHolidays) {
         String phone = before == null ? null : before.phone();
         PublicNames names = before == null ? PublicNames.NONE : before.names();
         boolean keepsAddress = before != null && before.address().equals(wire.getAddress());
@@ -71,7 +72,7 @@ final class StoreWire {
                 phone(updatedText(wire.getPhone(), phone), phone),
                 point,
                 zone(wire.getTimeZone()),
-                ProfileWire.parseHoursAfter(wire.getHours(), before == null ? null : before.hours()),
+                ProfileWire.parseHoursAfter(wire.getHours(), before == null ? null : before.hours(), closeOnHolidays),
                 capabilities(wire.getCapabilities()),
                 reach(wire.getReach()),
                 licences(wire.getLicences()),

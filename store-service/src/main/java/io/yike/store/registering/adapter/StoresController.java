@@ -23,6 +23,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.store.StoreSettings;
 import io.yike.store.registering.ChangeAvailability;
 import io.yike.store.registering.Claims;
 import io.yike.store.registering.Editor;
@@ -70,6 +71,7 @@ class StoresController implements StoresApi {
     private final ChangeAvailability changeAvailability;
     private final StoreAccess access;
     private final StoreDirectory directory;
+    private final StoreSettings settings;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final Clock clock;
@@ -81,6 +83,7 @@ class StoresController implements StoresApi {
             ChangeAvailability changeAvailability,
             StoreAccess access,
             StoreDirectory directory,
+            StoreSettings settings,
             Idempotency idempotency,
             CurrentCaller currentCaller,
             Clock clock) {
@@ -90,6 +93,7 @@ class StoresController implements StoresApi {
         this.changeAvailability = changeAvailability;
         this.access = access;
         this.directory = directory;
+        this.settings = settings;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.clock = clock;
@@ -107,7 +111,8 @@ class StoresController implements StoresApi {
             // it counts as an operator.
             Editor editor =
                     caller.has(Role.SERVICE) ? new Editor.Operator(caller.subject()) : access.editor(chain.id());
-            Store store = registerStore.register(StoreWire.profile(storeProfile, chain.id(), null), editor);
+            Store store = registerStore.register(
+                    StoreWire.profile(storeProfile, chain.id(), null, settings.closeOnHolidays()), editor);
             return ResponseEntity.created(URI.create("/v1/stores/" + store.id()))
                     .eTag(EntityTag.of(store.version()))
                     .body(wire(store));
@@ -136,7 +141,7 @@ class StoresController implements StoresApi {
                         storeProfile.getChainId(), before.profile().chainId(), false)
                 .orElseThrow(StoresController::chainRequired);
         Editor editor = access.editor(before.profile().chainId());
-        Profile profile = StoreWire.profile(storeProfile, chain.id(), before.profile());
+        Profile profile = StoreWire.profile(storeProfile, chain.id(), before.profile(), settings.closeOnHolidays());
         if (!(editor instanceof Editor.Operator) && profile.licences().isEmpty()) {
             profile =
                     profile.with(Claim.of(profile).withLicences(before.profile().licences()));

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Converts the public parts of a store's profile to JSON, and hours from JSON.
@@ -102,8 +103,9 @@ public final class ProfileWire {
     /// Converts and validates hours that can follow the holidays.
     ///
     /// @param before the saved hours, whose holidays stay; null if there are none
-    public static OpeningHours parseHoursAfter(HoursJson wire, @Nullable OpeningHours before) {
-        Holidays saved = before == null ? Holidays.NONE : before.holidays();
+    /// @param closeOnHolidays applies if neither the request nor the saved hours have a choice
+    public static OpeningHours parseHoursAfter(HoursJson wire, @Nullable OpeningHours before, boolean closeOnHolidays) {
+        Holidays saved = before == null ? new Holidays(closeOnHolidays, Set.of()) : before.holidays();
         return parseHours(wire, "hours")
                 .with(new Holidays(
                         Objects.requireNonNullElse(wire.getFollowsHolidays(), saved.followed()), saved.dates()));

@@ -75,7 +75,7 @@ class ComingOrdersController implements ComingOrdersApi {
     public ResponseEntity<ComingOrderPageJson> checkHours(UUID storeId, HoursCheckJson check) {
         Store store = access.editable(storeId);
         OpeningHours hours =
-                ProfileWire.parseHoursAfter(check.getHours(), store.profile().hours());
+                ProfileWire.parseHoursAfter(check.getHours(), store.profile().hours(), true);
         Instant now = clock.instant();
         return ResponseEntity.ok(wire(
                 storeId,
