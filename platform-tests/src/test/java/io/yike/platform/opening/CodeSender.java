@@ -1,11 +1,15 @@
 package io.yike.platform.opening;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +43,18 @@ final class CodeSender implements AutoCloseable {
     String codeFor(String phone) {
         await().atMost(Duration.ofMinutes(1)).until(() -> codesByPhone.containsKey(phone));
         return Objects.requireNonNull(codesByPhone.get(phone));
+    }
+
+    /// Makes the city in this data folder send its codes here.
+    void configure(Path data) throws IOException {
+        Path settings = data.resolve("yike.yaml");
+        String section = "\ncode-sender:\n";
+        assertThat(settings).content().contains(section);
+        Files.writeString(settings, Files.readString(settings).replace(section, section + "  url: " + url() + "\n"));
+        Files.writeString(
+                data.resolve("secrets.properties"),
+                "\ncode-sender=the-key-of-the-test-sender\n",
+                StandardOpenOption.APPEND);
     }
 
     @Override

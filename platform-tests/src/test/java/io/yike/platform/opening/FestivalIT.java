@@ -10,7 +10,6 @@ import io.yike.platform.opening.UnpackedPackage.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +49,7 @@ class FestivalIT {
                             "--public-url=" + url,
                             "--port=" + port)
                     .succeeds();
-            sendCodesTo(sms);
+            sms.configure(data());
 
             var day = new FirstDay(CITY, url, browsers, new GreenMail(), OUTPUTS);
             try (var serve = yike("serve")) {
@@ -79,17 +78,5 @@ class FestivalIT {
                 .put("YIKE_HOME", Path.of("..").toAbsolutePath().normalize().toString());
         builder.environment().put("JAVA_HOME", Objects.requireNonNull(System.getProperty("java.home")));
         return Command.start(builder, OUTPUTS.resolve(command + ".txt"));
-    }
-
-    private void sendCodesTo(CodeSender sms) throws IOException {
-        Path settings = data().resolve("yike.yaml");
-        String section = "\ncode-sender:\n";
-        assertThat(settings).content().contains(section);
-        Files.writeString(
-                settings, Files.readString(settings).replace(section, section + "  url: " + sms.url() + "\n"));
-        Files.writeString(
-                data().resolve("secrets.properties"),
-                "\ncode-sender=the-key-of-the-test-sender\n",
-                StandardOpenOption.APPEND);
     }
 }

@@ -111,7 +111,7 @@ record Person(Page page) {
         return link;
     }
 
-    private Person isLoggedIn() {
+    Person isLoggedIn() {
         page.waitForURL(url -> !url.contains("/login") && !url.contains("/session") && !url.contains("/oauth2"));
         return this;
     }
