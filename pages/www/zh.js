@@ -23,7 +23,7 @@ export default {
     fleet: { who: '我是车队管理员', what: '骑手的现金和报酬' },
     keeper: { who: '我是场地管理员', what: '预约、借出、归还' },
     crew: { who: '我是收运员', what: '今日路线、上门回收' },
-    city: { who: '我是城市运营员', what: '今日概况、待处理事项、网点规划' },
+    city: { who: '我是城区运营员', what: '今日概况、待处理事项、网点规划' },
     developer: { who: '我是开发者', what: 'API 密钥、Webhook、订单日志' },
   },
 };

@@ -3,7 +3,7 @@ export default {
   circles: '生活圈',
   allCircles: '所有生活圈',
   aQuarter: '走一刻钟有什么，缺什么',
-  noCircles: '城市还没有公布生活圈。',
+  noCircles: '城区还没有公布生活圈。',
   has: (/** @type {number} */ present, /** @type {number} */ of) => `基本保障类 ${of} 项里有 ${present} 项`,
   noGrade: '未定级',
   tooManyUnknown: (/** @type {number} */ percent) => `${percent}% 的居民缺少步行数据，暂不评级。`,

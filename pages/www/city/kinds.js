@@ -221,7 +221,7 @@ export const KINDS = {
     name: courier => courier.name,
     isRetired: courier => Boolean(courier.retired),
     fields: courier => [
-      name(courier),
+      { ...name(courier), label: texts.personName },
       { name: 'phone', label: texts.phone, kind: 'tel', value: courier?.phone, isOptional: true },
       { name: 'capacity', label: texts.bagsAtOnce, kind: 'number', value: courier?.capacity ?? 3, min: 1, max: 5 },
       ...(courier

@@ -1,6 +1,6 @@
 /// The price per kilogram or litre of packed goods, from their size.
 import { formatMoney } from './i18n.js';
-import { pricePerWeight } from './weights.js';
+import { pricePerWeight, readsChinese } from './weights.js';
 
 /** @type {Record<string, number | undefined>} */
 const GRAMS = { g: 1, gr: 1, 克: 1, kg: 1000, 千克: 1000, 公斤: 1000, 斤: 500, oz: 28.349523, lb: 453.59237 };
@@ -25,5 +25,5 @@ export function unitPrice({ size = '', price, unit }) {
   const perThousand = (price.amount * 1000) / amount;
   return grams
     ? pricePerWeight({ ...price, amount: perThousand })
-    : `${formatMoney({ ...price, amount: Math.round(perThousand) })}/l`;
+    : `${formatMoney({ ...price, amount: Math.round(perThousand) })}/${readsChinese() ? '升' : 'l'}`;
 }

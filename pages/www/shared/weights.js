@@ -39,8 +39,11 @@ export const weight = grams =>
       ? `${grams}\u00a0g`
       : `${(grams / 1000).toLocaleString(commonTexts.language, { maximumFractionDigits: 3 })}\u00a0kg`;
 
-/** Returns the unit in which prices by weight are shown: `500 g`, `kg` or `lb`. */
-export const shownUnit = () => (usesPounds() ? 'lb' : shownGrams() === 1000 ? 'kg' : weight(shownGrams()));
+export const readsChinese = () => commonTexts.language.startsWith('zh');
+
+/** Returns the unit in which prices by weight are shown: `500 g`, `斤`, `kg` or `lb`. */
+export const shownUnit = () =>
+  usesPounds() ? 'lb' : shownGrams() === 1000 ? 'kg' : readsChinese() ? '斤' : weight(shownGrams());
 
 /**
  * Formats a price by weight, such as `¥14.90/500 g` or `2,99 €/kg`.

@@ -143,7 +143,7 @@ export default {
   outsideHours: '非营业时间',
   stateUntil: (/** @type {string} */ state, /** @type {string} */ time) => `${state}至 ${time}`,
   opensByItself: (/** @type {string} */ time) => `${time} 自动恢复营业`,
-  askOperator: '只有运营方可以恢复营业。',
+  askOperator: '只有运营人员可以恢复营业。',
   untilYouOpen: '需手动恢复营业',
   openNow: '立即恢复营业',
   ordersRing: '正常接收新订单',

@@ -27,6 +27,17 @@ test('writes phone numbers and loads as the country does', async () => {
   assert.equal(await written(PORTO), '+14105550100|+351222000000|2.5 kg');
 });
 
+test('writes Chinese landlines and service numbers as they are dialled', async () => {
+  const { formatPhone } = await visit({ city: { country: 'CN' } })('shared/phone.js');
+
+  assert.deepEqual(['+861062780001', '+8657188880000', '+864008123123', '+8613800138000'].map(formatPhone), [
+    '010-62780001',
+    '0571-88880000',
+    '400-812-3123',
+    '138 0013 8000',
+  ]);
+});
+
 test('writes weights and their prices as the country does', async () => {
   const written = async city => {
     const { weight, pricePerWeight } = await visit({ city })('shared/weights.js');

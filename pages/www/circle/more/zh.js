@@ -1,6 +1,6 @@
 /// Chinese texts for the lazily loaded parts of a circle's page. en.js has the same keys.
 export default {
-  targets: '国家和城市标准',
+  targets: '国家和地方标准',
   chains: '连锁率',
   floor: '每百户的网点面积',
   satisfied: '满意度',

@@ -105,6 +105,8 @@ export default {
   decideFirst: 'Confirm or refuse what is waiting first.',
   facilitySetup: 'Set up rooms, tools, a market or care slots',
   retired: 'Retired',
+  storeRetired: 'Retired',
+  personName: 'Name',
   retire: 'Retire',
   suspended: 'Suspended',
   retireMeans: {

@@ -107,6 +107,8 @@ export default {
   decideFirst: 'Confirme ou recuse primeiro o que está pendente.',
   facilitySetup: 'Configurar salas, ferramentas, feira ou cuidados',
   retired: 'Desativado',
+  storeRetired: 'Desativada',
+  personName: 'Nome',
   retire: 'Desativar',
   suspended: 'Suspensa',
   retireMeans: {

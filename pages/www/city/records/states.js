@@ -13,7 +13,7 @@ export const STORE_STATES = {
   outside: texts.outsideHours,
   unconfirmed: texts.notConfirmed,
   suspended: texts.suspended,
-  retired: texts.retired,
+  retired: texts.storeRetired,
 };
 
 /** @param {Store} store */

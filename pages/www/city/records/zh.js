@@ -101,6 +101,8 @@ export default {
   decideFirst: '请先审核，再修改。',
   facilitySetup: '设置场地、工具、集市和关爱服务',
   retired: '已停用',
+  storeRetired: '已停业',
+  personName: '姓名',
   retire: '停用',
   suspended: '已被暂停',
   retireMeans: {

@@ -126,7 +126,7 @@ export default {
   priceFrom: '生效日期',
   priceFromHint: '立即生效时留空。',
   noSlots: '没有可预约的时段',
-  closedOnHolidays: '全市节假日休息',
+  closedOnHolidays: '节假日休息',
   openOnHolidays: '节假日照常回收',
   holidaySlotsReopen: '因节假日关闭的时段将重新开放。',
   holidayPickupsMove: (/** @type {number} */ count) =>

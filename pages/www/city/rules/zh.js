@@ -62,7 +62,7 @@ export default {
     unknownPercent: '数据未知的人口超过此比例则不评级，%',
   },
   file: '规则文件',
-  fileMeans: '可下载修改后再上传，也可上传其他城市的规则。',
+  fileMeans: '可下载修改后再上传，也可上传其他城区的规则。',
   download: '下载',
   upload: '上传文件',
   notRules: '这不是有效的规则文件。',
@@ -74,6 +74,6 @@ export default {
     grades_out_of_order: '高一级要的不能比低一级少。',
     target_unknown: '要求里的某一类不在清单上，或不计入评级。',
     doubtful_before_checked: '“可能没了”的界线要低于“在营业”的。',
-    area_reversed: '城市范围的南北或东西写反了。',
+    area_reversed: '城区范围的南北或东西写反了。',
   },
 };

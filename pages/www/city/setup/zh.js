@@ -2,7 +2,7 @@
 
 export default {
   title: '开通设置',
-  heading: (/** @type {string} */ name) => `开通${name || '您的城市'}`,
+  heading: (/** @type {string} */ name) => `开通${name || '您的城区'}`,
   ready: (/** @type {string} */ name) => `${name}已准备就绪`,
   progress: (/** @type {number} */ done, /** @type {number} */ all) => `已完成 ${done} / ${all} 步`,
   checking: '正在检查…',
@@ -10,7 +10,7 @@ export default {
   done: '已完成',
   toDo: '待完成',
   steps: {
-    city: '城市',
+    city: '城区',
     language: '语言',
     map: '地图',
     payments: '支付',
@@ -26,7 +26,7 @@ export default {
   inSettings: '在数据目录的 yike.yaml 中修改以下配置，然后重启一刻：',
 
   noName: '尚未命名',
-  cityMeans: '所有页面和服务都使用这里的城市名称、国家、货币和时区。货币在首次启动后不能更改。',
+  cityMeans: '所有页面和服务都使用这里的城区名称、国家、货币和时区。货币在首次启动后不能更改。',
 
   streets: (/** @type {number} */ count) => `${count.toLocaleString('zh')} 条街道`,
   noStreets: '还没有街道数据，地图是空白的',
@@ -35,7 +35,7 @@ export default {
   noWords: '缺少酒类和烟草的用词',
   noTranslation: '尚未翻译',
   languageMeans: '请翻译居民看到的文本，以及商品与导入用词。没有这些用词，一刻无法识别该语言中的酒类和烟草。',
-  mapMeans: '居民在这张地图上标出自家位置。请下载本市的 OpenStreetMap 数据（.osm.pbf），放入数据目录。',
+  mapMeans: '居民在这张地图上标出自家位置。请下载本城区的 OpenStreetMap 数据（.osm.pbf），放入数据目录。',
 
   cashOnly: '仅支持货到付款',
   cashAndOnline: '支持货到付款和在线支付',
@@ -159,7 +159,7 @@ export default {
   cancellation: '取消规则',
   cancellationMeans: '门店接单前可免费取消；备货期间按此标准收费；打包完成后收取全款。',
   commission: '佣金',
-  commissionMeans: '城市从门店货款中抽取的服务费。',
+  commissionMeans: '城区从门店货款中抽取的服务费。',
   minimumOrder: '起送价',
   minimumOrderMeans: '配送订单的最低商品金额。自提和助餐等项目不受限制。',
   minimumGoods: '商品金额不低于',

@@ -8,7 +8,7 @@ export default {
   askSomebody: '申请居民授权',
   theirName: '居民称呼',
   theirPhone: '手机号',
-  noSms: '本市还不能发送短信，居民无法用验证码授权。请联系运营员开通短信。',
+  noSms: '本城区还不能发送短信，居民无法用验证码授权。请联系运营员开通短信。',
   sendCode: '发送验证码',
   codeSent: (/** @type {string} */ phone) => `验证码已发送至 ${phone}，请居民念给您听。`,
   theirCode: '验证码',

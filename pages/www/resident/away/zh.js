@@ -21,7 +21,7 @@ export default {
   otherBins: (/** @type {string} */ material) => `其他${material}类回收箱`,
   seeAllOf: (/** @type {number} */ count) => `全部 ${count} 个`,
   noPointsYet: '还没有回收点',
-  nothingOfferedWhy: '本市还没有在这里开通这项服务。',
+  nothingOfferedWhy: '本城区还没有在这里开通这项服务。',
   pointGone: '该回收点已停用，下面是其他回收点。',
   whatTo: '投放什么？',
   points: '回收点',

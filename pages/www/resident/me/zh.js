@@ -69,7 +69,7 @@ export default {
   fee: (/** @type {string} */ sum) => `取消费 ${sum}`,
   noFee: '免费取消',
   refunded: (/** @type {string} */ sum) => `退还 ${sum}`,
-  mayChange: '等待期间新增的余额同样会作废，预约按届时的规则收取消费。',
+  mayChange: '等待期间新增的余额同样会作废，预约按届时的规则收取取消费用。',
   debtStays: (/** @type {string} */ sum) => `订单仍有 ${sum} 欠款，注销账号不会免除欠款。`,
   eraseWaits: '以下事项结束后开始注销',
   erasing: '正在注销',

@@ -25,7 +25,7 @@ export default {
     cash: '需当面退给顾客，退款后请记录。',
     waived: '这笔费用尚未扣收。已预付的部分会在预约结束时退回。',
     debt: '顾客尚未付款，欠款将相应减少。',
-    account: '款项记入顾客账户，由运营方支付。',
+    account: '款项记入顾客账户，由城区支付。',
   },
   settlesClaim: '同时处理顾客的售后申请。',
   cannotUndo: '此操作无法撤销。',
@@ -41,7 +41,7 @@ export default {
     credit: '居民余额',
     crew: '清运队',
     resident: '顾客',
-    city: '运营方',
+    city: '城区',
   },
   orderReasons: {
     item_damaged: '商品损坏',

@@ -15,5 +15,5 @@ export default {
   ageCheck: '核验年龄',
   and: '，',
   kindWith: (/** @type {string} */ kind, /** @type {string} */ conditions) => `${kind}：${conditions}`,
-  setByCity: (/** @type {string} */ restriction) => `由运营方设定。${restriction}`,
+  setByCity: (/** @type {string} */ restriction) => `由城区设定。${restriction}`,
 };

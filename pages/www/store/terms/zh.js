@@ -36,7 +36,7 @@ export default {
   taxRatesHow: '优先使用商品自己的税率，其次是分类税率，最后是默认税率。已有订单的税率不变。',
   defaultTaxRate: '默认税率 (%)',
   wrongTaxRate: (/** @type {string} */ typed) => `“${typed}”不是有效的税率。请填写小于 100 的百分数，如 6 或 8.875。`,
-  noLicences: '还没有证照。哪些商品需要证照（如药品）由运营方规定。',
+  noLicences: '还没有证照。哪些商品需要证照（如药品）由城区规定。',
   addLicence: '添加证照',
   kind: '证照类型',
   number: '证照编号',

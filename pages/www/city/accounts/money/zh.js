@@ -38,7 +38,7 @@ export default {
   ledgers: { orders: '订单', sharing: '共享', recycling: '回收' },
   balance: '余额',
   noInternal: '内部账户均无余额',
-  internalMeans: '负数表示该账户持有或应付给城市的款项，例如留在支付服务商处的收款。',
+  internalMeans: '负数表示该账户持有或应付给城区的款项，例如留在支付服务商处的收款。',
   journal: '日记账',
   journalMeans: '订单、共享和回收的全部分录汇总在一个文件中，分借方和贷方。',
   downloadJournal: '下载日记账',

@@ -1,7 +1,7 @@
 /// Chinese texts of booking and managing a pickup.
 export default {
   collectedHere: '可以上门回收',
-  outsideCity: '这个位置不在本市范围内',
+  outsideCity: '这个位置不在本城区范围内',
   address: '地址',
   contact: '联系人',
   phone: '电话',

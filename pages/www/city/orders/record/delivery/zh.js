@@ -16,7 +16,7 @@ export default {
   ageChecked: '已核验收货人年龄',
   methods: { cash: '现金', card_at_door: '刷卡或扫码' },
   sendAgain: '再次配送',
-  sendAgainMeans: '请在商品退回门店后操作。除非是承运方或门店的责任，第一趟的配送费由运营方承担。',
+  sendAgainMeans: '请在商品退回门店后操作。除非是承运方或门店的责任，第一趟的配送费由城区承担。',
   back: '确认已退回',
   backMeans: '商品已退回门店，订单随即结束。',
   wasPaid: { cash: '实际收的是现金', card_at_door: '实际是刷卡或扫码' },

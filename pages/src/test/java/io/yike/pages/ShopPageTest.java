@@ -69,7 +69,7 @@ class ShopPageTest extends PageTest {
         Page phone = open("/resident/shop/", DOOR);
 
         assertThat(phone.locator(".ware")).hasCount(1);
-        assertThat(phone.locator(".ware")).containsText("250 ml · ¥14.00/l");
+        assertThat(phone.locator(".ware")).containsText("250 ml · ¥14.00/升");
         phone.locator(".rail").getByText("乳品烘焙").click();
         assertThat(phone.locator(".ware")).hasCount(2);
     }

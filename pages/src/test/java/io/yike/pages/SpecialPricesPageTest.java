@@ -68,7 +68,7 @@ class SpecialPricesPageTest extends PageTest {
         screenshot(page, "special-item-form");
         page.locator("dialog").getByText("设置特价").click();
 
-        assertThat(page.locator("dialog")).containsText("原价：¥14.90/500 g");
+        assertThat(page.locator("dialog")).containsText("原价：¥14.90/斤");
         page.getByLabel("特价 (").fill("15");
         press(page, "保存");
         assertThat(page.locator("dialog .wrong")).hasText("特价须大于零，且低于原价。");

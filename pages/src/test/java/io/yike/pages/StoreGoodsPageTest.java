@@ -127,7 +127,7 @@ class StoreGoodsPageTest extends PageTest {
         capture("POST " + STORE + "/items/10001/counts", () -> pork);
         Page page = store("#/stock");
         assertThat(page.getByText("14:05 报了缺货")).isVisible();
-        assertThat(page.getByText("¥14.90/500 g")).isVisible();
+        assertThat(page.getByText("¥14.90/斤")).isVisible();
         checkAppearance(page, "missing");
 
         page.locator("tr", new Page.LocatorOptions().setHasText("猪五花"))

@@ -124,6 +124,7 @@ public class Brandings implements Letterheads {
                 branding.name(),
                 branding.colour(),
                 logoId().map(_ -> publicUrl + "/logo.png").orElse(null),
-                footer.isEmpty() ? null : footer);
+                footer.isEmpty() ? null : footer,
+                branding.legalName());
     }
 }

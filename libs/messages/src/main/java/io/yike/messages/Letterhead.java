@@ -14,9 +14,10 @@ public record Letterhead(
         @Nullable String name,
         @Nullable String colour,
         @Nullable String logoUrl,
-        @Nullable String footer) {
+        @Nullable String footer,
+        @Nullable String legalName) {
 
-    public static final Letterhead NONE = new Letterhead(null, null, null, null);
+    public static final Letterhead NONE = new Letterhead(null, null, null, null, null);
 
     private static final Pattern LINK = Pattern.compile("https?://\\S+");
 

@@ -24,7 +24,7 @@ final class ConfirmationText {
     private final List<String> lines = new ArrayList<>();
     private final String subject;
 
-    /// @param operator the operator's legal details, which name the provider of a pickup
+    /// @param operator the operator's name, as the provider of a pickup
     ConfirmationText(MessageTexts texts, String language, Confirmed confirmed, String operator) {
         this.texts = texts;
         this.language = language;

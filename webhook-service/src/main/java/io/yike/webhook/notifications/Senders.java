@@ -164,7 +164,7 @@ class Senders implements DisposableBean {
                 texts,
                 person.language(),
                 confirmed,
-                Objects.requireNonNullElseGet(letterhead.footer(), texts::senderName));
+                Objects.requireNonNullElseGet(letterhead.legalName(), texts::senderName));
         List<String> parts = new ArrayList<>(List.of(text.body(), "", confirmation.details()));
         Integer version = person.legalVersion();
         if (version != null) {

@@ -91,6 +91,7 @@ class ReachController implements PartyReachApi {
                         .name(letterhead.name())
                         .colour(letterhead.colour())
                         .logoUrl(letterhead.logoUrl())
+                        .legalName(letterhead.legalName())
                         .footer(letterhead.footer())));
     }
 }
