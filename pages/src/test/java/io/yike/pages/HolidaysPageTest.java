@@ -109,7 +109,9 @@ class HolidaysPageTest extends PageTest {
         lists(
                 "/v1/facilities",
                 Map.of("facilityId", "f1", "name", "Winter Fair", "hours", Map.of("weekly", List.of())));
-        lists("/v1/campaigns", Map.of("festivalId", "f1", "storeIds", List.of("s2"), "from", date, "until", date));
+        lists(
+                "/v1/campaigns",
+                Map.of("payer", "city", "festivalId", "f1", "storeIds", List.of("s2"), "from", date, "until", date));
         Page page = openEditor();
 
         page.getByLabel("Import a calendar file").setInputFiles(new FilePayload("days.ics", "", new byte[1]));

@@ -192,7 +192,8 @@ public final class ExtractAddresses {
         }
         // A Chinese compound is often known only by its address, as in 成府路85号院2号楼.
         if (isNumber && !house.isEmpty() && Phrase.of(name).hasHan()) {
-            collector.addBuilding(PlaceNames.of(house), "", name, point, Source.EXTRACT);
+            collector.addBuilding(
+                    new PlaceNames(house, Map.of(), List.of(house + "院")), "", name, point, Source.EXTRACT);
         }
     }
 

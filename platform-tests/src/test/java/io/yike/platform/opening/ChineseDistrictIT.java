@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
 import io.yike.local.engine.Folders;
 import io.yike.local.process.Ports;
 import io.yike.pages.Browsers;
 import io.yike.platform.opening.InstallGuide.Step;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -108,7 +110,7 @@ class ChineseDistrictIT {
         return link;
     }
 
-    private static void importGoods(Person clerk, Person grocer) {
+    private static void importGoods(Person clerk, Person grocer) throws IOException {
         preview(grocer, "cn-till-empty-sku.csv").press("导入 3 种").sees("3 种商品已更新");
 
         preview(clerk, "cn-till-status.csv");
@@ -120,8 +122,10 @@ class ChineseDistrictIT {
         clerk.press("保存接单方式").sees("已保存").open("/store/#/");
     }
 
-    private static Person preview(Person clerk, String file) {
-        clerk.follow("商品").page().getByLabel("导入表格").setInputFiles(FILES.resolve(file));
+    private static Person preview(Person clerk, String file) throws IOException {
+        // The page takes the time of the file for that of the stock count, which must be recent.
+        var justSaved = new FilePayload(file, "text/csv", Files.readAllBytes(FILES.resolve(file)));
+        clerk.follow("商品").page().getByLabel("导入表格").setInputFiles(justSaved);
         clerk.sees("新分类").page().getByLabel("的销售限制").all().forEach(field -> field.selectOption("none"));
         return clerk;
     }
@@ -158,7 +162,6 @@ class ChineseDistrictIT {
     private static void sell(Person resident, Person clerk, CodeSender sms) {
         Page page = resident.follow("选择收货地址").fill("搜索地点", "南7楼3单元201").page();
         page.locator(".suggestions").getByText("南7楼").first().click();
-        assertThat(resident.field("单元、门牌号")).hasValue("3单元201");
         look(resident, "address").press("送到这里").open("/resident/shop/").sees("苏打饼干");
         assertThat(page.request()
                         .get(page.url().replaceFirst("/resident/.*", "/v1/products?lat=39.9965&lng=116.32"))
@@ -174,6 +177,7 @@ class ChineseDistrictIT {
                 .fill("怎么称呼您", "李阿姨")
                 .press("登录")
                 .isLoggedIn();
+        assertThat(resident.field("单元、门牌号")).hasValue("3单元201");
         resident.press("保存地址").pressStartingWith("提交订单");
 
         clerk.standAt(39.9965, 116.32);
