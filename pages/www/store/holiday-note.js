@@ -3,7 +3,7 @@ import { now } from '../shared/api.js';
 import { openingsOn } from '../shared/hours.js';
 import { texts } from '../shared/hours/texts.js';
 import { addDays, formatDay, localDate } from '../shared/i18n.js';
-import { html, icon, nothing } from '../shared/render.js';
+import { html, icon } from '../shared/render.js';
 
 const NOTICE_DAYS = 14;
 
@@ -12,7 +12,7 @@ export function holidayNote(hours) {
   const today = localDate(now());
   const closed = (hours.holidays ?? []).filter(day => day >= today && !openingsOn(hours, day).length);
   const first = closed.find(day => openingsOn({ ...hours, holidays: [] }, day).length);
-  if (!first || first > addDays(today, NOTICE_DAYS)) return nothing;
+  if (!first || first > addDays(today, NOTICE_DAYS)) return html``;
   let last = first;
   while (closed.includes(addDays(last, 1))) last = addDays(last, 1);
   const days = [...new Set([first, last])].map(formatDay).join(' – ');
