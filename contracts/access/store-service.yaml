@@ -150,6 +150,8 @@ store-service:
     public: buyers browse before they log in; it has prices but no stock figures
   getProductPhoto:
     public: only photos that a confirmed store shows on an item on sale
+  planCart:
+    public: guests fill a cart before they log in; it stores nothing and returns no stock figures
   listSellers:
     public: the name, address, hours and licences of a confirmed store are public; phone numbers and settings are not
   getSeller:

@@ -48,6 +48,8 @@ tags:
     description: Items that can be ordered at a location now.
   - name: Catalogue
     description: The products and sellers that a shop shows, also before login.
+  - name: Carts
+    description: Which stores supply a cart, also before login.
   - name: Offers
     description: Orders offered to a store, and the store's responses.
   - name: RoundOffers
@@ -1878,6 +1880,12 @@ paths:
             Whether to return only the sizes that have a `formerPrice` and are neither sold out nor age-restricted. A size is left out if
             another store can supply its SKU sooner, because an order would go there; `onlyStoreId` lists all of one store's. Default: false.
           schema: {type: boolean}
+        - name: everySpecial
+          in: query
+          description: >-
+            Whether `special` and `hasSpecials` cover the specials of every store in reach. A SKU is then listed once for each store that has
+            reduced it. Order such a size with its `storeId` as `onlyStoreId`. Default: false.
+          schema: {type: boolean}
       responses:
         '200':
           description: A page of products.
@@ -1941,6 +1949,10 @@ paths:
           in: query
           description: 'Delivery or pickup. Default: delivery.'
           schema: {$ref: '#/components/schemas/Fulfilment'}
+        - name: onlyStoreId
+          in: query
+          description: 'Only this store, if it serves the location. Default: all stores.'
+          schema: {type: string, format: uuid}
       responses:
         '200':
           description: The stores.
@@ -1975,6 +1987,33 @@ paths:
               example: {storeId: 0199b3a0-0000-7000-8000-00000000000a, name: Corner Shop Nanjing Road, legalName: Corner Shop Ltd, address: 12 Nanjing Road, point: {lat: 31.2304, lng: 121.4737}, timeZone: Asia/Shanghai, hours: {weekly: [{day: monday, opens: '07:00', closes: '23:00'}]}, licences: [{licence: food, number: JY-0026}], openNow: true}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/cart-plans:
+    post:
+      tags: [Carts]
+      operationId: planCart
+      summary: Divide a cart among as few stores as possible
+      description: >-
+        Needs no token, and stores and reserves nothing. Each line is returned once: in the group of one store, or as unavailable. Quote and order
+        each group on its own. Among plans with equally few stores, the one that exceeds the shown prices least wins, and then the fastest.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Cart'}
+            example: {destination: {lat: 31.2311, lng: 121.4752}, fulfilment: delivery, lines: [{sku: milk-1l, quantity: 2, shownPrice: {amount: 1250, currency: CNY}}]}
+      responses:
+        '200':
+          description: The plan.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CartPlan'}
+              example: {groups: [{seller: {storeId: 0199b3a0-0000-7000-8000-00000000000a, name: Corner Shop Nanjing Road, address: 12 Nanjing Road, point: {lat: 31.2304, lng: 121.4737}, timeZone: Asia/Shanghai, hours: {weekly: [{day: monday, opens: '07:00', closes: '23:00'}]}, licences: [], openNow: true, distanceMetres: 240, promiseSeconds: 540}, onlyThisStore: false, lines: [{index: 0, price: {amount: 1250, currency: CNY}}]}], unavailable: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/serviceability:
@@ -2568,6 +2607,8 @@ components:
         licence: {$ref: '#/components/schemas/Licence', description: 'The licence that its items need. Alcohol and tobacco also have an age limit. Default: none.'}
         ageRestricted: {type: boolean, description: Whether only adults may receive its items.}
         picture: {type: string, maxLength: 60, pattern: '^goods/[a-z]+/[a-z]+$', description: 'The illustration of the category, and of its items that have no picture, as `goods/<shape>/<colour>`. Default: none.'}
+        shownAs: {type: string, maxLength: 60, description: 'The category under which buyers find its items, which merges the two. Restrictions and tax rates still follow `name`. An empty text ends the merge. Default: unchanged.'}
+        hidden: {type: boolean, description: 'Whether its items are hidden from buyers and sold only at the counter. Default: unchanged.'}
     StoreCategories:
       type: object
       required: [items, waivedLicences]
@@ -2582,6 +2623,8 @@ components:
         licence: {$ref: '#/components/schemas/Licence', description: The licence that the store has set.}
         ageRestricted: {type: boolean, description: Whether the store has set an age limit. Absent until the store has answered.}
         picture: {type: string, description: The illustration that the store has set.}
+        shownAs: {type: string, description: The category under which buyers find its items. Absent if it is not merged.}
+        hidden: {type: boolean, description: True if its items are sold only at the counter. Otherwise absent.}
         cityLicence: {$ref: '#/components/schemas/Licence', description: "The licence that the operator's list requires."}
         cityAgeRestricted: {type: boolean, description: "True if the operator's list sets an age limit. Otherwise absent."}
     RestrictedCategoryGroup:
@@ -3446,6 +3489,7 @@ components:
         name: {type: string, description: 'The English name of a standard category, or the name that a store entered.'}
         names: {type: object, additionalProperties: {type: string}, description: 'The names of a standard category by language: `zh`, `en` and `pt`.'}
         picture: {type: string, description: 'The illustration of a standard category, or the one that a store has set, as `goods/<shape>/<colour>`.'}
+        itemCount: {type: integer, format: int32, description: 'The number of its items at all stores in reach, including those that are not on sale. Use it to put large categories first.'}
     ProductPage:
       type: object
       required: [items]
@@ -3497,6 +3541,51 @@ components:
         opensAt: {type: string, format: date-time, description: When a closed store opens. Absent if it is open or does not open within seven days.}
         distanceMetres: {type: integer, format: int32, description: 'Distance to the location, in metres: on the street graph, or else the straight line. Only in `listSellers`.'}
         promiseSeconds: {type: integer, format: int32, description: 'Estimated seconds from ordering until delivery or pickup. Only in `listSellers`, and only with `openNow`.'}
+    Cart:
+      type: object
+      additionalProperties: false
+      required: [destination, fulfilment, lines]
+      properties:
+        destination: {$ref: '#/components/schemas/GeoPoint', description: "The delivery destination, or the buyer's starting point for a pickup."}
+        fulfilment: {$ref: '#/components/schemas/Fulfilment'}
+        lines: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/CartLine'}, description: The items in the cart.}
+    CartLine:
+      type: object
+      additionalProperties: false
+      required: [sku, quantity]
+      properties:
+        sku: {$ref: '#/components/schemas/Sku'}
+        quantity: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The number of units. Ignored with `weightGrams`.}
+        weightGrams: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'The weight in grams. Without it, only items sold by the piece match.'}
+        storeId: {type: string, format: uuid, description: 'The store whose item the buyer saw. Another store supplies the SKU only if it is a manufacturer''s barcode, or has the same name there. Default: the SKU matches at any store.'}
+        pinned: {type: boolean, description: 'Whether only `storeId` may supply the line. Ignored without it. Default: false.'}
+        shownPrice: {$ref: '#/components/schemas/Price', description: 'The price that the buyer saw, per unit or kilogram. Default: none.'}
+    CartPlan:
+      type: object
+      required: [groups, unavailable]
+      properties:
+        groups: {type: array, items: {$ref: '#/components/schemas/CartGroup'}, description: 'One for each order, in the order of their first lines.'}
+        unavailable: {type: array, items: {$ref: '#/components/schemas/UnavailableCartLine'}, description: The lines that no store can supply.}
+    CartGroup:
+      type: object
+      required: [seller, onlyThisStore, lines]
+      properties:
+        seller: {$ref: '#/components/schemas/Seller', description: 'The store, as `listSellers` returns it. A pinned pickup from beyond its reach has no `distanceMetres`; order it with the store''s `point` as the destination.'}
+        onlyThisStore: {type: boolean, description: 'Whether the order must name the store as `onlyStoreId`: the cart has several groups or a pinned line, or another store uses one of the SKUs for other goods.'}
+        lines: {type: array, items: {$ref: '#/components/schemas/PlannedCartLine'}, description: The lines of this order.}
+    PlannedCartLine:
+      type: object
+      required: [index, price]
+      properties:
+        index: {type: integer, format: int32, description: 'The position of the line in the request, from 0.'}
+        price: {$ref: '#/components/schemas/Money', description: 'The price at this store now, per unit or kilogram.'}
+        formerPrice: {$ref: '#/components/schemas/Money', description: 'The price to strike out, if `price` is a special price.'}
+    UnavailableCartLine:
+      type: object
+      required: [index, reason]
+      properties:
+        index: {type: integer, format: int32, description: 'The position of the line in the request, from 0.'}
+        reason: {type: string, enum: [sold_out, not_sold, out_of_reach, store_closed], description: '`sold_out`: the stores that may supply it have none left. `not_sold`: none of them has it on sale. `out_of_reach`: its store does not serve the destination. `store_closed`: its store takes no orders within seven days.'}
     SellerList:
       type: object
       required: [items]

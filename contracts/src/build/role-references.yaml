@@ -7,7 +7,7 @@ platform:
   title: Yike for platforms
   summary: Get quotes, place orders and follow them.
   roles: [platform]
-  open: [searchPlaces, lookUpPlaces, listProducts, getProductPhoto, listSellers, getSeller, listStores,
+  open: [searchPlaces, lookUpPlaces, listProducts, getProductPhoto, listSellers, getSeller, planCart, listStores,
          getPaymentMethods, getDeliveryFee, listRatings, listRounds, getRound, getPhotoContent, findOrderByTrackingToken]
   first: [Quotes, Orders, Assortment, Catalogue, Places, Tracking, Codes, Refunds, Sandbox, Endpoints, Events]
 store:

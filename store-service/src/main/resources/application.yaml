@@ -14,7 +14,7 @@ yike:
       order.completed.v1, delivery.picked_up.v1, round.closed.v1, order.changed_to_pickup.v1, order.postponed.v1,
       order.passed_on.v1, language.words_changed.v1, holidays.changed.v1
   security:
-    public-paths: /v1/products, /v1/product-photos/*, /v1/sellers, /v1/sellers/*
+    public-paths: /v1/products, /v1/product-photos/*, /v1/sellers, /v1/sellers/*, /v1/cart-plans
   http:
     body-limits:
       "[/v1/stores/*/imports]": 64MB

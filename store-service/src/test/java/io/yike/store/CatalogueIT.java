@@ -79,6 +79,39 @@ class CatalogueIT {
     }
 
     @Test
+    void aStoreMergesAndHidesCategoriesUntilItSaysOtherwise() {
+        UUID store = stocked(city.store("Store", 200));
+        String path = "/v1/stores/" + store + "/categories";
+
+        city.pos(store)
+                .put(
+                        path,
+                        Map.of(
+                                "items",
+                                List.of(
+                                        Map.of("name", "休闲零食", "shownAs", "饮料"),
+                                        Map.of("name", "文具", "hidden", true))));
+        // A client of an earlier release knows neither field.
+        JsonNode saved = city.pos(store)
+                .put(path, Map.of("items", List.of(Map.of("name", "休闲零食"), Map.of("name", "文具"))))
+                .json();
+
+        assertThat(saved.findValuesAsString("shownAs")).containsExactly("饮料");
+        assertThat(texts(products("").json().path("categories"), "itemCount")).containsExactly("1", "4");
+        assertThat(names("&category=drinks")).contains("黑巧克力");
+        assertThat(names(query("中性笔"))).isEmpty();
+
+        city.pos(store)
+                .put(
+                        path,
+                        Map.of(
+                                "items",
+                                List.of(Map.of("name", "休闲零食", "shownAs", ""), Map.of("name", "文具", "hidden", false))));
+        assertThat(texts(products("").json().path("categories"), "id"))
+                .containsExactly("dairy", "drinks", "snacks", "文具");
+    }
+
+    @Test
     void neverSplitsAProductBetweenPages() {
         stocked(city.store("Store", 200));
 

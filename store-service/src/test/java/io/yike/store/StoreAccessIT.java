@@ -107,7 +107,20 @@ class StoreAccessIT {
                 .free("onlyStoreId", "any buyer may choose any store")
                 .asThePublic(
                         () -> by(Tokens.withoutRoles()).get(assortment(city).replace("assortment", "products")))
+                .on("planCart")
+                .free("storeId", "any buyer may choose any store")
+                .asThePublic(() -> by(Tokens.withoutRoles())
+                        .post(
+                                "/v1/cart-plans",
+                                Map.of(
+                                        "destination",
+                                        city.point(0),
+                                        "fulfilment",
+                                        "pickup",
+                                        "lines",
+                                        List.of(Map.of("sku", "milk", "quantity", 1)))))
                 .on("listSellers")
+                .free("onlyStoreId", "any buyer may choose any store")
                 .asThePublic(
                         () -> by(Tokens.withoutRoles()).get(assortment(city).replace("assortment", "sellers")))
                 .on("getSeller")

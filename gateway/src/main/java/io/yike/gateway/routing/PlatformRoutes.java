@@ -214,6 +214,7 @@ class PlatformRoutes {
                                 .path("/v1/products", "/v1/product-photos/*", "/v1/sellers", "/v1/sellers/*")
                                 .and()
                                 .method(GET, HEAD)));
+        add(routes, plain("cart-plans", STORES, Access.BY_RULES, predicate -> predicate.path("/v1/cart-plans")));
         add(routes, upload("item-import", STORES, "/v1/stores/*/imports", limits.bulk()));
         add(routes, upload("item-import-trial", STORES, "/v1/stores/*/import-trials", limits.bulk()));
         add(routes, stream("store-offer-stream", STORES, "/v1/stores/*/offers/**"));

@@ -1,7 +1,6 @@
 package io.yike.store.assortment;
 
 import static io.yike.kit.wire.WireValues.constant;
-import static io.yike.kit.wire.WireValues.timeOrNull;
 
 import io.yike.contracts.store.api.CatalogueApi;
 import io.yike.contracts.store.model.FulfilmentJson;
@@ -20,13 +19,10 @@ import io.yike.store.registering.FormerSellers;
 import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Seller;
 import io.yike.store.registering.domain.Store;
-import io.yike.store.registering.wire.ProfileWire;
 import io.yike.store.restrictions.StoreCategories;
 import io.yike.store.wire.TextCursor;
 import io.yike.store.wire.Wire;
 import io.yike.travel.Coordinate;
-import java.time.Clock;
-import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,7 +47,7 @@ class CatalogueController implements CatalogueApi {
     private final StoreCategories storeCategories;
     private final ItemDetails details;
     private final ProductPhotos photos;
-    private final Clock clock;
+    private final SellerWire sellers;
 
     CatalogueController(
             StoresInReach inReach,
@@ -61,7 +57,7 @@ class CatalogueController implements CatalogueApi {
             StoreCategories storeCategories,
             ItemDetails details,
             ProductPhotos photos,
-            Clock clock) {
+            SellerWire sellers) {
         this.inReach = inReach;
         this.stores = stores;
         this.formerSellers = formerSellers;
@@ -69,7 +65,7 @@ class CatalogueController implements CatalogueApi {
         this.storeCategories = storeCategories;
         this.details = details;
         this.photos = photos;
-        this.clock = clock;
+        this.sellers = sellers;
     }
 
     @Override
@@ -86,14 +82,16 @@ class CatalogueController implements CatalogueApi {
             @Nullable String cursor,
             Integer limit,
             @Nullable Boolean includeKept,
-            @Nullable Boolean special) {
+            @Nullable Boolean special,
+            @Nullable Boolean everySpecial) {
         Slice slice = new Slice(category, TextCursor.parseOffset(cursor), limit);
         List<StoreShelf> shelves =
                 inReach.find(Wire.datum(datum).toWgs84(lat, lng), fulfilment(fulfilment), onlyStoreId);
         boolean isSearch = q != null && !q.isBlank();
         boolean showsKept = !isSearch && skus != null && Boolean.TRUE.equals(includeKept);
-        Products all = new Products(
+        Products visible = new Products(
                 showsKept ? shelves.stream().map(StoreShelf::withKept).toList() : shelves);
+        Products all = Boolean.TRUE.equals(everySpecial) ? visible.withEverySpecial() : visible;
         Products products = Boolean.TRUE.equals(special) ? all.specials() : all;
         ProductPageJson wire = new ProductPageJson();
         Page page;
@@ -118,18 +116,20 @@ class CatalogueController implements CatalogueApi {
     }
 
     /// Converts the categories. One that is no standard category gets the picture that a store has set.
-    private List<ProductCategoryJson> categories(List<Category> categories, List<StoreShelf> shelves) {
+    private List<ProductCategoryJson> categories(List<Products.CountedCategory> categories, List<StoreShelf> shelves) {
         Map<String, String> pictures = new HashMap<>();
-        if (categories.stream().anyMatch(category -> category.picture() == null)) {
+        if (categories.stream().anyMatch(counted -> counted.category().picture() == null)) {
             storeCategories
                     .pictures(shelves.stream().map(shelf -> shelf.store().id()).toList())
                     .forEach(set ->
                             pictures.putIfAbsent(Category.of(set.getKey()).id(), set.getValue()));
         }
         return categories.stream()
-                .map(category -> category.picture() == null
-                        ? ProductWire.category(category).picture(pictures.get(category.id()))
-                        : ProductWire.category(category))
+                .map(counted -> {
+                    Category category = counted.category();
+                    ProductCategoryJson wire = ProductWire.category(category).itemCount(counted.itemCount());
+                    return category.picture() == null ? wire.picture(pictures.get(category.id())) : wire;
+                })
                 .toList();
     }
 
@@ -143,33 +143,26 @@ class CatalogueController implements CatalogueApi {
 
     @Override
     public ResponseEntity<SellerListJson> listSellers(
-            Double lat, Double lng, String datum, @Nullable FulfilmentJson fulfilment) {
+            Double lat, Double lng, String datum, @Nullable FulfilmentJson fulfilment, @Nullable UUID onlyStoreId) {
         Coordinate place = Wire.datum(datum).toWgs84(lat, lng);
         Map<UUID, Integer> promises = inReach.promises(place, fulfilment(fulfilment));
-        List<StoreShelf> shelves = inReach.find(place, fulfilment(fulfilment), null);
-        List<Store> closed =
-                shelves.stream().allMatch(shelf -> shelf.store().profile().unattended())
-                        ? inReach.findClosed(place)
-                        : List.of();
+        List<StoreShelf> shelves = inReach.find(place, fulfilment(fulfilment), onlyStoreId);
+        List<Store> closed = onlyStoreId == null
+                        && shelves.stream()
+                                .allMatch(shelf -> shelf.store().profile().unattended())
+                ? inReach.findClosed(place)
+                : List.of();
         return ResponseEntity.ok(new SellerListJson(shelves.stream()
                         .sorted(Comparator.comparing((StoreShelf shelf) -> !shelf.open())
                                 .thenComparing(shelf ->
                                         promises.getOrDefault(shelf.store().id(), Integer.MAX_VALUE)))
                         .limit(MAX_SELLERS)
-                        .map(shelf -> seller(shelf.store())
-                                .openNow(shelf.open())
-                                .noDeliveryReason(Wire.noDeliveryReason(
-                                        inReach.noDeliveryReason(shelf, place, fulfilment(fulfilment))))
-                                .distanceMetres(inReach.metres(shelf, place, fulfilment(fulfilment)))
-                                .promiseSeconds(
-                                        shelf.open()
-                                                ? promises.get(shelf.store().id())
-                                                : null))
+                        .map(shelf -> sellers.serving(shelf, place, fulfilment(fulfilment), promises))
                         .toList())
                 .closed(
                         closed.isEmpty()
                                 ? null
-                                : closed.stream().map(this::seller).toList()));
+                                : closed.stream().map(sellers::seller).toList()));
     }
 
     @Override
@@ -178,18 +171,7 @@ class CatalogueController implements CatalogueApi {
                 .filter(_ -> stores.isConfirmed(storeId))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
         Optional<Seller> former = at == null ? Optional.empty() : formerSellers.find(storeId, at.toInstant());
-        return ResponseEntity.ok(seller(store, former.orElseGet(() -> Seller.of(store.profile()))));
-    }
-
-    private SellerJson seller(Store store) {
-        return seller(store, Seller.of(store.profile()));
-    }
-
-    private SellerJson seller(Store store, Seller seller) {
-        Instant now = clock.instant();
-        return ProfileWire.seller(store, seller)
-                .openNow(store.isOpenNow(now))
-                .opensAt(timeOrNull(StoresInReach.opensAt(store, now).orElse(null)));
+        return ResponseEntity.ok(sellers.seller(store, former.orElseGet(() -> Seller.of(store.profile()))));
     }
 
     private static Fulfilment fulfilment(@Nullable FulfilmentJson wire) {

@@ -48,20 +48,27 @@ public final class Products {
 
     private final List<StoreShelf> shelves;
     private final boolean onlySpecials;
+    private final boolean everySpecial;
 
     /// Creates the product list from the stores' items. The store that can supply soonest must come first.
     public Products(List<StoreShelf> shelves) {
-        this(shelves, false);
+        this(shelves, false, false);
     }
 
-    private Products(List<StoreShelf> shelves, boolean onlySpecials) {
+    private Products(List<StoreShelf> shelves, boolean onlySpecials, boolean everySpecial) {
         this.shelves = shelves;
         this.onlySpecials = onlySpecials;
+        this.everySpecial = everySpecial;
     }
 
     /// Returns the same products with only their sizes that are advertised as specials.
     public Products specials() {
-        return new Products(shelves, true);
+        return new Products(shelves, true, everySpecial);
+    }
+
+    /// Returns the same products for a buyer who orders a special from the store that offers it.
+    Products withEverySpecial() {
+        return new Products(shelves, onlySpecials, true);
     }
 
     /// One size of a product: an item at one store.
@@ -174,18 +181,29 @@ public final class Products {
         return new Page(first.products(segments, score, Set.of()), first.isFull(), approximate);
     }
 
+    /// A category with its size.
+    ///
+    /// @param itemCount includes the items that buyers cannot see, because reading each item would be slow
+    public record CountedCategory(Category category, int itemCount) {}
+
     /// Returns the categories that have a product, in display order.
-    public List<Category> categories() {
+    public List<CountedCategory> categories() {
         Map<String, Category> byId = new HashMap<>();
+        Map<String, int[]> counts = new HashMap<>();
         scan(
                 (index, place) -> {
                     Category category = index.category(place);
-                    return category != null && !byId.containsKey(category.id());
+                    if (category == null) {
+                        return false;
+                    }
+                    counts.computeIfAbsent(category.id(), _ -> new int[1])[0]++;
+                    return !byId.containsKey(category.id());
                 },
                 (_, category) -> byId.put(Objects.requireNonNull(category).id(), category));
         return byId.values().stream()
                 .sorted(Category.SHOP_ORDER)
                 .limit(MAX_CATEGORIES)
+                .map(category -> new CountedCategory(category, Objects.requireNonNull(counts.get(category.id()))[0]))
                 .toList();
     }
 
@@ -223,20 +241,21 @@ public final class Products {
         return !onlySpecials || isSpecial(size);
     }
 
-    /// Whether the size is advertised as a special. An order goes to the store that can supply the SKU soonest, so
-    /// another store's special price would be one that the buyer does not get.
+    /// Whether the size is advertised as a special. An order that names no store goes to the one that can supply the
+    /// SKU soonest, so another store's special price would be one that the buyer does not get.
     private boolean isSpecial(Size size) {
         return size.item().reduction() != null
                 && size.availability() != Availability.SOLD_OUT
                 && !size.isAgeRestricted()
-                && inEveryStore(size.sku(), new Slice(null, 0, 0)).stream()
-                        .reduce((first, later) ->
-                                later.availability().compareTo(first.availability()) < 0 ? later : first)
-                        .filter(soonest -> soonest.shelf()
-                                .store()
-                                .id()
-                                .equals(size.shelf().store().id()))
-                        .isPresent();
+                && (everySpecial
+                        || inEveryStore(size.sku(), new Slice(null, 0, 0)).stream()
+                                .reduce((first, later) ->
+                                        later.availability().compareTo(first.availability()) < 0 ? later : first)
+                                .filter(soonest -> soonest.shelf()
+                                        .store()
+                                        .id()
+                                        .equals(size.shelf().store().id()))
+                                .isPresent());
     }
 
     private List<Size> inEveryStore(String code, Slice slice) {
@@ -346,7 +365,13 @@ public final class Products {
                 // The items may have changed since they were ranked.
                 if (!all.isEmpty()) {
                     Set<String> matched = bestSkus(all, score);
-                    products.add(new Product(id, distinct(all, matched, requested), matched));
+                    List<Size> listed = onlySpecials && everySpecial
+                            ? all.stream()
+                                    .sorted(CHEAPEST_FIRST)
+                                    .limit(MAX_SIZES)
+                                    .toList()
+                            : distinct(all, matched, requested);
+                    products.add(new Product(id, listed, matched));
                 }
             });
             return products;

@@ -111,6 +111,22 @@ class StoresInReach {
         return promises;
     }
 
+    /// Estimates the promise of a store that [#promises] omits, without a routing engine.
+    @Nullable Integer estimatedPromise(StoreShelf shelf, Coordinate place, Fulfilment fulfilment) {
+        return ranking.estimate(emptyBasketRequest(place, fulfilment, null, clock.instant()), shelf.indexedStore())
+                .promiseSeconds();
+    }
+
+    /// Returns the store as a buyer at its door finds it; empty if it takes no orders within seven days.
+    Optional<StoreShelf> atItsDoor(IndexedStore store) {
+        Instant now = clock.instant();
+        Coordinate door = store.store().profile().point();
+        boolean open = ranking.reasonToSkip(emptyBasketRequest(door, Fulfilment.PICKUP, null, now), store) == null;
+        return open || servesLater(store, door, Fulfilment.PICKUP, now)
+                ? Optional.of(StoreShelf.of(new Nearby(store, 0), open, now))
+                : Optional.empty();
+    }
+
     /// Returns the distance that the delivery fee follows: on the street graph, or else the straight line.
     int metres(StoreShelf shelf, Coordinate place, Fulfilment fulfilment) {
         Candidate estimate =

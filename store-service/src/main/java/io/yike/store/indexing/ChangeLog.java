@@ -210,13 +210,13 @@ public class ChangeLog {
                 row.uuid("store_id"),
                 row.text("sku"),
                 new ShelfItem(
-                        row.flag("on_sale") ? available : ShelfItem.OFF_SALE,
+                        row.flag("on_sale") && !setting.isHidden() ? available : ShelfItem.OFF_SALE,
                         new Money(row.number("price_amount"), row.text("price_currency")),
                         constantOrNull(
                                 Capability.class, row.findText("capability").orElse(null)),
                         Label.of(
                                 row.text("name"),
-                                category,
+                                setting.shownAs() == null ? category : setting.shownAs(),
                                 row.findText("picture").orElse(setting.picture()),
                                 barcodes.isEmpty() ? List.of() : List.of(barcodes.split(" ", -1)),
                                 new Label.Extras(

@@ -13,16 +13,21 @@ public record ItemName(String product, @Nullable String size, String full) {
     private static final String AMOUNT =
             "\\d{1,5}(?:[.,]\\d{1,3})?\\s?" + "(?:ml|cl|l|kg|g|un|pcs|pack|毫升|升|千克|克|公斤|斤|[枚片粒抽卷只个支节包袋瓶罐盒])";
     private static final Pattern SIZE_AT_END = Pattern.compile(
-            "[\\s,，(（]{0,3}(?<![\\w.,×*])((?:\\d{1,3}\\s?[x×*]\\s?)?" + AMOUNT
+            "[\\s,，(（]{0,3}(?<![\\w.,×*])((?:(?<=[\\s(（])约)?(?:\\d{1,3}\\s?[x×*]\\s?)?" + AMOUNT
                     + "(?:\\s?[x×*]\\s?\\d{1,3}\\p{IsHan}?)?(?:/\\p{IsHan}|装)?)[)）]?\\s?$",
             Pattern.CASE_INSENSITIVE);
+
+    /// A size that ends a longer remark in brackets stays in the name.
+    private static final Pattern OPEN_BRACKET = Pattern.compile("[(（][^()（）]*$");
 
     /// Splits an item's name into product and size. A size at the end of the name takes precedence over the stated
     /// one.
     public static ItemName of(String name, @Nullable String statedSize) {
         if (name.chars().anyMatch(Character::isDigit)) {
             Matcher size = SIZE_AT_END.matcher(name);
-            if (size.find() && size.start() > 0) {
+            if (size.find()
+                    && size.start() > 0
+                    && !OPEN_BRACKET.matcher(name.substring(0, size.start())).find()) {
                 return new ItemName(name.substring(0, size.start()).strip(), size.group(1), name);
             }
         }

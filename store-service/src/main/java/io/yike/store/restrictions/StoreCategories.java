@@ -24,7 +24,8 @@ public class StoreCategories {
     /// The columns that [#setting] reads, for a query that joins `store_category`.
     public static final String COLUMNS = """
             store_category.licence AS category_licence, store_category.age_restricted AS category_age_restricted,
-            store_category.picture AS category_picture
+            store_category.picture AS category_picture, store_category.shown_as AS category_shown_as,
+            coalesce(store_category.hidden, false) AS category_hidden
             """;
 
     private static final int MAX_LISTED = 500;
@@ -52,7 +53,9 @@ public class StoreCategories {
         return new CategorySetting(
                 constantOrNull(Licence.class, row.findText("category_licence").orElse(null)),
                 row.findText("category_age_restricted").isPresent() ? row.flag("category_age_restricted") : null,
-                row.findText("category_picture").orElse(null));
+                row.findText("category_picture").orElse(null),
+                row.findText("category_shown_as").orElse(null),
+                row.flag("category_hidden"));
     }
 
     /// Lists the first 500 categories of the store's items, sorted.
@@ -83,16 +86,21 @@ public class StoreCategories {
     @Transactional
     public void save(UUID storeId, SortedMap<String, CategorySetting> settings) {
         settings.forEach((category, setting) -> jdbc.sql("""
-                        INSERT INTO store_category (store_id, category, licence, age_restricted, picture)
-                        VALUES (:store, :category, :licence, :ageRestricted, :picture)
+                        INSERT INTO store_category (store_id, category, licence, age_restricted, picture, shown_as, hidden)
+                        VALUES (:store, :category, :licence, :ageRestricted, :picture,
+                                nullif(CAST(:shownAs AS text), ''), coalesce(CAST(:hidden AS boolean), false))
                         ON CONFLICT (store_id, category) DO UPDATE
                            SET licence = excluded.licence, age_restricted = excluded.age_restricted,
-                               picture = excluded.picture""")
+                               picture = excluded.picture,
+                               shown_as = nullif(coalesce(CAST(:shownAs AS text), store_category.shown_as), ''),
+                               hidden = coalesce(CAST(:hidden AS boolean), store_category.hidden)""")
                 .param("store", storeId)
                 .param("category", category)
                 .param("licence", wireValueOrNull(setting.licence()))
                 .param("ageRestricted", setting.ageRestricted())
                 .param("picture", setting.picture())
+                .param("shownAs", setting.shownAs())
+                .param("hidden", setting.hidden())
                 .update());
         changes.markChanged();
         jdbc.sql("""

@@ -32,7 +32,14 @@ final class StoreCategoryWire {
             Boolean ageRestricted = licence == null
                     ? item.getAgeRestricted()
                     : Boolean.valueOf(Restriction.isForAdults(licence) || Boolean.TRUE.equals(item.getAgeRestricted()));
-            if (settings.put(item.getName(), new CategorySetting(licence, ageRestricted, item.getPicture())) != null) {
+            String shownAs = item.getShownAs();
+            CategorySetting setting = new CategorySetting(
+                    licence,
+                    ageRestricted,
+                    item.getPicture(),
+                    shownAs == null ? null : shownAs.strip(),
+                    item.getHidden());
+            if (settings.put(item.getName(), setting) != null) {
                 throw new ProblemException(Problem.malformed(
                         "items[" + settings.size() + "].name", "duplicate_entry", "A category is listed twice"));
             }
@@ -53,6 +60,8 @@ final class StoreCategoryWire {
                 .licence(own.licence() == null ? null : Wire.licence(own.licence()))
                 .ageRestricted(own.ageRestricted())
                 .picture(own.picture())
+                .shownAs(own.shownAs())
+                .hidden(own.isHidden() ? Boolean.TRUE : null)
                 .cityLicence(ofCity.ofCategory() == null ? null : Wire.licence(ofCity.ofCategory()))
                 .cityAgeRestricted(ofCity.isAgeRestricted() ? Boolean.TRUE : null);
     }

@@ -19,6 +19,8 @@ class ItemNameTest {
             Água 1,5L              |      | Água          | 1,5L        | Água 1,5L
             5 号电池               | 4 节 | 5 号电池      | 4 节        | 5 号电池 4 节
             保鲜膜 30 m            | 30 m | 保鲜膜        | 30 m        | 保鲜膜 30 m
+            酸奶（约1.08kg/桶）    |      | 酸奶          | 约1.08kg/桶 | 酸奶（约1.08kg/桶）
+            Tea (loose 50 g)       |      | Tea (loose 50 g) |          | Tea (loose 50 g)
             Vitamin B12            |      | Vitamin B12   |             | Vitamin B12
             500g                   |      | 500g          |             | 500g
             """)

@@ -256,6 +256,7 @@ class RoundForms {
                         null,
                         skus.size(),
                         true,
+                        null,
                         null)
                 .getBody());
         Map<String, ProductSizeJson> itemsBySku = page.getItems().stream()
