@@ -78,6 +78,8 @@ class PagesTest {
                 "YIKE_JWK_SET_URI=" + IDENTITY.uri() + "/oauth2/jwks",
                 "YIKE_REDIS_URL=redis://127.0.0.1:" + REDIS_PORT,
                 "YIKE_IDENTITY_SERVICE_URIS=" + Upstream.refusingUri() + "," + IDENTITY.uri(),
+                "YIKE_STORE_SERVICE_URIS=" + SERVICE.uri(),
+                "YIKE_BOOKING_SERVICE_URIS=" + SERVICE.uri(),
                 "YIKE_ORDER_SERVICE_URIS=" + SERVICE.uri());
     }
 
@@ -103,6 +105,31 @@ class PagesTest {
         assertThat(person.json().path("ownWays").toString()).isEqualTo("[\"alipay_wap\"]");
         assertThat(SERVICE.requests().getFirst().header("Authorization")).startsWith("Bearer ey");
         assertThat(SERVICE.requests().getFirst().header("Cookie")).isEmpty();
+    }
+
+    @Test
+    void aShortLinkOpensAPageThatIsNamedForLinkPreviews() {
+        String id = "0199b3a0-0000-7000-8000-00000000000a";
+        String store = browser.get("/s/AZmzoAAAcACAAAAAAAAACg?from=timeline").header("Location");
+        String festival = browser.get("/f/AZmzoAAAcACAAAAAAAAACg").header("Location");
+        assertThat(List.of(store, festival))
+                .containsExactly("/resident/shop/?store=" + id, "/resident/festival/?id=" + id);
+        assertThat(browser.get("/s/AZmzoAAAcACAAAAAAAAACg/qr.svg").header("Content-Type"))
+                .isEqualTo("image/svg+xml");
+        assertThat(browser.get("/s/AZmzo").status()).isEqualTo(404);
+
+        SERVICE.respondWith(503, "application/json", "{}");
+        assertThat(browser.get(store).body()).contains("shop.js").doesNotContain("og:title");
+
+        SERVICE.respondWith(
+                200, "application/json", "{\"name\": \"阿芳 <$1>\", \"address\": \"\\\"Gate\\\" 2\", \"openNow\": true}");
+        for (String page : List.of(store, festival)) {
+            assertThat(browser.get(page).body())
+                    .contains("<title>阿芳 &lt;$1&gt;</title>", "content=\"&quot;Gate&quot; 2\"");
+        }
+        assertThat(SERVICE.requests())
+                .extracting(Upstream.ReceivedRequest::path)
+                .contains("/v1/sellers/" + id, "/v1/facilities/" + id);
     }
 
     @Test

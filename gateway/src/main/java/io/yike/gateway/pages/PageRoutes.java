@@ -42,6 +42,7 @@ public class PageRoutes {
     private final String policy;
 
     private final FirstPage firstPage;
+    private final LinkPreviews previews;
     private final SavedBrand brand;
     private final boolean isChinese;
     private volatile BrandedFiles branded;
@@ -51,12 +52,14 @@ public class PageRoutes {
             @Value("${yike.gateway.pages.photos:}") String photos,
             RasterTiles raster,
             FirstPage firstPage,
+            LinkPreviews previews,
             SavedBrand brand,
             CityFacts city) {
         this.isChinese = city.languages().getFirst().equals("zh");
         this.branded = new BrandedFiles(Brand.NONE, isChinese);
         this.brand = brand;
         this.firstPage = firstPage;
+        this.previews = previews;
         this.policy = "default-src 'self'; img-src 'self' data: blob:" + sources(photos) + raster.imageSources()
                 + "; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors "
                 + firstPage.frameAncestors();
@@ -127,8 +130,8 @@ public class PageRoutes {
                 return handler(found).handle(request);
             }
             return (request.method().equals(HttpMethod.HEAD) ? Mono.just(branded) : branded())
-                    .flatMap(files ->
-                            handler(files.change(request.path(), found.file())).handle(request));
+                    .flatMap(files -> previews.addTo(files.change(request.path(), found.file()), request))
+                    .flatMap(changed -> handler(changed).handle(request));
         };
     }
 
