@@ -51,6 +51,7 @@ final class SampleData {
     private final SampleDropOffs dropOffs;
     private final SampleMarket market;
     private final SampleVisits visits;
+    private final SampleSpecialists specialists;
     private final Backdating backdating;
 
     SampleData(StackAddresses stack, Registry registry, Workloads city, VisitorRoles visitor) {
@@ -64,6 +65,7 @@ final class SampleData {
         this.dropOffs = new SampleDropOffs(town, facilities, visitor.bins(), city.binSensors());
         this.market = new SampleMarket(city, registry);
         this.visits = new SampleVisits(city, visitor.centre(), registry);
+        this.specialists = new SampleSpecialists(city, registry);
         this.backdating = new Backdating(stack);
         city.people().execute(new SampleSensors(town, registry, stack.gateway()));
     }
@@ -99,6 +101,7 @@ final class SampleData {
         registry.once("sample mandates", this::addMandates);
         registry.once("sample programme", this::addProgramme);
         registry.once("sample special prices", () -> SampleSpecials.add(town));
+        specialists.open();
         registry.once("sample stations", new SampleStations(town.district(), town.operator())::add);
         registry.once("sample corner shops", this::addCornerShops);
         workforce.awaitShifts();

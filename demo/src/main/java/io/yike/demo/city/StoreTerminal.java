@@ -60,10 +60,14 @@ final class StoreTerminal implements Runnable {
     private volatile Predicate<UUID> isVisitorsOrder = _ -> false;
 
     StoreTerminal(Town town, UUID storeId, Shop shop, Recipients recipients, Executor executor) {
+        this(town, storeId, shop, town.storeClientOf(shop), recipients, executor);
+    }
+
+    StoreTerminal(Town town, UUID storeId, Shop shop, ApiClient client, Recipients recipients, Executor executor) {
         this.town = town;
         this.shop = shop;
         this.storeId = storeId;
-        this.client = town.storeClientOf(shop);
+        this.client = client;
         this.clerk = new Clerk(shop, SeededRandom.of(town.district().seed(), "clerk/" + shop.key()));
         this.recipients = recipients;
         this.executor = executor;
