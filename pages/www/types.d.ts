@@ -11,6 +11,7 @@ export type Product = Stores['Product'];
 export type ProductSize = Stores['ProductSize'];
 export type ProductCategory = Stores['ProductCategory'];
 export type Seller = Stores['Seller'];
+export type CartPlan = Stores['CartPlan'];
 export type TaxRates = Stores['TaxRates'];
 export type StoreCategory = Stores['StoreCategory'];
 export type DeliveryFee = Orders['DeliveryFeeEstimate'];

@@ -10,7 +10,7 @@ const NAMED =
 
 /**
  * Patterns that map a category name to an illustration. Stores name their own categories, so the patterns match
- * Chinese, English and Portuguese words; language files add more. Categories of unlike goods, such as snacks, have none.
+ * Chinese, English and Portuguese words; language files add more.
  * @type {[RegExp, string, string][]}
  */
 const CATEGORIES = [
@@ -24,6 +24,12 @@ const CATEGORIES = [
   [/蛋(?!糕)|\begg|\bovo/i, 'eggs', 'pine'],
   [/鱼|水产|fish|seafood|peix/i, 'fish', 'sky'],
   [/烘焙|面包|bake|bread|padaria|pão/i, 'bread', 'orange'],
+  [/零食|休闲|糖果|snack|sweet|doce/i, 'bag', 'orange'],
+  [/粮|调[味料]|pantry|grocer|mercear/i, 'sack', 'cocoa'],
+  [/冻|frozen|congel/i, 'ice', 'sky'],
+  [/早餐|[速熟鲜]食|方便|breakfast|meal|refei/i, 'bun', 'gold'],
+  [/日[用化]|百货|清洁|母婴|household|clean|baby|casa|limpez/i, 'tissue', 'pine'],
+  [/[个洗]护|护理|personal|hygien|pessoal/i, 'pump', 'plum'],
 ];
 
 /** @type {(text: string) => (kind: (typeof CATEGORIES)[number]) => unknown} */
@@ -58,8 +64,8 @@ export function itemPicture(
   const kinds = CATEGORIES.filter(
     isIn(category.replace(/dairy|lat[ií]c/i, word => (/\b(eggs|ovos)\b/i.test(name) ? 'egg' : word))),
   );
-  // In a mixed category, such as "Meat and fish", the name must tell which it is.
-  const kind = kinds.length > 1 ? kinds.find(isIn(name)) : kinds[0];
-  const [, shape = 'tote', colour = kinds[0]?.[2] ?? 'pine'] = NAMED.exec(named) ?? kind ?? [];
+  // In a mixed category, such as "Meat and fish", the name may tell which it is.
+  const kind = kinds.find(isIn(name)) ?? kinds[0];
+  const [, shape = 'tote', colour = 'pine'] = NAMED.exec(named) ?? kind ?? [];
   return illustration(shape, colour, more);
 }

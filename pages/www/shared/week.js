@@ -12,19 +12,26 @@ const festivals = lazyView(
 );
 
 /**
+ * Returns the festivals near a point, as items of a `.list`.
+ * @param {{lat: number, lng: number}} point
+ * @param {(path: string) => any} read
+ */
+export function festivalsNear(point, read) {
+  /** @type {import('../types.js').Campaign[]} */
+  const campaigns = read('/v1/campaigns?festivals=true')?.items ?? [];
+  return campaigns.length ? festivals(({ festivalItems }) => festivalItems(campaigns, point, read)) : [];
+}
+
+/**
  * Renders the rounds, festivals and markets near a point. It needs no login.
  * @param {{lat: number, lng: number}} point
  * @param {(path: string) => any} read reads an API path through the page's own cache
+ * @param {unknown[]} [festivalRows] empty for a page that shows them elsewhere
  */
-export function thisWeek(point, read) {
+export function thisWeek(point, read, festivalRows = festivalsNear(point, read)) {
   const rounds = read(roundsPath(point))?.items ?? [];
   const markets = read(`/v1/markets?lat=${point.lat}&lng=${point.lng}&withinDays=7`)?.items ?? [];
-  /** @type {import('../types.js').Campaign[]} */
-  const campaigns = read('/v1/campaigns?festivals=true')?.items ?? [];
-  const events = [
-    ...(campaigns.length ? festivals(({ festivalItems }) => festivalItems(campaigns, point, read)) : []),
-    ...markets.map(marketCard),
-  ];
+  const events = [...festivalRows, ...markets.map(marketCard)];
   return rounds.length || events.length
     ? html`<section class="stack" aria-labelledby="week-nearby">
         <h2 id="week-nearby">${texts.thisWeek}</h2>

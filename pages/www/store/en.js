@@ -15,6 +15,7 @@ export default {
     coupons: 'Coupons',
     ratings: 'Ratings and invoices',
     settings: 'Device and account',
+    link: 'Link and poster',
     hours: 'Hours and phone',
     store: 'Licences and delivery',
   },

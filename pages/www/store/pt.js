@@ -17,6 +17,7 @@ export default {
     coupons: 'Cupões',
     ratings: 'Avaliações e faturas',
     settings: 'Dispositivo e conta',
+    link: 'Ligação e cartaz',
     hours: 'Horário e telefone',
     store: 'Licenças e entregas',
   },

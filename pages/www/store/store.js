@@ -18,7 +18,7 @@ const TABS = /** @type {const} */ ([
   ['orders', 'bell', ['', 'coming', 'history']],
   ['stock', 'shelf', ['stock']],
   ['sales', 'till', ['sales', 'rounds', 'coupons', 'ratings']],
-  ['settings', 'user', ['settings', 'hours', 'store']],
+  ['settings', 'user', ['settings', 'hours', 'store', 'link']],
 ]);
 
 const board = lazyView(() => import('./orders.js'));
@@ -28,6 +28,7 @@ const history = lazyView(() => import('./history/history.js'));
 const stock = lazyView(() => import('./stock/stock.js'));
 const hours = lazyView(() => import('./hours.js'));
 const terms = lazyView(() => import('./terms/page.js'));
+const poster = lazyView(() => import('./poster/poster.js'));
 const sales = lazyView(() => import('./sales/sales.js'));
 const ratings = lazyView(() => import('./ratings/ratings.js'));
 const rounds = lazyView(() => import('./rounds/rounds.js'));
@@ -62,6 +63,7 @@ const VIEWS = {
   settings: () => settings(module => module.settingsPage()),
   hours: () => hours(module => module.hoursPage()),
   store: () => terms(module => module.termsPage()),
+  link: () => poster(module => module.posterPage()),
   state: statePage,
   counter: () => (storeState.isStaff ? counter(module => module.counterPage()) : orders()),
   members: () => (storeState.isStaff ? members(module => module.membersPage()) : orders()),

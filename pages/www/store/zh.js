@@ -12,6 +12,7 @@ export default {
     coupons: '优惠券',
     ratings: '评价与发票',
     settings: '本机与账号',
+    link: '链接与海报',
     hours: '营业时间与电话',
     store: '证照与配送',
   },

@@ -35,6 +35,21 @@ test('adds up pieces and weighed goods', async () => {
   assert.deepEqual(cart.basketTotal(), yuan(2500 + 2235));
 });
 
+test("pins specials and a store's own goods, and keeps two stores' item numbers apart", async () => {
+  const cart = await openCart();
+  cart.setQuantity({ ...MILK, storeId: 'a' }, 1);
+  cart.setQuantity({ ...MILK, storeId: 'b', price: yuan(900), formerPrice: yuan(1250) }, 2);
+  cart.setQuantity({ sku: '1001', name: 'Noodles', storeId: 'a' }, 1);
+  cart.scope.storeId = 'b';
+  cart.setQuantity({ sku: '1001', name: 'Gourd', storeId: 'b' }, 1);
+  cart.setQuantity(cart.basket.lines[1], 3);
+
+  assert.deepEqual(
+    cart.basket.lines.map(line => `${line.quantity} ${line.name} ${line.storeId} ${line.isPinned}`),
+    ['2 Milk b true', '3 Noodles a false', '1 Gourd b true'],
+  );
+});
+
 test('has no total while a price is unknown', async () => {
   const cart = await openCart();
 
@@ -51,7 +66,7 @@ test('limits a line, and removes it at zero', async () => {
 
   cart.setQuantity(MILK, 100);
   cart.setWeight(PORK, 100_001);
-  assert.deepEqual([cart.countOf('milk'), cart.gramsOf('pork')], [99, 100_000]);
+  assert.deepEqual([cart.countOf(MILK), cart.gramsOf(PORK)], [99, 100_000]);
 
   cart.setQuantity(MILK, 0);
   cart.setWeight(PORK, -250);
@@ -119,7 +134,7 @@ test('keeps only the lines of a second order, and the way to pay', async () => {
   cart.setQuantity(TEA, 1);
   Object.assign(cart.basket, { method: 'credit', note: 'Ring twice', isAgeConfirmed: true });
 
-  cart.emptyBasket('o1', ['tea']);
+  cart.emptyBasket('o1', cart.basket.lines.slice(1));
 
   const { method, note, isAgeConfirmed, afterOrderId } = cart.basket;
   assert.deepEqual(linesOf(cart), ['1 tea']);
@@ -140,7 +155,7 @@ test("ordering again joins an item's scale labels, and keeps a refusal of substi
   });
 
   assert.deepEqual(linesOf(cart), ['1 pork', '2 milk']);
-  assert.equal(cart.gramsOf('pork'), 750);
+  assert.equal(cart.gramsOf(PORK), 750);
   assert.deepEqual(cart.basketTotal(), yuan(2235 + 2500));
   assert.deepEqual(
     cart.basket.lines.map(line => line.isExact),

@@ -5,6 +5,7 @@ import { texts as termsTexts } from '../../shared/coupons/texts.js';
 import { errorMessage, formatDay } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, nothing, redraw, repeat, showToast } from '../../shared/render.js';
+import { storePage } from '../../shared/store-page.js';
 import { cachedGet, refresh } from '../shared/cache.js';
 import { me } from '../shared/frame.js';
 import { isLoadingCoupons, myCoupons, reloadCoupons } from './mine.js';
@@ -98,10 +99,11 @@ function offerRow(campaign) {
     validDays ? texts.validDays(validDays) : texts.until(formatDay(until)),
     customersOnly && texts.customersOnly,
   ];
+  const stores = storesText(storeIds);
+  const where = storeIds[0] && storeIds.length === 1 ? html`<a href=${storePage(storeIds[0])}>${stores}</a>` : stores;
   return html`<li class="wrap">
     <span class="grow"
-      ><b>${offerText(campaign)}</b
-      ><small>${[titleOf(campaign), storesText(storeIds)].filter(Boolean).join(' · ')}</small
+      ><b>${offerText(campaign)}</b><small>${titleOf(campaign)}${stores && html` · ${where}`}</small
       ><small>${conditions.filter(Boolean).join(' · ')}</small>${refusal(campaign)}</span
     >${action(campaign)}
   </li>`;

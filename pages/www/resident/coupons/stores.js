@@ -1,6 +1,7 @@
 /// The stores of a coupon or festival. There may be hundreds, so they load a few at a time.
 import { addressOf, nameOf } from '../../shared/names.js';
 import { html, icon, nothing, redraw } from '../../shared/render.js';
+import { storePage } from '../../shared/store-page.js';
 import { cachedGet } from '../shared/cache.js';
 import { userPlace } from '../shared/place.js';
 import { walkText } from '../shared/walks.js';
@@ -49,10 +50,12 @@ export function storesSection(title, storeIds, fallback) {
       ${sellers.map(
         seller =>
           html`<li>
-            <span class="badge">${icon('shop')}</span
-            ><span class="grow"
-              ><b>${nameOf(seller)}</b
-              ><small>${[addressOf(seller), walkText(seller.point)].filter(Boolean).join(' · ')}</small></span
+            <a class="grow row quiet" href=${storePage(seller.storeId)}
+              ><span class="badge">${icon('shop')}</span
+              ><span class="grow"
+                ><b>${nameOf(seller)}</b
+                ><small>${[addressOf(seller), walkText(seller.point)].filter(Boolean).join(' · ')}</small></span
+              >${icon('go', 'faint')}</a
             >
           </li>`,
       )}

@@ -1,6 +1,7 @@
 /// The views under Me: the resident's coupons, and one coupon with its code for the counter.
 import { now, requestJson } from '../../shared/api.js';
 import { barcode } from '../../shared/barcode.js';
+import { storePage } from '../../shared/store-page.js';
 import { festivalPage } from '../../shared/coupons/festival.js';
 import { kindOf, offerText, titleOf } from '../../shared/coupons/terms.js';
 import { texts as termsTexts } from '../../shared/coupons/texts.js';
@@ -78,7 +79,7 @@ function couponPart(coupon) {
       ${isAvailable ? codePart(coupon) : nothing}
       ${isAvailable && voucher ? html`<small>${termsTexts.ageRestricted}</small>` : nothing}
     </section>
-    ${isAvailable ? html`<a class="button go" href="/resident/shop/">${texts.orderOnline}</a>` : nothing}
+    ${isAvailable ? html`<a class="button go" href=${storeIds[0] && storeIds.length === 1 ? storePage(storeIds[0]) : '/resident/shop/'}>${texts.orderOnline}</a>` : nothing}
     ${orderId ? html`<a class="button" href="/resident/order/?id=${orderId}">${texts.seeOrder}</a>` : nothing}
     ${festivalId ? html`<a class="button" href=${festivalPage({ facilityId: festivalId })}>${texts.seeFestival}</a>` : nothing}
     ${isAvailable ? storesSection(texts.stores, storeIds) : nothing}`;

@@ -1,12 +1,13 @@
 /// A festival's public page: its dates and place, with everything that takes part. Empty sections are hidden.
 import { ApiError } from '../../shared/api.js';
-import { comingDays, datesText, festivalPage } from '../../shared/coupons/festival.js';
+import { comingDays, datesText } from '../../shared/coupons/festival.js';
 import { texts as termsTexts } from '../../shared/coupons/texts.js';
+import { illustration } from '../../shared/goods.js';
 import { commonTexts, formatClock, formatDay } from '../../shared/i18n.js';
 import { lazyView } from '../../shared/lazy.js';
 import { addressOf, nameOf } from '../../shared/names.js';
 import { html, icon, nothing } from '../../shared/render.js';
-import { shareLinkButton } from '../../shared/share.js';
+import { linkPanel, shortLink } from '../../shared/short-link/link.js';
 import { topDown } from '../../shared/top-down.js';
 import { offerList } from '../coupons/offers.js';
 import { storesSection } from '../coupons/stores.js';
@@ -46,8 +47,11 @@ function hoursLines(festival) {
  */
 function heading(festival, hasEnded) {
   const walk = walkText(festival.location);
-  return html`<section class="card">
-    <h2 class="say">${nameOf(festival)}</h2>
+  return html`<section class="card festive">
+    <div class="row">
+      ${illustration('parasol', 'red')}
+      <h2 class="grow say">${nameOf(festival)}</h2>
+    </div>
     <ul class="list">
       ${
         datesText(festival)
@@ -69,7 +73,10 @@ function heading(festival, hasEnded) {
     ${
       hasEnded
         ? html`<p class="note">${texts.ended}</p>`
-        : shareLinkButton(festivalPage(festival), nameOf(festival), texts.share)
+        : html`<details>
+            <summary>${texts.share}</summary>
+            ${linkPanel(shortLink('f', festival.facilityId), nameOf(festival))}
+          </details>`
     }
   </section>`;
 }
@@ -83,21 +90,18 @@ function festivalPart(festival) {
     );
   const storeIds = [...new Set(campaigns().flatMap(campaign => campaign.storeIds))];
   const hasEnded = Boolean(festival.retired) || (!comingDays(festival).length && !festival.hours.weekly.length);
-  /** @param {boolean} areVouchers */
-  const offers = areVouchers => {
-    const own = campaigns().filter(({ voucher }) => voucher === areVouchers);
-    return own.length
+  const offers = () =>
+    campaigns().length
       ? html`<section class="stack">
-          <h2>${areVouchers ? texts.vouchers : texts.coupons}</h2>
-          ${offerList(own)}
+          <h2>${campaigns().every(({ voucher }) => voucher) ? texts.vouchers : texts.coupons}</h2>
+          ${offerList(campaigns().sort((one, other) => other.amount.amount - one.amount.amount))}
         </section>`
       : nothing;
-  };
   return html`${sections(
     () => heading(festival, hasEnded),
-    () => html`${offers(true)}${offers(false)}`,
-    () => storesSection(texts.stores, storeIds, festival.location),
+    offers,
     () => goods(({ specialsSection }) => specialsSection(storeIds, festival.location)),
+    () => storesSection(texts.stores, storeIds, festival.location),
     () => goods(({ roundsSection, marketSection }) => html`${roundsSection(storeIds)}${marketSection(id)}`),
     () => html`<a class="button go" href="/resident/shop/">${texts.shop}</a>`,
   )}`;
@@ -109,6 +113,9 @@ function view() {
   const isUnknown = failure instanceof ApiError && [400, 404].includes(failure.status);
   return {
     title: termsTexts.festival,
+    windowTitle: cachedGet(path) && nameOf(cachedGet(path)),
+    layout: 'festival',
+    footer: goods(({ cartBar }) => cartBar()),
     back: '/resident/',
     content: isUnknown ? html`<p class="card soft">${texts.unknown}</p>` : withData(path, festivalPart),
   };

@@ -6,13 +6,19 @@ import { html, nothing } from '../../shared/render.js';
 import { roundCard } from '../../shared/rounds/card.js';
 import { shownStores } from '../coupons/stores.js';
 import { cachedGet } from '../shared/cache.js';
+import { openBasket, syncBasketAcrossTabs } from '../shop/basket.js';
 import { itemOf } from '../shop/catalogue.js';
-import { priceOf } from '../shop/controls.js';
+import { buyRow, nameButton, sizesOf } from '../shop/controls.js';
 import { texts } from './texts.js';
+
+export { cartBar } from '../shop/cart-bar.js';
 
 /** @typedef {import('../../types.js').Seller} Seller */
 
-const SPECIALS_PER_STORE = 3;
+const SPECIALS_PER_STORE = 6;
+
+openBasket();
+syncBasketAcrossTabs();
 
 /**
  * @param {string} title
@@ -37,16 +43,15 @@ function specialsOf(seller) {
       `/v1/products?lat=${point.lat}&lng=${point.lng}&fulfilment=pickup&onlyStoreId=${storeId}&special=true&limit=${SPECIALS_PER_STORE}`,
     )?.items ?? [];
   return products.flatMap(product =>
-    product.sizes.map(
-      size =>
-        html`<li>
-          <a class="grow row wrap" href="/resident/shop/#/kind/_specials"
-            >${itemPicture(itemOf(product, size))}<span class="grow"
-              ><b>${nameOf(size)}</b><small>${nameOf(seller)}</small>${priceOf(size)}</span
-            ></a
-          >
-        </li>`,
-    ),
+    product.sizes.map(size => {
+      const special = { ...product, sizes: [size] };
+      return html`<li class="special">
+        ${itemPicture(itemOf(product, size))}
+        <div class="grow">
+          ${nameButton(special)}<small>${[sizesOf(special), nameOf(seller)].filter(Boolean).join(' · ')}</small>${buyRow(special)}
+        </div>
+      </li>`;
+    }),
   );
 }
 

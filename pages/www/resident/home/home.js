@@ -203,6 +203,7 @@ function view() {
   const parts = sections(
     () => (me.id ? activity(module => module.activitySection()) : nothing),
     () => (textSize() ? tiles : nothing),
+    () => nearby(module => module.festivalBanner(point())),
     () => (point() ? goods() : nothing),
     () => nearby(module => module.nearbyCard(point())),
     () => footer(module => module.siteFooter()),

@@ -7,6 +7,7 @@ import { localDate, commonTexts, formatClock } from '../../shared/i18n.js';
 import { addressOf, nameOf } from '../../shared/names.js';
 import { siteOf } from '../../shared/outlet.js';
 import { categoryPicture } from '../../shared/reach/pictures.js';
+import { storePage } from '../../shared/store-page.js';
 import { DAYS, openingsOn, openingStatus } from './opening.js';
 import { texts } from './texts.js';
 
@@ -72,6 +73,7 @@ export function outletSheet(outlet, close) {
       </p>
       ${amenityChips(outlet.skills)}
       ${site.hours ? weekPart(site.hours) : html`<p class="soft">${texts.hoursUnknown}</p>`}${stopsPart(outlet)}
+      ${outlet.storeId ? html`<a class="button go" href=${storePage(outlet.storeId)}>${commonTexts.visitStore}</a>` : nothing}
       <div class="pair">
         ${
           outlet.phone

@@ -1,20 +1,20 @@
 /// The coupon in an order's bill.
 import { kindOf, titleOf } from '../../shared/coupons/terms.js';
+import { discountOf } from '../../shared/discount.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { html, nothing } from '../../shared/render.js';
 import { availableCoupons } from '../coupons/mine.js';
 import { texts } from '../coupons/texts.js';
 import { hasEnded } from '../orders.js';
-import { lineTotal, lineTotalBeforeDiscount } from './lines.js';
 
 /**
  * Shows the part of the coupon that falls on the packed goods.
  * @param {import('../../types.js').Order} order
  */
 export function couponRow(order) {
-  const { coupon, lines, total } = order;
+  const { coupon, total } = order;
   if (!coupon) return nothing;
-  const amount = lines.reduce((sum, line) => sum + lineTotal(line) - lineTotalBeforeDiscount(line), 0);
+  const amount = 0 - discountOf(order);
   const hasReturned = hasEnded(order) && availableCoupons().some(({ couponId }) => couponId === coupon.couponId);
   return html`<div>
     <dt>

@@ -1,10 +1,11 @@
 /// The parts of an order's page below its state and code: the timeline, the recipient, the bill and the buttons.
 import { html, icon, nothing } from '../../shared/render.js';
 import { itemPicture } from '../../shared/goods.js';
-import { formatMoney } from '../../shared/i18n.js';
+import { commonTexts, formatMoney } from '../../shared/i18n.js';
 import { lazyView } from '../../shared/lazy.js';
 import { inLanguage, lineNameOf } from '../../shared/names.js';
 import { formatPhone } from '../../shared/phone.js';
+import { storePage } from '../../shared/store-page.js';
 import { weight } from '../../shared/weights.js';
 import { hasEnded, isUnpaid, stageOf } from '../orders.js';
 import { lineTotal, lineTotalBeforeDiscount } from './lines.js';
@@ -47,7 +48,10 @@ const lineRow = (line, amount) => {
 /** @param {Order} order */
 export const bill = order =>
   html`<section class="card">
-    <h2>${texts.inside}</h2>
+    <div class="title">
+      <h2>${texts.inside}</h2>
+      ${order.storeId ? html`<a href=${storePage(order.storeId)}>${commonTexts.visitStore}</a>` : nothing}
+    </div>
     <dl class="bill items">
       ${order.lines.map(line => lineRow(line, (order.coupon ? lineTotalBeforeDiscount : lineTotal)(line)))}
       ${order.coupon ? coupon(({ couponRow }) => couponRow(order)) : nothing}

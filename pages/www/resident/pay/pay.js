@@ -28,6 +28,13 @@ const [OPENING, PAYING, IDLE] = [500, 2000, 10_000];
 
 /** @type {Way | undefined} */
 let chosen;
+let isLeaving = false;
+
+/** @param {string} page */
+function leaveFor(page) {
+  if (!isLeaving) location.replace(page);
+  isLeaving = true;
+}
 
 /** @param {Way} way */
 const nameOf = way =>
@@ -233,6 +240,13 @@ function outcome(subject, list) {
   const applied = appliedOf(list);
   const isOver = subject.summary()?.isOver;
   const [paid] = applied.length > (before ?? 0) && !isOver ? applied : [];
+  // A booking may have been paid long before this tab opened. A refund is explained here first.
+  if (
+    paid &&
+    (before !== null || subject.kind === 'order') &&
+    list.items.every(each => !each.outcome || each.outcome === 'applied')
+  )
+    leaveFor(subject.page);
   const isLate = list.due || isOver || Date.parse(loadDraft(`paying ${subject.id}`)?.until) <= now();
   return html`${
       paid

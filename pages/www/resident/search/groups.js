@@ -5,6 +5,7 @@ import { isHomeService, isStall } from '../../shared/features.js';
 import { illustration, itemPicture } from '../../shared/goods.js';
 import { nameOf } from '../../shared/names.js';
 import { placeNameOf, siteOf } from '../../shared/outlet.js';
+import { storePage } from '../../shared/store-page.js';
 import { formatMoney } from '../../shared/i18n.js';
 import {
   availabilityLine,
@@ -103,7 +104,7 @@ export function servicesGroup(query) {
     ?.slice(0, MAX_ROWS)
     .map(outlet =>
       row(
-        `/resident/nearby/?q=${encodeURIComponent(nameOf(outlet))}`,
+        outlet.storeId ? storePage(outlet.storeId) : `/resident/nearby/?q=${encodeURIComponent(nameOf(outlet))}`,
         outlet.categories.includes('repair')
           ? illustration('toolbox', 'red', 'medium')
           : illustration('shopfront', 'pine', 'medium'),

@@ -24,6 +24,7 @@ import { texts } from './texts.js';
 /**
  * @typedef {{
  *   title: string,
+ *   windowTitle?: string,
  *   subtitle?: string,
  *   back?: string,
  *   side?: Template,
@@ -236,7 +237,7 @@ export function openPage(view, onReady = () => {}, { guests = false } = {}) {
       onReady();
       showPage(() => {
         const next = view();
-        setTitle(next.title);
+        setTitle(next.windowTitle ?? next.title);
         return frame(next);
       });
       if (me.id)

@@ -20,11 +20,22 @@ import { canPayOnline } from '../shared/wallet.js';
  *   size?: string,
  *   storeId?: string,
  *   price?: Money,
- * }} Article
+ *   formerPrice?: Money,
+ * }} Article `storeId` and the prices are those that the buyer saw
  */
 /**
- * @typedef {Article & {quantity: number, isExact?: boolean, grams?: number}} Line `isExact`: no substitute. With
- *   `grams`, it is one weighed piece and `price` is per kilogram
+ * @typedef {Article & {quantity: number, isExact?: boolean, grams?: number, isPinned?: boolean, isOldPrice?: boolean}} Line
+ *   `isExact`: no substitute. With `grams`, it is one weighed piece and `price` is per kilogram. `isPinned`: only
+ *   `storeId` may supply it. `isOldPrice`: `price` is that of an earlier order
+ */
+/**
+ * @typedef {{
+ *   seller?: import('../../types.js').Seller,
+ *   onlyThisStore?: boolean,
+ *   price?: Money,
+ *   formerPrice?: Money,
+ *   reason?: import('../../types.js').CartPlan['unavailable'][number]['reason'],
+ * }} Supply the store that supplies a line and its price there, or the reason why none does
  */
 /** @typedef {'cash' | 'card_at_door' | 'credit' | 'provider'} Method */
 /** @typedef {{facilityId: string, name: string}} Locker */
@@ -57,13 +68,29 @@ export const basket = {
   isAgeConfirmed: false,
   /** The order that took only a part of this cart. Its page leads to the checkout of the rest. */
   afterOrderId: '',
+  /** The store whose group is checked out first. */
+  firstStoreId: '',
 };
+
+export const plan = {
+  /** @type {Map<string, Supply>} by `lineKey`; `groups/plan.js` fills it */
+  supplies: new Map(),
+  /** The key of the line that was added since the last plan. */
+  added: '',
+};
+
+/** @param {Article} line */
+export const lineKey = ({ storeId, sku }) => `${storeId} ${sku}`;
+
+/** @param {Line} [line] */
+export const supplyOf = line => (line && plan.supplies.get(lineKey(line))) ?? {};
 
 /**
  * The round or vending machine that the cart belongs to, if any. Each has its own cart, and `point` is its pickup place.
- * @type {{roundId: string, machineId: string, point?: {lat: number, lng: number}}}
+ * `storeId` is the store whose page is open, which shares the shop's cart.
+ * @type {{roundId: string, machineId: string, storeId: string, point?: {lat: number, lng: number}}}
  */
-export const scope = { roundId: '', machineId: '' };
+export const scope = { roundId: '', machineId: '', storeId: '' };
 
 const scopeId = () => scope.roundId + scope.machineId;
 
@@ -73,8 +100,9 @@ function addGuestLines() {
   /** @type {typeof basket | null} */
   const guest = takeFromGuest(`basket ${scopeId()}`);
   if (!guest?.lines.length) return;
-  basket.lines = [...basket.lines.filter(line => !guest.lines.some(({ sku }) => sku === line.sku)), ...guest.lines];
+  basket.lines = [...basket.lines.filter(line => !lineOf(line, guest.lines)), ...guest.lines];
   basket.fulfilment = guest.fulfilment;
+  basket.firstStoreId = guest.firstStoreId;
   saveBasket();
 }
 
@@ -126,10 +154,9 @@ export const isPrepaid = () => basket.method === 'credit' || basket.method === '
 /**
  * Empties the cart after an order, but keeps the payment method and the fulfilment for the next one.
  * @param {string} orderId
- * @param {string[]} laterSkus the lines that stay for a second order
+ * @param {Line[]} lines those that stay for the next order
  */
-export function emptyBasket(orderId, laterSkus) {
-  const lines = basket.lines.filter(line => laterSkus.includes(line.sku));
+export function emptyBasket(orderId, lines) {
   Object.assign(basket, { lines, window: null, note: null, invoice: null, isAgeConfirmed: false });
   basket.afterOrderId = lines.length ? orderId : '';
   saveBasket();
@@ -138,8 +165,16 @@ export function emptyBasket(orderId, laterSkus) {
 /** The storage name that records an order that is being placed. */
 export const pendingOrderKey = () => `ordering ${me.id}${scopeId()}`;
 
-/** @param {string} sku */
-export const countOf = sku => basket.lines.find(line => line.sku === sku)?.quantity ?? 0;
+/**
+ * Finds an item's line. Two stores may use one SKU for different goods, so another store's must have the same name.
+ * @param {Article} item
+ */
+const lineOf = (item, lines = basket.lines) =>
+  lines.find(line => lineKey(line) === lineKey(item)) ??
+  lines.find(line => line.sku === item.sku && !line.isPinned && (!line.storeId || line.name === item.name));
+
+/** @param {Article} item */
+export const countOf = item => lineOf(item)?.quantity ?? 0;
 
 export const pieceCount = (lines = basket.lines) => lines.reduce((count, line) => count + line.quantity, 0);
 
@@ -148,7 +183,7 @@ export const pieceCount = (lines = basket.lines) => lines.reduce((count, line) =
  * @param {Article} item
  * @returns {Article}
  */
-export const articleOf = ({ sku, name, secondName, picture, photoId, category, size, storeId, price }) => ({
+const articleOf = ({ sku, name, secondName, picture, photoId, category, size, storeId, price, formerPrice }) => ({
   sku,
   name,
   secondName,
@@ -158,53 +193,64 @@ export const articleOf = ({ sku, name, secondName, picture, photoId, category, s
   size,
   storeId,
   price,
+  formerPrice,
 });
+
+/**
+ * Sets an item's amount. An item that is added at a special price, or on a store's page, is pinned to that store.
+ * @param {Article | Line} item
+ * @param {{quantity: number, grams?: number} | null} amount null removes it
+ */
+function setAmount(item, amount) {
+  const line = lineOf(item);
+  const seen = {
+    ...articleOf(item),
+    isOldPrice: false,
+    isPinned: Boolean(line?.isPinned || item.formerPrice || scope.storeId),
+  };
+  if (!amount) basket.lines = basket.lines.filter(each => each !== line);
+  else if (line) Object.assign(line, amount, 'quantity' in item ? {} : seen);
+  else basket.lines.push({ ...seen, ...amount });
+  plan.added = amount ? lineKey(item) : '';
+  saveBasket();
+}
 
 /**
  * @param {Article} item
  * @param {number} quantity 0 removes the item from the cart
  */
-export function setQuantity(item, quantity) {
-  const line = basket.lines.find(each => each.sku === item.sku);
-  if (!quantity) basket.lines = basket.lines.filter(each => each !== line);
-  else if (line) line.quantity = Math.min(MAX_QUANTITY, quantity);
-  else basket.lines.push({ ...articleOf(item), quantity });
-  saveBasket();
-}
+export const setQuantity = (item, quantity) =>
+  setAmount(item, quantity ? { quantity: Math.min(MAX_QUANTITY, quantity) } : null);
 
 /**
  * @param {Article} item
  * @param {number} grams 0 removes the item from the cart
  */
-export function setWeight(item, grams) {
-  const line = basket.lines.find(each => each.sku === item.sku);
-  if (grams <= 0) basket.lines = basket.lines.filter(each => each !== line);
-  else if (line) Object.assign(line, { quantity: 1, grams: Math.min(MAX_GRAMS, grams) });
-  else basket.lines.push({ ...articleOf(item), quantity: 1, grams });
-  saveBasket();
-}
+export const setWeight = (item, grams) =>
+  setAmount(item, grams > 0 ? { quantity: 1, grams: Math.min(MAX_GRAMS, grams) } : null);
 
-/** @param {string} sku */
-export const gramsOf = sku => basket.lines.find(line => line.sku === sku)?.grams ?? 0;
+/** @param {Article} item */
+export const gramsOf = item => lineOf(item)?.grams ?? 0;
 
 /**
  * @param {Line} line
- * @returns {Money | undefined}
+ * @param {Money | undefined} price per piece or kilogram
  */
-export const costOf = ({ price, quantity, grams }) =>
+export const costAt = ({ quantity, grams }, price) =>
   price && (grams ? priceOfWeight(price, grams) : { ...price, amount: price.amount * quantity });
 
+/** @param {Line} line */
+export const costOf = line => costAt(line, supplyOf(line).price ?? line.price);
+
 /**
- * The total at the displayed prices; the quote is authoritative.
+ * The total of the available lines at the displayed prices; the quote is authoritative.
  * @returns {Money | null}
  */
-export function basketTotal() {
-  const [first] = basket.lines;
-  if (!first?.price || basket.lines.some(line => !line.price)) return null;
-  return {
-    currency: first.price.currency,
-    amount: basket.lines.reduce((total, line) => total + (costOf(line)?.amount ?? 0), 0),
-  };
+export function basketTotal(lines = basket.lines) {
+  const costs = lines.filter(line => !supplyOf(line).reason).map(costOf);
+  return costs[0] && costs.every(Boolean)
+    ? { ...costs[0], amount: costs.reduce((total, cost) => total + (cost?.amount ?? 0), 0) }
+    : null;
 }
 
 /**
@@ -220,7 +266,8 @@ export function fillFromOrder(order) {
     if (existing) existing.grams = Math.min(MAX_GRAMS, (existing.grams ?? 0) + grams);
     else
       basket.lines.push({
-        ...articleOf({ ...ordered, name }),
+        ...articleOf({ ...ordered, name, storeId: order.storeId ?? order.onlyStoreId }),
+        isOldPrice: true,
         quantity,
         grams,
         price: grams ? { ...unitPrice, amount: Math.round((unitPrice.amount * 1000) / grams) } : unitPrice,

@@ -12,12 +12,17 @@ import { texts } from './texts.js';
 
 const none = () => /** @type {import('../../shared/render.js').Template} */ (nothing);
 const itemSheet = lazyView(() => import('./item.js'), none);
+const groups = lazyView(
+  () => import('./groups/plan.js'),
+  () => /** @type {string} */ (''),
+);
 export const cart = lazyView(() => import('./cart.js'), none);
 
 /** The cart bar, and the sheets that browsing opens. */
 export function cartBar() {
   const total = totalToPay();
   const product = sheetOf('item');
+  const warning = pieceCount() ? groups(module => module.planSummary()) : '';
   const lacking = belowMinimumBy();
   const fee = pieceCount() ? feeNote() : '';
   return html`${
@@ -27,9 +32,11 @@ export function cartBar() {
             ${icon('bag')}<span
               >${total ? priceTag(total) : nothing}<small class="line"
                 >${
-                  lacking
-                    ? texts.addForDelivery(formatMoney(lacking))
-                    : html`${texts.cartOf(pieceCount())}${fee ? html`<span class="fee"> · ${fee}</span>` : nothing}`
+                  warning
+                    ? `${texts.cartOf(pieceCount())} · ${warning}`
+                    : lacking
+                      ? texts.addForDelivery(formatMoney(lacking))
+                      : html`${texts.cartOf(pieceCount())}${fee ? html`<span class="fee"> · ${fee}</span>` : nothing}`
                 }</small
               ></span
             ></button

@@ -1,39 +1,18 @@
 /// The lines of the cart: as a sheet on a phone, beside the goods on a wide screen, and at checkout.
-import { html, icon, nothing, repeat, showToast } from '../../shared/render.js';
+import { html, icon, nothing, showToast } from '../../shared/render.js';
 import './sheet-styles.js';
-import { itemPicture } from '../../shared/goods.js';
-import { nameOf } from '../../shared/names.js';
-import { unitPrice } from '../../shared/unit-price.js';
 import { formatMoney } from '../../shared/i18n.js';
-import { basket, saveBasket, chooseFulfilment, costOf, pieceCount, basketTotal, scope } from './basket.js';
+import { basket, saveBasket, chooseFulfilment, pieceCount, basketTotal, scope } from './basket.js';
 import { totalToPay } from './cart-total.js';
 import { belowMinimumBy, deliveryFee } from './catalogue.js';
-import { priceTag, feeNote, stepper } from './controls.js';
+import { feeNote } from './controls.js';
+import { ensurePlan, storeGroups, unavailableLines } from './groups/plan.js';
+import { texts as groupTexts } from './groups/texts.js';
+import { cartLines, groupCard, groupsTotal, unavailableCard } from './groups/views.js';
+import { programmeLines } from './programmes/allowances.js';
 import { closeSheet, sheetWithClose } from './sheets.js';
-import { checkOut } from './steps.js';
+import { checkOut, checkOutAt } from './steps.js';
 import { texts } from './texts.js';
-
-/** @typedef {import('./basket.js').Line} Line */
-
-/** @param {(line: Line) => import('../../types.js').Money | undefined} [totalOf] */
-export const cartLines = (totalOf = costOf, lines = basket.lines) =>
-  html`<ul class="list lines">
-    ${repeat(
-      lines,
-      line => line.sku,
-      line => {
-        const total = totalOf(line);
-        const note = line.grams ? texts.byWeight : unitPrice(line);
-        return html`<li>
-          ${itemPicture(line)}<span class="grow"
-            ><b>${nameOf(line)}</b>${
-              note ? html`<small>${note}</small>` : nothing
-            }${total ? priceTag(total) : nothing}</span
-          >${stepper(line, Boolean(line.grams))}
-        </li>`;
-      },
-    )}
-  </ul>`;
 
 export const emptyCart = () =>
   html`<div class="stack empty">
@@ -67,7 +46,26 @@ export const fulfilmentSwitch = () =>
         }
       </div>`;
 
+const heading = () =>
+  html`<div class="title">
+    <h2>${texts.cart}</h2>
+    <button class="plain" @click=${clear}>${texts.clear}</button>
+  </div>`;
+
+/** A programme's goods are always ordered first, so beside them a store has no button of its own. */
+function groupedContents() {
+  const subsidised = programmeLines();
+  const action = subsidised.length ? undefined : { label: groupTexts.checkOutStore, run: checkOutAt };
+  return html`${heading()}${subsidised.length ? cartLines(subsidised) : nothing}
+    <small>${groupTexts.severalStores(storeGroups().length)}</small>
+    ${storeGroups().map(group => groupCard(group, action))}${unavailableCard()}${fulfilmentSwitch()}${groupsTotal()}
+    <button class="go big end" @click=${checkOut}>${texts.checkOut}</button>`;
+}
+
 export function cartContents() {
+  ensurePlan();
+  if (storeGroups().length > 1) return groupedContents();
+  const unavailable = unavailableLines();
   const total = basketTotal();
   if (!pieceCount())
     return html`<h2>${texts.cart}</h2>
@@ -76,11 +74,7 @@ export function cartContents() {
   const lacking = belowMinimumBy();
   const toPay = totalToPay();
   const isFreeLater = terms?.fee.amount && terms.freeAbove && total && total.amount <= terms.freeAbove.amount;
-  return html`<div class="title">
-      <h2>${texts.cart}</h2>
-      <button class="plain" @click=${clear}>${texts.clear}</button>
-    </div>
-    ${cartLines()}${fulfilmentSwitch()}
+  return html`${heading()}${cartLines(basket.lines.filter(line => !unavailable.includes(line)))}${unavailableCard()}${fulfilmentSwitch()}
     ${lacking ? html`<p class="note hot" role="status">${texts.addForDelivery(formatMoney(lacking))}</p>` : nothing}
     ${
       terms

@@ -7,7 +7,7 @@ import { me } from '../shared/frame.js';
 import { cachedGet } from '../shared/cache.js';
 import { userPlace } from '../shared/place.js';
 import { texts as residentTexts } from '../shared/texts.js';
-import { basket, basketTotal, countOf, scope } from './basket.js';
+import { basket, basketTotal, scope, supplyOf } from './basket.js';
 import { deliveryPlace } from './addresses.js';
 import { texts } from './texts.js';
 
@@ -19,24 +19,33 @@ import { texts } from './texts.js';
 /** The maximum number of SKUs in one request. */
 const SKUS = 50;
 
-/** Returns the point to shop for: the delivery address, else the resident's position, else the city's centre. */
-export const point = () => (scope.machineId ? scope.point : (deliveryPlace()?.point ?? userPlace.point ?? city.centre));
+/** Returns the point to shop for: the delivery address, else the resident's position, else the open store's, else the city's centre. */
+export const point = () =>
+  scope.machineId ? scope.point : (deliveryPlace()?.point ?? userPlace.point ?? scope.point ?? city.centre);
 
 const where = () => `lat=${point()?.lat}&lng=${point()?.lng}&fulfilment=${basket.fulfilment}`;
 
-/** @param {string} query further parameters, each after `&` */
-export const productsPath = query =>
-  `/v1/products?${where()}${scope.machineId && `&onlyStoreId=${scope.machineId}`}${query}`;
+const sellersPath = () => `/v1/sellers?${where()}${scope.storeId && `&onlyStoreId=${scope.storeId}`}`;
+
+/**
+ * A store's or machine's page lists the goods that can be collected there, wherever the buyer is.
+ * @param {string} query further parameters, each after `&`
+ */
+export function productsPath(query) {
+  const id = scope.machineId || scope.storeId;
+  return `/v1/products?${id ? `lat=${scope.point?.lat}&lng=${scope.point?.lng}&fulfilment=pickup&onlyStoreId=${id}` : where()}${query}`;
+}
 
 /** The first page of the best sellers, which home and the shop both begin with. */
-export const popularPath = () => productsPath('&sort=popular&limit=24');
+export const popularPath = () => productsPath('&sort=popular&limit=24&everySpecial=true');
 
 /** The ID of the category Specials, which the API has as a filter. No store's category can have it. */
 export const SPECIALS = '_specials';
 
-/** @returns {Category[]} */
+/** @returns {Category[]} the largest first */
 export function categories() {
-  const { categories: all = [], hasSpecials } = cachedGet(popularPath()) ?? {};
+  const { categories: listed = [], hasSpecials } = cachedGet(popularPath()) ?? {};
+  const all = [...listed].sort((one, other) => (other.itemCount ?? 0) - (one.itemCount ?? 0));
   return hasSpecials ? [{ id: SPECIALS, name: texts.specials, picture: 'goods/tote/red' }, ...all] : all;
 }
 
@@ -76,7 +85,7 @@ export function findSizes(skus) {
 export const recentOrders = () => (me.id ? cachedGet(`/v1/orders?limit=20${me.query}`)?.items : []);
 
 /** @returns {Seller[] | undefined} the stores that serve the place, best first */
-export const sellers = () => (point() ? cachedGet(`/v1/sellers?${where()}`)?.items : []);
+export const sellers = () => (point() ? cachedGet(sellersPath())?.items : []);
 
 /**
  * Returns the campaigns of the stores that serve the place. One page has all of a small city's, and loads in parallel
@@ -84,7 +93,7 @@ export const sellers = () => (point() ? cachedGet(`/v1/sellers?${where()}`)?.ite
  * @returns {import('../../types.js').Campaign[]}
  */
 export function campaigns() {
-  const ids = sellers()?.map(({ storeId }) => storeId) ?? [];
+  const ids = scope.storeId ? [scope.storeId] : (sellers()?.map(({ storeId }) => storeId) ?? []);
   const all = cachedGet('/v1/campaigns');
   const page = all?.nextCursor && ids.length ? cachedGet(`/v1/campaigns?storeId=${ids.join('&storeId=')}`) : all;
   /** @type {import('../../types.js').Campaign[]} */
@@ -95,13 +104,15 @@ export function campaigns() {
 /** Says that the place's store is closed, if it has no other; empty otherwise. */
 export function closedText() {
   /** @type {Seller | undefined} */
-  const store = point() && cachedGet(`/v1/sellers?${where()}`)?.closed?.[0];
+  const store = point() && cachedGet(sellersPath())?.closed?.[0];
   return store ? texts.storeClosed(nameOf(store), Boolean(store.retired)) : '';
 }
 
 /** @param {string} storeId */
 export function sellerName(storeId) {
-  const seller = sellers()?.find(each => each.storeId === storeId);
+  const seller = [...(sellers() ?? []), ...basket.lines.map(line => supplyOf(line).seller)].find(
+    each => each?.storeId === storeId,
+  );
   return seller && nameOf(seller);
 }
 
@@ -112,12 +123,14 @@ export function sellerName(storeId) {
 export const quotedStoreName = (quote, storeId = quote?.storeId ?? '') =>
   sellerName(storeId) ?? storeNameIn(quote ?? undefined);
 
-/**
- * Returns the delivery fee from the cart's store, or else from the best-ranked store.
- * @returns {import('../../types.js').DeliveryFee | undefined}
- */
-export function deliveryFee() {
-  const seller = sellers()?.find(({ storeId }) => storeId === basket.lines[0]?.storeId) ?? sellers()?.[0];
+/** The cart's first store, or else the best-ranked one. */
+const cartSeller = () =>
+  basket.lines.map(line => supplyOf(line).seller).find(Boolean) ??
+  sellers()?.find(({ storeId }) => storeId === basket.lines[0]?.storeId) ??
+  sellers()?.[0];
+
+/** @returns {import('../../types.js').DeliveryFee | undefined} */
+export function deliveryFee(seller = cartSeller()) {
   return seller?.distanceMetres === undefined
     ? undefined
     : cachedGet(`/v1/delivery-fee?distanceMetres=${seller.distanceMetres}`);
@@ -145,7 +158,7 @@ export function belowMinimumBy() {
   if (!minimum || !total || total.amount >= minimum.amount) return undefined;
   /** @type {import('../../types.js').Allowance[]} */
   const allowances = (me.id && cachedGet(allowancesPath())?.items) || [];
-  return allowances.some(({ goods }) => goods.some(({ sku }) => countOf(sku)))
+  return allowances.some(({ goods }) => goods.some(({ sku }) => basket.lines.some(line => line.sku === sku)))
     ? undefined
     : { ...minimum, amount: minimum.amount - total.amount };
 }
@@ -164,6 +177,17 @@ export const noDeliveryReason = () =>
  */
 export const isAheadOnly = size => size.availability === 'later' && !noDeliveryReason();
 
+/**
+ * Says how soon a store supplies an order, or why it cannot now.
+ * @param {Seller} seller
+ */
+export function timeText({ noDeliveryReason: reason, promiseSeconds, opensAt, openNow }) {
+  if (reason) return texts.noDelivery[reason];
+  if (promiseSeconds)
+    return (basket.fulfilment === 'pickup' ? texts.readyIn : texts.arrivesIn)(Math.ceil(promiseSeconds / 60));
+  return openNow ? texts[basket.fulfilment] : `${opensAt ? opening(opensAt) : texts.notNow} · ${texts.orderAhead}`;
+}
+
 /** Returns a text such as `About 15 min · Delivery fee ¥4.00`; empty while loading. */
 export function promiseText() {
   if (!point()) return texts.chooseAddressWhy;
@@ -174,9 +198,6 @@ export function promiseText() {
   // A vending machine has too few goods to represent the shop.
   const best = all.find(each => !each.unattended) ?? all[0];
   if (!best) return closedText() || (deliveryPlace() ? texts.notServed : texts.chooseAddressWhy);
-  if (!best.promiseSeconds) return `${best.opensAt ? opening(best.opensAt) : texts.notNow} · ${texts.orderAhead}`;
-  const minutes = Math.ceil(best.promiseSeconds / 60);
-  if (basket.fulfilment === 'pickup') return texts.readyIn(minutes);
-  const fee = deliveryFee()?.fee;
-  return `${texts.arrivesIn(minutes)}${!fee ? '' : ` · ${fee.amount ? texts.fee(formatMoney(fee)) : texts.freeDelivery}`}`;
+  const fee = best.promiseSeconds && basket.fulfilment === 'delivery' ? deliveryFee(best)?.fee : undefined;
+  return `${timeText(best)}${!fee ? '' : ` · ${fee.amount ? texts.fee(formatMoney(fee)) : texts.freeDelivery}`}`;
 }

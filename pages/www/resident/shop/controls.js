@@ -62,8 +62,8 @@ export function priceOf({ price, formerPrice, unit }, isCheapest = false) {
 /** @param {Item} item */
 export const addOne = item =>
   item.unit === 'weight'
-    ? stepWeight(item, gramsOf(item.sku) + (gramsOf(item.sku) ? STEP_GRAMS : FIRST_GRAMS))
-    : setQuantity(item, countOf(item.sku) + 1);
+    ? stepWeight(item, gramsOf(item) + (gramsOf(item) ? STEP_GRAMS : FIRST_GRAMS))
+    : setQuantity(item, countOf(item) + 1);
 
 /**
  * @param {import('./basket.js').Article} item
@@ -71,8 +71,8 @@ export const addOne = item =>
  */
 export function stepper(item, isWeighed) {
   const [count, set, step, first] = isWeighed
-    ? [gramsOf(item.sku), stepWeight, STEP_GRAMS, FIRST_GRAMS]
-    : [countOf(item.sku), setQuantity, 1, 1];
+    ? [gramsOf(item), stepWeight, STEP_GRAMS, FIRST_GRAMS]
+    : [countOf(item), setQuantity, 1, 1];
   const name = nameOf(item);
   const less = (/** @type {Event & {currentTarget: HTMLElement}} */ event) => {
     // Keeps the keyboard focus in the row when this button disappears.
@@ -112,7 +112,7 @@ export const cartBadge = count =>
 export const isSoldOut = product => product.sizes.every(size => size.availability === 'sold_out');
 
 /** @param {Product} product */
-const countIn = ({ sizes }) => sizes.reduce((count, { sku }) => count + countOf(sku), 0);
+const countIn = ({ sizes }) => sizes.reduce((count, size) => count + countOf(size), 0);
 
 /**
  * Describes a product's sizes, such as `250 ml / 1 L`, with the unit price of the size whose price is shown.

@@ -6,7 +6,7 @@ import { lazyView } from '../../shared/lazy.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { goTo, tabs } from '../shared/frame.js';
 import { errorNote, cachedGet, refresh, loadErrorOf } from '../shared/cache.js';
-import { basket } from './basket.js';
+import { basket, scope } from './basket.js';
 import { cart, cartBar } from './cart-bar.js';
 import {
   SPECIALS,
@@ -19,6 +19,7 @@ import {
   productsPath,
   promiseText,
   recentOrders,
+  sellerName,
 } from './catalogue.js';
 import { buyRow, isSoldOut, nameButton, sizesOf } from './controls.js';
 import { savedAddresses, deliveryPlace } from './addresses.js';
@@ -27,13 +28,15 @@ import { texts } from './texts.js';
 /** @typedef {import('../../types.js').Product} Product */
 /** @typedef {Event & {target: HTMLInputElement}} Input */
 
+/** @typedef {{name: string, search: string, popular: string, card: import('../../shared/render.js').Template, promise: string}} StoreHeader */
+
 const PAGE_SIZE = 40;
 const MAX_FAVOURITES = 4;
 /** A pause in typing after which the search runs, in ms. */
 const DEBOUNCE_MS = 250;
 
-const machines = lazyView(
-  () => import('./seller/machines.js'),
+const nearby = lazyView(
+  () => import('./seller/nearby.js'),
   () => /** @type {import('../../shared/render.js').Template} */ (nothing),
 );
 
@@ -85,7 +88,21 @@ addEventListener(
   { passive: true },
 );
 
-/** @param {Product[]} products */
+/**
+ * Gives each special a row of its own, because its price holds at one store.
+ * @param {Product[]} products
+ */
+const specialRows = products =>
+  products.flatMap(product =>
+    product.sizes.map(size => ({
+      ...product,
+      id: size.storeId + size.sku,
+      sizes: [size],
+      storeName: sellerName(size.storeId),
+    })),
+  );
+
+/** @param {(Product & {storeName?: string})[]} products */
 export const productList = products =>
   html`<ul class="goods">
     ${repeat(
@@ -94,7 +111,9 @@ export const productList = products =>
       product =>
         html` <li class="ware ${isSoldOut(product) ? 'out' : ''}">
           ${itemPicture(product)}
-          <div class="grow">${nameButton(product)}<small>${sizesOf(product)}</small>${buyRow(product)}</div>
+          <div class="grow">
+            ${nameButton(product)}<small>${[sizesOf(product), product.storeName].filter(Boolean).join(' · ')}</small>${buyRow(product)}
+          </div>
         </li>`,
     )}
   </ul>`;
@@ -166,8 +185,11 @@ function loadProducts(path, isSearch) {
   return { items, isComing: false, more: Boolean(next), failure: undefined };
 }
 
-/** @param {string} query */
-function header(query) {
+/**
+ * @param {string} query
+ * @param {StoreHeader} [store]
+ */
+function header(query, store) {
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     search(typed ?? query, 0);
@@ -175,13 +197,15 @@ function header(query) {
     /** @type {HTMLElement | null} */ (document.querySelector('h1'))?.focus();
   };
   return html`<header class="bar seek">
-      <a class="button plain square" href="/resident/" aria-label=${commonTexts.back}>${icon('back')}</a>
-      <h1 class="sr" tabindex="-1">${texts.shop}</h1>
+      <a class="button plain square" href="/resident/${store ? 'shop/' : ''}" aria-label=${commonTexts.back}
+        >${icon('back')}</a
+      >
+      <h1 class="sr" tabindex="-1">${store?.name ?? texts.shop}</h1>
       <form class="find" role="search" @submit=${submit}>
         ${icon('search')}<input
           type="search"
           enterkeyhint="search"
-          placeholder=${texts.search}
+          placeholder=${store?.search ?? texts.search}
           aria-label=${texts.search}
           .value=${typed ?? query}
           maxlength="100"
@@ -190,8 +214,9 @@ function header(query) {
       </form>
       ${tabs()}
     </header>
+    ${store?.card}
     <a class="note promise" href=${savedAddresses().length ? '#/door/shop' : '#/place'}
-      ><b>${promiseText() || commonTexts.loading}</b
+      ><b>${(store?.promise ?? promiseText()) || commonTexts.loading}</b
       ><span class="to"
         >${
           deliveryPlace()
@@ -234,14 +259,15 @@ function rail(current) {
 /**
  * @param {string} query
  * @param {string} categoryId
+ * @param {StoreHeader} [store] on a store's page
  * @returns {import('../shared/frame.js').View}
  */
-export function goodsView(query, categoryId) {
+export function goodsView(query, categoryId, store) {
   const path = query
     ? productsPath(`&limit=${PAGE_SIZE}&q=${encodeURIComponent(query)}`)
     : categoryId
       ? productsPath(
-          `&limit=${PAGE_SIZE}&${categoryId === SPECIALS ? 'special=true' : `category=${encodeURIComponent(categoryId)}`}`,
+          `&limit=${PAGE_SIZE}&${categoryId === SPECIALS ? 'special=true&everySpecial=true' : `category=${encodeURIComponent(categoryId)}`}`,
         )
       : popularPath();
   const { items, isComing, more, failure } = loadProducts(path, Boolean(query));
@@ -255,15 +281,15 @@ export function goodsView(query, categoryId) {
     ({ id, ageRestricted }) => (query || categoryId || !ageRestricted) && !favourites.some(each => each.id === id),
   );
   return {
-    title: texts.shop,
-    header: header(query),
+    title: store?.name ?? texts.shop,
+    header: header(query, store),
     layout: 'aisles',
     footer: cartBar(),
     content: html`${rail(query ? null : categoryId)}
       <div class="wares">
         ${sections(
           () => (noDeliveryReason() ? noDelivery(module => module.noDeliveryNotice()) : nothing),
-          () => (query || categoryId ? nothing : machines(module => module.machinesNearby())),
+          () => (query || categoryId || scope.storeId ? nothing : nearby(module => module.sellersNearby())),
           () =>
             query || categoryId || !campaigns().length ? nothing : offers(module => module.shopOffers(campaigns())),
           () => (query || categoryId ? nothing : favouritesPart()),
@@ -276,8 +302,10 @@ export function goodsView(query, categoryId) {
             }
             ${
               others.length
-                ? html`<h2>${query ? texts.results : category ? categoryName(category) : texts.popular}</h2>
-                    ${productList(others)}`
+                ? html`<h2>
+                      ${query ? texts.results : category ? categoryName(category) : (store?.popular ?? texts.popular)}
+                    </h2>
+                    ${productList(categoryId === SPECIALS ? specialRows(others) : others)}`
                 : nothing
             }
             ${

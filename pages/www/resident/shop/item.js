@@ -47,7 +47,7 @@ export function itemSheet(product) {
   const inStock = sizes.filter(each => each.availability !== 'sold_out');
   const size =
     sizes.find(({ sku }) => sku === chosen) ??
-    inStock.find(({ sku }) => countOf(sku)) ??
+    inStock.find(countOf) ??
     inStock.find(each => each.matched) ??
     inStock[0] ??
     sizes[0];
@@ -106,7 +106,7 @@ export function itemSheet(product) {
                                 : html`${formatMoney(each.price)}${each.formerPrice ? struckOut(each.formerPrice) : nothing}`
                           }</small
                         ></span
-                      >${cartBadge(countOf(each.sku))}</label
+                      >${cartBadge(countOf(each))}</label
                     >`,
                 )}
               </div>
@@ -114,13 +114,13 @@ export function itemSheet(product) {
           : nothing
       }
       ${
-        countOf(item.sku)
+        countOf(item)
           ? html`<div class="row"><b class="grow">${texts.inCart}</b>${stepper(item, isWeighed)}</div>`
           : nothing
       }
       ${description.rows}${sellerRow(item.storeId)}
       ${
-        countOf(item.sku)
+        countOf(item)
           ? html`<button class="big go end" @click=${closeSheet}>${texts.done}</button>`
           : html`<button class="big go end" ?disabled=${size.availability === 'sold_out'} @click=${add}>
               <span class="grow">${size.availability === 'sold_out' ? texts.soldOut : texts.addToCart}</span

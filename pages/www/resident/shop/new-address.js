@@ -11,7 +11,7 @@ import { loadStored } from '../offline.js';
 import { goTo, routeParts, me } from '../shared/frame.js';
 import { cachedGet } from '../shared/cache.js';
 import { userPlace, setHome } from '../shared/place.js';
-import { pieceCount } from './basket.js';
+import { pieceCount, scope } from './basket.js';
 import { currentAddress, savedAddresses, deliveryPlace, useAddress } from './addresses.js';
 import { goToNextStep } from './steps.js';
 
@@ -34,7 +34,7 @@ const checkInCity = cityCheck();
 const onChange = () => {
   problem = '';
 };
-const near = () => userPlace.point;
+const near = () => userPlace.point ?? scope.point ?? null;
 
 /** The phone number of the last order, or else the resident's verified one. */
 const savedPhone = () =>
@@ -107,7 +107,7 @@ export function placeView() {
   if (savedAddresses().length) return newAddressView(routeParts()[1] ?? 'shop');
   const back = routeParts()[1] === 'home' ? '/resident/' : '#/';
   return formView((forms.place ??= new AddressForm({ hasDetail: false, near, onChange })), {
-    back: deliveryPlace() || city.centre ? back : '/resident/',
+    back: deliveryPlace() || scope.storeId || city.centre ? back : '/resident/',
     button: texts.deliverHere,
     save: address => {
       setHome(address);
@@ -125,7 +125,8 @@ export function newAddressView(from) {
   if (!me.id) return placeView();
   from ||= routeParts()[0] === 'door' ? routeParts()[1] : '';
   const list = from ? `door/${from}` : 'door';
-  const outside = from === 'me' ? '/resident/me/' : deliveryPlace() && from !== 'home' ? '#/' : '/resident/';
+  const outside =
+    from === 'me' ? '/resident/me/' : (deliveryPlace() || scope.storeId) && from !== 'home' ? '#/' : '/resident/';
   forms.door ??= new AddressForm({
     initial: currentAddress() ? undefined : deliveryPlace(),
     draft: `address ${me.id}`,

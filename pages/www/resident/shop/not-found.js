@@ -1,6 +1,7 @@
 /// What the shop shows when it has no goods, or none that match a search.
 import { html, icon, nothing } from '../../shared/render.js';
 import { canBorrow } from '../shared/offered.js';
+import { scope } from './basket.js';
 import { closedText } from './catalogue.js';
 import { texts } from './texts.js';
 
@@ -30,6 +31,6 @@ export const nothingFound = query =>
     : html`<div class="stack empty">
         ${icon('search')}
         <p><b>${query ? texts.notFound(query) : texts.nothingHere}</b></p>
-        <p class="soft">${query ? texts.otherWord : texts.nothingHereWhy}</p>
-        ${query ? nothing : html`<a class="button go" href="#/place">${texts.chooseAddress}</a>`}
+        <p class="soft">${query ? texts.otherWord : scope.storeId ? '' : texts.nothingHereWhy}</p>
+        ${query || scope.storeId ? nothing : html`<a class="button go" href="#/place">${texts.chooseAddress}</a>`}
       </div>`;

@@ -7,9 +7,7 @@ import { loadStored } from '../offline.js';
 import { goTo, routeParts, lazyPage, me, openPage } from '../shared/frame.js';
 import { cachedGet, retryReads, withData } from '../shared/cache.js';
 import {
-  articleOf,
   basket,
-  saveBasket,
   chooseFulfilment,
   fillFromOrder,
   openBasket,
@@ -18,7 +16,7 @@ import {
   syncBasketAcrossTabs,
   pendingOrderKey,
 } from './basket.js';
-import { findSizes, itemOf, point } from './catalogue.js';
+import { point } from './catalogue.js';
 import { currentAddress, importAddresses, deliveryPlace, savedAddresses } from './addresses.js';
 import { checkOut, needsRecipient } from './steps.js';
 import { texts } from './texts.js';
@@ -29,12 +27,16 @@ const goods = lazyPage(() => import('./goods.js'));
 const newAddress = lazyPage(() => import('./new-address.js'));
 const checkout = lazyPage(() => import('./checkout-views.js'));
 const machinePage = lazyPage(() => import('./seller/machine.js'));
+const storePage = lazyPage(() => import('./seller/store.js'));
 const programmes = lazyPage(() => import('./programmes/programmes.js'));
 /** The views that need a login. */
 const CHECKOUT_VIEWS = new Set(['basket', 'door', 'payment', 'new-door']);
 
 /** Whether the addresses of earlier orders have been loaded. */
 let isReady = false;
+
+/** A buyer who chose the stores needs no address to pick the goods up. */
+const canPickUp = () => deliveryPlace() || basket.lines.every(line => line.isPinned);
 
 /** @returns {View} */
 const loginView = () => ({
@@ -59,17 +61,9 @@ function addressView(from) {
     chooseFulfilment('pickup');
     goTo('basket', true);
   };
-  return !from && pieceCount() && !currentAddress() && deliveryPlace()
+  return !from && pieceCount() && !currentAddress() && canPickUp()
     ? { ...form, side: html`<button class="plain" @click=${pickUp}>${texts.pickUpInstead}</button>` }
     : form;
-}
-
-/** Updates the cart's lines with current prices, stores and pictures. */
-function refreshLines() {
-  const before = JSON.stringify(basket.lines);
-  for (const { product, size } of findSizes(basket.lines.map(line => line.sku)))
-    Object.assign(basket.lines.find(line => line.sku === size.sku) ?? {}, articleOf(itemOf(product, size)));
-  if (JSON.stringify(basket.lines) !== before) saveBasket();
 }
 
 /**
@@ -83,13 +77,16 @@ function machineView(name) {
   scope.point = machine?.point;
   if (!machine) return { title: texts.shop, back: '/resident/shop/', content: withData(path, () => '') };
   if (name !== 'basket' && name !== 'payment') return machinePage(module => module.machineView(machine));
-  refreshLines();
   return checkout(module => module[name]());
 }
 
 /** @returns {View} */
 function view() {
   const [name = '', argument = ''] = routeParts();
+  if (scope.storeId) {
+    scope.point = cachedGet(`/v1/sellers/${scope.storeId}`)?.point;
+    if (!scope.point) return storePage(module => module.unknownStoreView());
+  }
   if (name === 'place') return newAddress(module => module.placeView());
   if (!me.id && (CHECKOUT_VIEWS.has(name) || name === 'programmes')) return loginView();
   if (scope.machineId) return machineView(name);
@@ -100,10 +97,12 @@ function view() {
     (name === 'door' ? !savedAddresses().length : CHECKOUT_VIEWS.has(name) && needsRecipient())
   )
     return addressView(argument);
-  if (!point() || (CHECKOUT_VIEWS.has(name) && !deliveryPlace())) return newAddress(module => module.placeView());
-  if (name === 'basket') refreshLines();
+  if (!point() || (CHECKOUT_VIEWS.has(name) && !canPickUp())) return newAddress(module => module.placeView());
   if (CHECKOUT_VIEWS.has(name)) return checkout(module => module[/** @type {keyof typeof module} */ (name)]());
-  return goods(module => module.goodsView(name === 'find' ? argument : '', name === 'kind' ? argument : ''));
+  const [query, categoryId] = [name === 'find' ? argument : '', name === 'kind' ? argument : ''];
+  return scope.storeId
+    ? storePage(module => module.storeView(query, categoryId))
+    : goods(module => module.goodsView(query, categoryId));
 }
 
 /** Fills the cart from the order that `?again=` names. */
@@ -130,6 +129,7 @@ openPage(
   () => {
     scope.machineId = encodeURIComponent(new URLSearchParams(location.search).get('machine') ?? '');
     if (scope.machineId) basket.fulfilment = 'pickup';
+    else scope.storeId = encodeURIComponent(new URLSearchParams(location.search).get('store') ?? '');
     openBasket();
     syncBasketAcrossTabs();
     retryReads();

@@ -2,7 +2,7 @@
 import { logIn } from '../../shared/api.js';
 import { textSize } from '../../shared/i18n.js';
 import { goTo, me } from '../shared/frame.js';
-import { basket, scope } from './basket.js';
+import { basket, saveBasket, scope } from './basket.js';
 import { currentAddress } from './addresses.js';
 
 const SHOP = '/resident/shop/';
@@ -35,9 +35,25 @@ export function goToNextStep(step) {
   goTo(nextStep());
 }
 
-/** A guest logs in first, and returns to checkout. */
-export function checkOut() {
-  const address = `${SHOP}${scope.machineId && `?machine=${scope.machineId}`}#/${nextStep()}`;
+/**
+ * Makes a store's group the next order. A time slot belongs to one store.
+ * @param {string} firstStoreId
+ */
+export function orderFirst(firstStoreId) {
+  if (firstStoreId !== (basket.firstStoreId ?? '')) Object.assign(basket, { firstStoreId, window: null });
+  saveBasket();
+}
+
+export const checkOut = () => checkOutAt(scope.storeId);
+
+/**
+ * A guest logs in first, and returns to checkout.
+ * @param {string} storeId the store whose group is ordered first, if the cart has several
+ */
+export function checkOutAt(storeId) {
+  orderFirst(storeId);
+  const query = scope.machineId ? `?machine=${scope.machineId}` : scope.storeId && `?store=${scope.storeId}`;
+  const address = `${SHOP}${query}#/${nextStep()}`;
   if (!me.id) logIn(true, address);
   // An open sheet's entry in the history is replaced.
   else if (history.state) location.replace(address);

@@ -21,6 +21,7 @@ export default {
   logOut: 'Log out',
   loggedOut: 'Not logged in',
   copy: 'Copy',
+  visitStore: 'Visit the store',
   copied: 'Copied',
   copyByHand: 'Select the text and copy it',
   notForThisLogin: 'Your account has no access to this page',

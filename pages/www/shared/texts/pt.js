@@ -23,6 +23,7 @@ export default {
   logOut: 'Sair',
   loggedOut: 'Sem sessão iniciada',
   copy: 'Copiar',
+  visitStore: 'Ver a loja',
   copied: 'Copiado',
   copyByHand: 'Selecione e copie à mão',
   notForThisLogin: 'A sua conta não tem acesso a esta página',

@@ -17,6 +17,7 @@ export default {
   logOut: '退出登录',
   loggedOut: '您还未登录',
   copy: '复制',
+  visitStore: '进店逛逛',
   copied: '已复制',
   copyByHand: '请选中后手动复制',
   notForThisLogin: '您的账号无权访问此页面',

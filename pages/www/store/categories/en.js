@@ -18,4 +18,9 @@ export default {
   and: ' and ',
   kindWith: (kind, conditions) => `${kind}: ${conditions}`,
   setByCity: restriction => `Set by the operator. ${restriction}`,
+  inShop: 'In the shop',
+  inShopOf: name => `${name} in the shop`,
+  ownCategory: 'As its own category',
+  hidden: 'Hidden: sold only at the counter',
+  mergeInto: name => `Merged into ${name}`,
 };

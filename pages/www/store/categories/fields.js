@@ -1,4 +1,4 @@
-/// The fields in which a store says whether a category is restricted, and chooses its picture.
+/// The fields in which a store says whether a category is restricted, chooses its picture, and merges or hides it.
 import { itemPicture } from '../../shared/goods.js';
 import { loadTexts } from '../../shared/i18n.js';
 import { html, live, nothing, redraw } from '../../shared/render.js';
@@ -26,7 +26,14 @@ export const needsAnswer = ({ ageRestricted, cityLicence, cityAgeRestricted }) =
  * The category as `setStoreCategories` takes it.
  * @param {Category} category
  */
-export const settingOf = ({ name, licence, ageRestricted, picture }) => ({ name, licence, ageRestricted, picture });
+export const settingOf = ({ name, licence, ageRestricted, picture, shownAs, hidden }) => ({
+  name,
+  licence,
+  ageRestricted,
+  picture,
+  shownAs,
+  hidden,
+});
 
 /**
  * @param {Licence | undefined} licence
@@ -88,6 +95,38 @@ function pictureField(category, index) {
 }
 
 /**
+ * @param {Category} category is changed in place
+ * @param {Category[]} all
+ */
+function shopField(category, all) {
+  const { name, shownAs, hidden } = category;
+  const targets = new Set([
+    ...(shownAs ? [shownAs] : []),
+    ...all.filter(each => each !== category && !each.shownAs && !each.hidden).map(each => each.name),
+  ]);
+  // The prefix keeps a category's name apart from the other values.
+  const options = [
+    ['', texts.ownCategory],
+    ['hidden', texts.hidden],
+    ...[...targets].map(each => [`>${each}`, texts.mergeInto(each)]),
+  ];
+  const chosen = hidden ? 'hidden' : shownAs ? `>${shownAs}` : '';
+  const choose = (/** @type {Change} */ { target: { value } }) => {
+    const target = value.startsWith('>') ? value.slice(1) : '';
+    Object.assign(category, { hidden: value === 'hidden', shownAs: target });
+    category.picture ??= all.find(each => each.name === target)?.picture;
+    // A merge has one step, so the categories that were merged into this one follow it.
+    for (const each of all) if (target && each.shownAs === name) each.shownAs = target;
+    redraw();
+  };
+  return html`<label class="field"
+    >${texts.inShop}<select aria-label=${texts.inShopOf(name)} @change=${choose}>
+      ${options.map(([value, text]) => html`<option value=${value} .selected=${live(value === chosen)}>${text}</option>`)}
+    </select></label
+  >`;
+}
+
+/**
  * @param {Category[]} categories are changed in place
  * @param {Licence[]} waived the licences that no item needs
  */
@@ -99,11 +138,13 @@ export const categoryFields = (categories, waived) =>
             html`<li>
               <div class="grow stack">
                 <div class="row">
-                  ${itemPicture({ picture: category.picture, category: category.name })}<b class="grow"
+                  ${itemPicture({ picture: category.picture, category: category.shownAs || category.name })}<b
+                    class="grow"
                     >${category.name}</b
                   >
                 </div>
                 <div class="pair">${restrictionField(category, waived)}${pictureField(category, index)}</div>
+                ${shopField(category, categories)}
               </div>
             </li>`,
         )}

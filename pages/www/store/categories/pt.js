@@ -19,4 +19,9 @@ export default {
   and: ' e ',
   kindWith: (kind, conditions) => `${kind}: ${conditions}`,
   setByCity: restriction => `Definido pelo operador. ${restriction}`,
+  inShop: 'Na loja online',
+  inShopOf: name => `${name} na loja online`,
+  ownCategory: 'Como categoria própria',
+  hidden: 'Oculta: só se vende ao balcão',
+  mergeInto: name => `Juntar a ${name}`,
 };

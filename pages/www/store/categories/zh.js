@@ -16,4 +16,9 @@ export default {
   and: '，',
   kindWith: (/** @type {string} */ kind, /** @type {string} */ conditions) => `${kind}：${conditions}`,
   setByCity: (/** @type {string} */ restriction) => `由城区设定。${restriction}`,
+  inShop: '顾客端显示',
+  inShopOf: (/** @type {string} */ name) => `${name}在顾客端的显示方式`,
+  ownCategory: '单独显示',
+  hidden: '隐藏，仅在柜台销售',
+  mergeInto: (/** @type {string} */ name) => `并入“${name}”`,
 };

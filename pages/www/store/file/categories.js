@@ -50,7 +50,7 @@ export const categoryQuestions = dryRun =>
  */
 export async function saveAnswers(storeId, dryRun) {
   const items = newCategories(dryRun)
-    .filter(category => category.ageRestricted !== undefined || category.picture)
+    .filter(category => category.ageRestricted !== undefined || category.picture || category.shownAs || category.hidden)
     .map(settingOf);
   if (items.length) await requestWithRetry('PUT', `/v1/stores/${storeId}/categories`, { items });
   return items.filter(item => item.ageRestricted !== undefined).length === MAX_LISTED;

@@ -1,6 +1,7 @@
 /// One entry of the history: its goods, what the store gets, its refunds, its steps and its ticket.
+import { discountOf } from '../../shared/discount.js';
 import { requestJson } from '../../shared/api.js';
-import { kindOf, offerText, titleOf } from '../../shared/coupons/terms.js';
+import { kindOf, titleOf } from '../../shared/coupons/terms.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { itemPicture } from '../../shared/goods.js';
 import { commonTexts, formatDay, formatMoney, formatTime, localDate, UserError } from '../../shared/i18n.js';
@@ -55,6 +56,21 @@ function goodRow(good, hasPrice) {
       ></span
     >${price ? formatMoney(total ?? { ...price, amount: price.amount * quantity }) : nothing}
   </li>`;
+}
+
+/**
+ * The buyer's sums, which differ from the store's if a sponsor pays for the coupon.
+ * @param {Order} order
+ */
+function couponBill(order) {
+  const { coupon, deliveryFee, total } = order;
+  return coupon
+    ? html`<dl class="bill">
+        ${billRow(`${kindOf(coupon)} · ${titleOf(coupon)}`, formatMoney({ ...total, amount: 0 - discountOf(order) }))}
+        ${deliveryFee.amount ? billRow(texts.deliveryFee, formatMoney(deliveryFee)) : nothing}
+        ${billRow(texts.buyerPays, formatMoney(total), 'sum')}
+      </dl>`
+    : nothing;
 }
 
 /** @param {Order} order */
@@ -133,9 +149,9 @@ export function detailsCard(entry, isChosen, reload) {
       ${resultChip(entry)}
     </div>
     <ul class="list">
-      ${goods.map(good => goodRow(good, !order?.platformId))}
+      ${goods.map(good => goodRow(order?.coupon ? { ...good, total: undefined } : good, !order?.platformId))}
     </ul>
-    ${order?.coupon ? html`<p class="soft">${texts.afterCoupon(`${kindOf(order.coupon)} · ${titleOf(order.coupon)} · ${offerText(order.coupon)}`)}</p>` : nothing}
+    ${order ? couponBill(order) : nothing}
     ${
       order
         ? html`${bill(order)}${moneyActions(order, reload)}${steps(order)}${

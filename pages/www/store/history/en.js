@@ -26,7 +26,6 @@ export default {
   time: 'Time',
   items: 'Items',
   youGet: 'You get',
-  afterCoupon: coupon => `${coupon}. The items’ totals are after the discount.`,
   none: 'No orders found',
   noneHint: 'An order is listed here once it has ended.',
   choose: 'Select an order to see its details.',
@@ -42,4 +41,6 @@ export default {
     'order.returned': 'Returned',
     'payment.refunded': 'Refunded',
   },
+  deliveryFee: 'Delivery fee',
+  buyerPays: 'Customer’s total',
 };

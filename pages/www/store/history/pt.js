@@ -32,7 +32,6 @@ export default {
   time: 'Hora',
   items: 'Artigos',
   youGet: 'Recebe',
-  afterCoupon: coupon => `${coupon}. Os totais dos artigos já incluem o desconto.`,
   none: 'Nenhuma encomenda encontrada',
   noneHint: 'Uma encomenda aparece aqui depois de terminar.',
   choose: 'Escolha uma encomenda para ver os detalhes.',
@@ -48,4 +47,6 @@ export default {
     'order.returned': 'Devolvida',
     'payment.refunded': 'Reembolsada',
   },
+  deliveryFee: 'Taxa de entrega',
+  buyerPays: 'Total do cliente',
 };

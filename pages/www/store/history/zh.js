@@ -24,7 +24,6 @@ export default {
   time: '时间',
   items: '商品',
   youGet: '实得',
-  afterCoupon: (/** @type {string} */ coupon) => `${coupon}。各商品金额已扣除优惠。`,
   none: '没有找到订单',
   noneHint: '订单结束后会显示在这里。',
   choose: '选择一个订单查看详情。',
@@ -40,4 +39,6 @@ export default {
     'order.returned': '退回',
     'payment.refunded': '退款',
   },
+  deliveryFee: '配送费',
+  buyerPays: '顾客应付',
 };

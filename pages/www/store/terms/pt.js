@@ -25,8 +25,9 @@ export default {
     publications: 'Publicações',
   },
   categories: 'Categorias',
-  categoriesWhy: 'Indique as categorias com limite de idade ou regulamentadas, e dê uma imagem a cada uma.',
-  editCategories: 'Definir limites de idade e imagens',
+  categoriesWhy:
+    'Indique as categorias com limite de idade ou regulamentadas. Dê-lhes uma imagem, junte-as ou oculte-as.',
+  editCategories: 'Editar categorias',
   seller: 'Dados do vendedor',
   sellerIsPublic: 'Os clientes veem estes dados na página de cada artigo.',
   editSeller: 'Editar os dados do vendedor',

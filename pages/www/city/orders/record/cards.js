@@ -1,4 +1,5 @@
 /// The cards of an order's record: goods, money, the choice of the store, the map, the people and the timeline.
+import { discountOf } from '../../../shared/discount.js';
 import { kindOf, titleOf } from '../../../shared/coupons/terms.js';
 import { itemPicture } from '../../../shared/goods.js';
 import { commonTexts, formatMoney } from '../../../shared/i18n.js';
@@ -54,8 +55,9 @@ export const moneyRow = (label, amount, more = '') =>
 /**
  * A line as it was packed, and its substitute.
  * @param {Order['lines'][number]} line
+ * @param {boolean} isBeforeDiscount
  */
-function lineRows(line) {
+function lineRows(line, isBeforeDiscount) {
   const { sku, name = sku, secondName } = line.filled?.name ? line.filled : line;
   const own = { ...line, total: undefined, ...(line.filled ?? line), name, secondName };
   const parts = [
@@ -63,7 +65,8 @@ function lineRows(line) {
     ...(line.substitute ? [{ ...line.substitute, name: line.substitute.name ?? line.substitute.sku }] : []),
   ];
   return parts.map((part, at) => {
-    const { quantity, unitPrice, weightGrams, total = { ...unitPrice, amount: unitPrice.amount * quantity } } = part;
+    const { quantity, unitPrice, weightGrams } = part;
+    const total = (!isBeforeDiscount && part.total) || { ...unitPrice, amount: unitPrice.amount * quantity };
     const notes = [
       quantity ? (weightGrams ? weight(weightGrams) : `${quantity} × ${formatMoney(unitPrice)}`) : texts.notPacked,
       at || line.filled?.outcome === 'substituted'
@@ -86,7 +89,7 @@ const goodsAndMoney = ({ order, money }) =>
       <div class="stack">
         <h2>${commonTexts.pieces(itemCount(order))}</h2>
         <ul class="list">
-          ${order.lines.map(lineRows)}
+          ${order.lines.map(line => lineRows(line, discountOf(order) > 0))}
         </ul>
       </div>
       <div class="stack">
@@ -95,8 +98,8 @@ const goodsAndMoney = ({ order, money }) =>
           ${order.payment ? html`<span class="chip ${order.endedAt ? 'off' : ''}">${paymentText(order)}</span>` : nothing}
         </div>
         <dl class="bill">
-          ${moneyRow(texts.goods, order.goodsTotal)}
-          ${order.discount?.amount ? moneyRow(texts.discount, order.discount) : nothing}
+          ${moneyRow(texts.goods, { ...order.goodsTotal, amount: order.goodsTotal.amount + discountOf(order) })}
+          ${discountOf(order) ? moneyRow(texts.discount, { ...order.total, amount: -discountOf(order) }) : nothing}
           ${order.fulfilment === 'delivery' ? moneyRow(texts.deliveryFee, order.deliveryFee) : nothing}
           ${moneyRow(listTexts.total, order.total, 'sum')} ${money.ended ? moneyRow(texts.paid, money.paid) : nothing}
           ${

@@ -20,7 +20,7 @@ export default {
   substitute: 'substitute',
   ordered: count => `${count} ordered`,
   goods: 'Goods',
-  discount: 'Discount, already deducted',
+  discount: 'Discount',
   deliveryFee: 'Delivery fee',
   paid: 'Paid',
   amounts: {

@@ -22,7 +22,7 @@ export default {
   substitute: 'substituto',
   ordered: count => `pedidos: ${count}`,
   goods: 'Artigos',
-  discount: 'Desconto já deduzido',
+  discount: 'Desconto',
   deliveryFee: 'Taxa de entrega',
   paid: 'Pago',
   amounts: {

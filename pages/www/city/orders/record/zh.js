@@ -18,7 +18,7 @@ export default {
   substitute: '替换商品',
   ordered: (/** @type {number} */ count) => `原订 ${count} 件`,
   goods: '商品',
-  discount: '已扣除的优惠',
+  discount: '优惠',
   deliveryFee: '配送费',
   paid: '已付',
   amounts: {

@@ -1,21 +1,22 @@
-/// Checkout: address, time, payment, goods and total on one screen, each to be changed here.
+/// Checkout: address, time, goods, total and payment on one screen, each to be changed here.
 import { html, icon, live, nothing } from '../../../shared/render.js';
 import { reducedText } from '../../../shared/coupons/terms.js';
-import { nameOf } from '../../../shared/names.js';
+import { addressOf, nameOf } from '../../../shared/names.js';
 import { formatPhone } from '../../../shared/phone.js';
 import { UserError, formatTime, formatMoney, commonTexts } from '../../../shared/i18n.js';
 import { unserviceableText } from '../../orders.js';
 import { tryAction, actionState, actionError } from '../../shared/action.js';
 import { consentNote, recordConsent } from '../../shared/consent.js';
 import { agentScript } from '../../shared/frame.js';
-import { errorNote } from '../../shared/cache.js';
-import { basket, saveBasket, costOf, isPrepaid, pieceCount, scope } from '../basket.js';
-import { cartLines, emptyCart, fulfilmentSwitch } from '../cart.js';
+import { cachedGet, errorNote } from '../../shared/cache.js';
+import { basket, saveBasket, isPrepaid, pieceCount, scope } from '../basket.js';
+import { emptyCart, fulfilmentSwitch } from '../cart.js';
 import { quotedStoreName } from '../catalogue.js';
 import { currentAddress, deliveryPlace } from '../addresses.js';
+import { fixedStoreId, orderLines } from '../groups/plan.js';
+import { cartLines, savingsNote, unavailableCard } from '../groups/views.js';
 import {
   chosenProgramme,
-  orderLines,
   programmeChoice,
   programmeName,
   programmeRuleText,
@@ -24,14 +25,14 @@ import {
 import { sellerCard } from '../seller/seller.js';
 import { openSheet, sheetOf, sheetWithClose } from '../sheets.js';
 import { minimumOrderPart, minimumOrderScript, noCarrierCard } from './alternatives.js';
-import { couponBillRow, couponRow, couponSheet, couponWarning } from './coupon.js';
+import { couponBillRow, couponRow, couponSheet, couponStoreLacksGoods, couponWarning } from './coupon.js';
 import { appliedCoupon, totalOf } from './coupon-choice.js';
 import { invoiceSheet, note, noteSheet, substitutesName, substitutesSheet } from './extras.js';
 import { handOverName, handOverSheet, hasHandOverChoice } from './hand-over.js';
 import { isAtMachine } from './machines.js';
-import { hasPaymentOptions, noPaymentText, paymentList, selected } from './payment.js';
+import { hasPaymentOptions, noPaymentText, paymentNotes, paymentSheet, selected } from './payment.js';
 import { isQuoteWorse, quoteState, placeOrder, ensureQuote, retryQuote } from './quote.js';
-import { isSplit, secondOrderCard, splitNote } from './second-order.js';
+import { isSplit, laterOrders, placeOrderText, splitNote } from './second-order.js';
 import { closedText, hasNoCarrier, isClosedNow, preselectSlot, slotName, timeSheet } from './times.js';
 import { texts } from './texts.js';
 
@@ -41,6 +42,7 @@ import { texts } from './texts.js';
 /** @type {Record<string, (value: any) => Template>} */
 const SHEETS = {
   time: timeSheet,
+  payment: paymentSheet,
   coupon: couponSheet,
   handOver: handOverSheet,
   substitutes: substitutesSheet,
@@ -80,13 +82,17 @@ function placeRow(quote) {
         >${rowContent('pin', address?.address ?? '', `${address?.name} ${formatPhone(address?.phone ?? '').replaceAll(' ', '\u00a0')}`)}</a
       >
     </li>`;
-  const store = quote?.storeId ?? scope.machineId;
+  const store = quote?.storeId ?? fixedStoreId() ?? scope.machineId;
   return html`<li>
     <button class="entry" ?disabled=${!store} @click=${() => openSheet('seller', store)}>
       ${rowContent(
         'shop',
         store ? texts.pickUpAt(quotedStoreName(quote, store)) : texts.nearestStore,
-        isAtMachine(quote) ? texts.atMachine : texts.near(deliveryPlace()?.address ?? ''),
+        isAtMachine(quote)
+          ? texts.atMachine
+          : fixedStoreId()
+            ? addressOf(cachedGet(`/v1/sellers/${store}`))
+            : texts.near(deliveryPlace()?.address ?? ''),
       )}
     </button>
   </li>`;
@@ -124,19 +130,10 @@ function timeRow(quote) {
  */
 const optionRow = (sheet, label, value) =>
   html`<li>
-    <button class="entry" aria-haspopup="dialog" @click=${() => openSheet(sheet)}>
+    <button class="entry" name=${sheet} aria-haspopup="dialog" @click=${() => openSheet(sheet)}>
       <b>${label}</b><small class="grow n">${value}</small>${icon('go')}
     </button>
   </li>`;
-
-/**
- * The line's total at the store that gets the first offer.
- * @param {import('../basket.js').Line} line
- */
-function quotedTotal(line) {
-  const unit = quoteState.quote?.lines?.find(({ sku }) => sku === line.sku)?.unitPrice;
-  return unit ? { ...unit, amount: unit.amount * line.quantity } : costOf(line);
-}
 
 /**
  * @param {Quote} quote
@@ -166,24 +163,26 @@ function bill(quote, total) {
         <dd>${formatMoney(total)}</dd>
       </div>
     </dl>
-    ${reduced ? html`<small>${reduced}</small>` : nothing}
+    ${savingsNote(orderLines(), quote)} ${reduced ? html`<small>${reduced}</small>` : nothing}
     ${orderLines().some(line => line.grams) ? html`<small>${texts.weighed}</small>` : nothing}`;
 }
 
 /** @param {Quote | null} quote */
 function goodsCard(quote) {
-  const store = quote?.storeId;
-  const missing = programmeRuleText(quote)
-    ? []
-    : orderLines().filter(line => quote?.missing?.some(({ sku }) => sku === line.sku));
-  const storeName = quotedStoreName(quote);
+  const store = quote?.storeId ?? fixedStoreId();
+  const isFirstOfProgramme = isSplit() && chosenProgramme();
+  const missing =
+    programmeRuleText(quote) || couponStoreLacksGoods(quote)
+      ? []
+      : orderLines().filter(line => quote?.missing?.some(({ sku }) => sku === line.sku));
+  const storeName = quotedStoreName(quote, store);
   const total = totalOf(quote);
   const pieces = commonTexts.pieces(pieceCount(orderLines()));
   return html`<section class="card">
     <div class="title">
       <h2>
-        ${isSplit() ? texts.firstOrder(programmeName(chosenProgramme())) : storeName || texts.goods}<small
-          >${isSplit() && storeName ? `${storeName} · ${pieces}` : pieces}</small
+        ${isFirstOfProgramme ? texts.firstOrder(programmeName(chosenProgramme())) : storeName || texts.goods}<small
+          >${isFirstOfProgramme && storeName ? `${storeName} · ${pieces}` : pieces}</small
         >
       </h2>
       ${
@@ -194,7 +193,7 @@ function goodsCard(quote) {
           : nothing
       }
     </div>
-    ${cartLines(quotedTotal, orderLines())}${missing.length ? warning(texts.lacks(missing.map(nameOf))) : nothing}${programmeChoice()}
+    ${cartLines(orderLines(), quote)}${missing.length ? warning(texts.lacks(missing.map(nameOf))) : nothing}${programmeChoice()}
     <div class="stack" aria-live="polite">
       ${
         quote && total
@@ -237,7 +236,7 @@ function orderButton(quote) {
   const [total, totalBefore] = [totalOf(quote), totalOf(before)];
   if (quoteState.failure) return errorNote(quoteState.failure, retryQuote);
   if (programmeRuleText(quote)) return warning(programmeRuleText(quote));
-  if (hasNoCarrier(quote)) return nothing;
+  if (hasNoCarrier(quote) || couponStoreLacksGoods(quote)) return nothing;
   if (quote?.reason === 'below_minimum_order') return minimumOrderPart(quote);
   if (quote && !quote.serviceable) return warning(unserviceableText(quote.reason));
   if (quote && !selected()) return warning(hasPaymentOptions() ? texts.choosePayment : noPaymentText());
@@ -248,8 +247,7 @@ function orderButton(quote) {
         : nothing
     }${isAgeRestricted ? ageCheck() : nothing}${actionError()}
     <button class="go big" ?disabled=${actionState.isBusy || !quote?.total} @click=${() => tryAction(submit)}>
-      <span class="grow"
-        >${actionState.isBusy ? texts.placing : isSplit() ? texts.placeFirstOrder : texts.placeOrder}</span
+      <span class="grow">${actionState.isBusy ? texts.placing : placeOrderText()}</span
       >${total ? html`<b>${formatMoney(total)}</b>` : nothing}
     </button>`;
 }
@@ -280,6 +278,18 @@ export function checkView(fixed) {
       content: html`<div class="card">${emptyCart()}<a class="button go" href="#/">${texts.keepShopping}</a></div>`,
     };
   ensureQuote();
+  if (!orderLines().length)
+    return {
+      title: texts.checkout,
+      back: '#/',
+      content: html`${fulfilmentSwitch()}${
+          basket.fulfilment === 'delivery'
+            ? html`<ul class="card list">
+                ${placeRow(null)}
+              </ul>`
+            : nothing
+        }${unavailableCard()}<a class="button go" href="#/">${texts.addItems}</a>`,
+    };
   if (!fixed && !scope.machineId) preselectSlot();
   const { quote } = quoteState;
   if (quote?.serviceable) isAgeRestricted = Boolean(quote.ageRestricted);
@@ -299,10 +309,10 @@ export function checkView(fixed) {
     content: html`${noCarrierCard(quote, Boolean(fixed))}${splitNote()}${fulfilmentSwitch()}
       <ul class="card list">
         ${fixed && !isDelivered ? fixed.place : placeRow(quote)}${fixed?.time ?? (isAtMachine(quote) && !basket.window ? nothing : timeRow(quote))}
-      </ul>
-      ${paymentList()}`,
-    aside: html`${goodsCard(quote)}${secondOrderCard()}
+      </ul>`,
+    aside: html`${goodsCard(quote)}${unavailableCard()}${paymentNotes()}
       <ul class="card list">
+        ${hasPaymentOptions() ? optionRow('payment', texts.payment, selected()?.name ?? texts.choose) : nothing}
         ${couponRow()} ${isAtMachine(quote) ? nothing : optionRow('substitutes', texts.ifSoldOut, substitutesName())}
         ${
           isDelivered && !isAgeRestricted && hasHandOverChoice()
@@ -312,7 +322,7 @@ export function checkView(fixed) {
         ${isDelivered ? optionRow('note', texts.note, note() || texts.none) : nothing}
         ${optionRow('invoice', texts.invoice, basket.invoice?.title ?? texts.noInvoice)}
       </ul>
-      ${quote && total ? agentSummary(quote, total) : minimumOrderScript(quote)}${consentNote()}
+      ${laterOrders()} ${quote && total ? agentSummary(quote, total) : minimumOrderScript(quote)}${consentNote()}
       <div class="end stack">${couponNote ? warning(couponNote) : nothing}${orderButton(quote)}</div>`,
     footer: sheet ? SHEETS[sheet]?.(sheetOf(sheet)) : nothing,
   };

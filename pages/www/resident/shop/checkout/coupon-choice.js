@@ -2,6 +2,7 @@
 import { lessCoupon, obstacleText } from '../../../shared/coupons/terms.js';
 import { redraw } from '../../../shared/render.js';
 import { availableCoupons } from '../../coupons/mine.js';
+import { fixedStoreId } from '../groups/plan.js';
 import { chosenProgramme } from '../programmes/allowances.js';
 
 /** @typedef {import('../../../types.js').Coupon} Coupon */
@@ -29,6 +30,7 @@ export function chooseCoupon(coupon, storeId = '') {
  */
 export const couponStoreField = () =>
   !chosenProgramme() &&
+  !fixedStoreId() &&
   availableCoupons().some(({ couponId, storeIds }) => couponId === choice.couponId && storeIds.includes(choice.storeId))
     ? { onlyStoreId: choice.storeId }
     : {};

@@ -16,6 +16,7 @@ import { texts } from '../../coupons/texts.js';
 import { cachedGet } from '../../shared/cache.js';
 import { scope } from '../basket.js';
 import { sellerName, sellers } from '../catalogue.js';
+import { fixedStoreId, nextGroup } from '../groups/plan.js';
 import { chosenProgramme } from '../programmes/allowances.js';
 import { closeSheet, openSheet, sheetWithClose } from '../sheets.js';
 import { appliedCoupon, choice, chooseCoupon, couponStoreField } from './coupon-choice.js';
@@ -41,7 +42,7 @@ const isForQuotedStore = ({ storeIds }) => storeIds.includes(priced?.storeId ?? 
  */
 function storeFor(coupon) {
   if (isForQuotedStore(coupon)) return priced?.storeId;
-  if (scope.roundId || scope.machineId) return undefined;
+  if (scope.roundId || scope.machineId || fixedStoreId()) return undefined;
   return sellers()?.find(({ storeId, unattended }) => !unattended && coupon.storeIds.includes(storeId))?.storeId;
 }
 
@@ -68,7 +69,10 @@ function summary(quote) {
     .sort((one, other) => lackingAmount(one, quote) - lackingAmount(other, quote));
   if (closest) return obstacleText(closest, quote);
   const elsewhere = usableCoupons().find(coupon => !isForQuotedStore(coupon));
-  if (elsewhere) return texts.offAt(formatMoney(elsewhere.amount), storeNameFor(elsewhere));
+  if (elsewhere) {
+    const [obstacle, store] = [obstacleText(elsewhere, quote), storeNameFor(elsewhere)];
+    return obstacle ? `${obstacle} · ${store}` : texts.offAt(formatMoney(elsewhere.amount), store);
+  }
   return offers().some(canTake) ? texts.toTake : texts.noneApplies;
 }
 
@@ -99,12 +103,20 @@ export function couponBillRow(quote) {
 }
 
 /**
+ * Whether the order would lose goods by going to the chosen coupon's store.
+ * @param {Quote | null} quote
+ */
+export const couponStoreLacksGoods = quote =>
+  Boolean(quote?.missing?.length && couponStoreField().onlyStoreId) && quote?.storeId !== nextGroup()?.storeId;
+
+/**
  * Says that the coupon has stopped applying, or that its store cannot take the order.
  * @param {Quote | null} quote
  * @returns {string} empty if there is nothing to say
  */
 export function couponWarning(quote) {
   if (!quote || choice.isDeclined || chosenProgramme()) return '';
+  if (couponStoreLacksGoods(quote)) return texts.storeCannot;
   if (!quote.total) return couponStoreField().onlyStoreId && !quote.belowMinimumBy ? texts.storeCannot : '';
   const applied = appliedCoupon(quote);
   if (applied) lastAppliedId = applied.couponId;
@@ -135,8 +147,11 @@ const option = (name, details, isChosen, choose) =>
 function couponOption(coupon) {
   const isChosen = coupon === appliedCoupon(priced);
   if (!isForQuotedStore(coupon))
-    return option(offerText(coupon), [titleOf(coupon), texts.orderAt(storeNameFor(coupon))], false, () =>
-      chooseCoupon(coupon, storeFor(coupon)),
+    return option(
+      offerText(coupon),
+      [titleOf(coupon), texts.orderAt(storeNameFor(coupon)), priced ? obstacleText(coupon, priced) : ''],
+      false,
+      () => chooseCoupon(coupon, storeFor(coupon)),
     );
   const obstacle = priced ? obstacleText(coupon, priced) : '';
   const choose = () => chooseCoupon(coupon, choice.storeId);

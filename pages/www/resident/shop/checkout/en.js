@@ -104,4 +104,6 @@ export default {
   placing: 'Placing order',
   hasChanged: (total, time) =>
     `The price or time has changed (it was ${total}, by ${time}). Please check before you order.`,
+  choose: 'Choose',
+  tooLittleCredit: (balance, total) => `You have ${balance}. Credit must cover the whole ${total}.`,
 };

@@ -6,7 +6,7 @@ import { saveStored, loadStored } from '../../offline.js';
 import { me } from '../../shared/frame.js';
 import { basket, saveBasket } from '../basket.js';
 import { currentAddress } from '../addresses.js';
-import { orderLines } from '../programmes/allowances.js';
+import { orderLines } from '../groups/plan.js';
 import { closeSheet, sheetWithClose } from '../sheets.js';
 import { texts } from './texts.js';
 

@@ -1,5 +1,5 @@
 /// Payment methods: the wallets that work in this browser first, then credit, then payment on delivery.
-import { html, icon, live, nothing } from '../../../shared/render.js';
+import { html, icon, nothing } from '../../../shared/render.js';
 import { formatMoney } from '../../../shared/i18n.js';
 import { storeNameIn } from '../../../shared/names.js';
 import { saveStored, loadStored } from '../../offline.js';
@@ -8,6 +8,7 @@ import { me } from '../../shared/frame.js';
 import { cachedGet, loadErrorOf } from '../../shared/cache.js';
 import { canPayOnline, isFramed, usableWays } from '../../shared/wallet.js';
 import { basket, chooseFulfilment, saveBasket, scope } from '../basket.js';
+import { closeSheet, sheetWithClose } from '../sheets.js';
 import { goToNextStep } from '../steps.js';
 import { texts as shopTexts } from '../texts.js';
 import { totalOf } from './coupon-choice.js';
@@ -39,12 +40,17 @@ function wallet(way) {
 
 const debts = () => priced?.debts ?? [];
 
+/**
+ * Agents do not spend a resident's credit.
+ * @returns {import('../../../types.js').Money | undefined}
+ */
+const creditBalance = () => (me.isAgent ? undefined : cachedGet(`/v1/residents/${me.id}/credit`)?.balance);
+
 /** @returns {Option[]} */
 function options() {
   if (quoteState.quote?.total) priced = quoteState.quote;
   const isDelivered = basket.fulfilment === 'delivery';
-  // Agents do not spend a resident's credit.
-  const balance = me.isAgent ? undefined : cachedGet(`/v1/residents/${me.id}/credit`)?.balance;
+  const balance = creditBalance();
   // A store that is paid directly has its own wallets, or none.
   const list = usableWays().length ? usableWays(priced?.checkoutWays).map(wallet) : [];
   const offered = cachedGet('/v1/payment-methods');
@@ -111,32 +117,54 @@ const debtNotes = () =>
       </p>`,
   );
 
-const notes = () => html`${debtNotes()}${weChatNote()}`;
+export const paymentNotes = () => html`${debtNotes()}${weChatNote()}`;
 
-export function paymentList() {
-  if (!hasPaymentOptions()) return notes();
-  const current = selected();
-  return html`<fieldset>
-      <legend class="sr">${texts.payment}</legend>
-      <ul class="card list">
-        ${options().map(
-          option =>
-            html` <li>
-              <label class="tick payway"
-                ><span class="badge">${icon(option.icon)}</span
-                ><span class="grow"><b>${option.name}</b><small>${option.hint}</small></span>
-                <input
-                  type="radio"
-                  name="payment"
-                  .checked=${live(isSame(option, current))}
-                  @change=${() => choose(option)}
-              /></label>
-            </li>`,
-        )}
-      </ul>
-    </fieldset>
-    ${notes()}`;
+/**
+ * @param {Omit<Option, 'method'>} option
+ * @param {boolean} isChosen
+ * @param {() => void} [onClick] omitted if it cannot be chosen
+ */
+const optionButton = (option, isChosen, onClick) =>
+  html`<li>
+    <button
+      class="choice ${isChosen ? 'state' : ''}"
+      aria-pressed=${String(isChosen)}
+      ?disabled=${!onClick}
+      @click=${onClick}
+    >
+      ${icon(option.icon)}<span class="grow">${option.name}<small>${option.hint}</small></span>
+    </button>
+  </li>`;
+
+/** Credit pays a whole order or none of it. */
+function tooLittleCredit() {
+  const [balance, total] = [creditBalance(), totalOf(priced)];
+  if (!balance?.amount || !total || balance.amount >= total.amount) return nothing;
+  return optionButton(
+    { icon: 'again', name: texts.credit, hint: texts.tooLittleCredit(formatMoney(balance), formatMoney(total)) },
+    false,
+  );
 }
+
+/** @param {() => void} onChosen */
+function optionButtons(onChosen) {
+  const current = selected();
+  return html`${options().map(option =>
+    optionButton(option, isSame(option, current), () => {
+      choose(option);
+      onChosen();
+    }),
+  )}${tooLittleCredit()}`;
+}
+
+export const paymentSheet = () =>
+  sheetWithClose(
+    texts.payment,
+    html`<h2>${texts.payment}</h2>
+      <ul class="stack">
+        ${optionButtons(closeSheet)}
+      </ul>`,
+  );
 
 /** The payment step as a separate screen, used in large-text mode. */
 export function paymentView() {
@@ -155,22 +183,8 @@ export function paymentView() {
                 ${scope.machineId || debts().length ? nothing : html`<button @click=${() => chooseFulfilment('pickup')}>${shopTexts.pickUpInstead}</button>`}
               </li>`
         }
-        ${options().map(
-          option =>
-            html`<li>
-              <button
-                class="choice ${isSame(option, current) ? 'state' : ''}"
-                aria-pressed=${String(isSame(option, current))}
-                @click=${() => {
-                  choose(option);
-                  goToNextStep('payment');
-                }}
-              >
-                ${icon(option.icon)}<span class="grow">${option.name}<small>${option.hint}</small></span>
-              </button>
-            </li>`,
-        )}
+        ${optionButtons(() => goToNextStep('payment'))}
       </ul>
-      ${notes()}${current ? html`<button class="go big end" @click=${() => goToNextStep('payment')}>${texts.next}</button>` : nothing}`,
+      ${paymentNotes()}${current ? html`<button class="go big end" @click=${() => goToNextStep('payment')}>${texts.next}</button>` : nothing}`,
   };
 }

@@ -103,4 +103,6 @@ export default {
   placeOrder: 'Encomendar',
   placing: 'A encomendar',
   hasChanged: (total, time) => `O preço ou a hora mudou (era ${total}, até às ${time}). Verifique antes de encomendar.`,
+  choose: 'Escolher',
+  tooLittleCredit: (balance, total) => `Tem ${balance}. O crédito tem de cobrir o total de ${total}.`,
 };

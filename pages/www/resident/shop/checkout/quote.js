@@ -10,11 +10,14 @@ import { onlinePayment, payingPage } from '../../shared/wallet.js';
 import { refresh } from '../../shared/cache.js';
 import { me } from '../../shared/frame.js';
 import { basket, emptyBasket, isPrepaid, openBasket, pieceCount, scope, pendingOrderKey } from '../basket.js';
-import { currentAddress, deliveryPlace, savedAddresses } from '../addresses.js';
+import { currentAddress, savedAddresses } from '../addresses.js';
+import { ensurePlan, fixedStoreId, joined, nextGroup, orderLines, orderPoint, remainingLines } from '../groups/plan.js';
+import { quotedCost, unitCost } from '../groups/prices.js';
 import { appliedCoupon, chooseCoupon, couponStoreField, totalOf } from './coupon-choice.js';
 import { hasMachines, skipsMachines } from './machines.js';
-import { isLoadingProgrammes, laterLines, orderLines, programmeFields } from '../programmes/allowances.js';
+import { isLoadingProgrammes, programmeFields } from '../programmes/allowances.js';
 
+/** @typedef {import('../basket.js').Line} Line */
 /** @typedef {import('../../../types.js').Quote} Quote */
 
 /** The delay before a quote is requested, so that quick changes to the cart cause only one request. */
@@ -41,13 +44,10 @@ let isStale = false;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
 
-/** Returns the delivery address's point, or the point near which the order is picked up. */
-const point = () => (basket.fulfilment === 'pickup' && scope.point) || deliveryPlace()?.point;
-
 /** @param {import('../basket.js').Line[]} lines */
 const cartRequest = lines => ({
   fulfilment: basket.fulfilment,
-  lines: lines.map(line => ({
+  lines: joined(lines).map(line => ({
     sku: line.sku,
     name: nameOf(line),
     quantity: line.quantity,
@@ -61,29 +61,54 @@ const orderRequest = () => ({
   ...cartRequest(orderLines()),
   ...(basket.window ? { window: basket.window } : {}),
   ...(scope.roundId ? { roundId: scope.roundId } : {}),
-  ...(scope.machineId ? { onlyStoreId: scope.machineId } : {}),
+  onlyStoreId: scope.machineId || fixedStoreId(),
   ...programmeFields(),
   ...couponStoreField(),
 });
 
-/** The request for a quote of the lines that are ordered second. */
-export const laterQuoteRequest = () => ({ ...cartRequest(laterLines()), destination: point() });
+/**
+ * The request for a quote of a group that is ordered later.
+ * @param {import('../groups/plan.js').Group} group
+ */
+export const laterQuoteRequest = group => ({
+  ...cartRequest(group.lines),
+  onlyStoreId: fixedStoreId(group),
+  destination: orderPoint(),
+});
 
 /**
- * @param {boolean} [prepaid]
+ * @param {{prepaid?: boolean, onlyStoreId?: string}} [fields]
  * @returns {Promise<Quote>}
  */
-const quoteFor = prepaid =>
+const quoteFor = fields =>
   requestJson('POST', '/v1/quotes', {
     key: newIdempotencyKey(),
-    body: { ...orderRequest(), destination: point(), prepaid },
+    body: { ...orderRequest(), destination: orderPoint(), ...fields },
   });
+
+/**
+ * Routing chooses the fastest store. If that one lacks goods or charges more than the cart shows, this returns a quote of
+ * the cart's store instead.
+ * @param {Quote} quote
+ */
+async function asInCart(quote) {
+  const { seller, lines = [] } = nextGroup() ?? {};
+  if (!seller || !quote.serviceable || quote.storeId === seller.storeId || orderRequest().onlyStoreId) return quote;
+  const costsMore = joined(lines).some(
+    line => (quotedCost(line, quote)?.amount ?? 0) > (unitCost(line)?.amount ?? Infinity),
+  );
+  const named = costsMore || quote.missing?.length ? await quoteFor({ onlyStoreId: seller.storeId }) : quote;
+  // The cart's store may only take scheduled orders. Checkout then offers its slots, instead of leaving goods out.
+  return named.serviceable || quote.missing?.length ? named : quote;
+}
 
 async function loadQuote() {
   const keyAtStart = quoteKey;
   try {
     const elsewhere = skipsMachines(null) ? await quoteFor() : null;
-    const quote = elsewhere?.serviceable ? elsewhere : await quoteFor(hasMachines() || undefined);
+    const quote = await asInCart(
+      elsewhere?.serviceable ? elsewhere : await quoteFor({ prepaid: hasMachines() || undefined }),
+    );
     if (keyAtStart !== quoteKey) return;
     quoteState.quote = quote;
     quoteState.failure = null;
@@ -96,12 +121,19 @@ async function loadQuote() {
 
 /** Requests a quote if the cart has changed or the quote is about to expire. */
 export function ensureQuote() {
-  // Both are called, so that they load in parallel.
-  if ([isLoadingProgrammes(), isLoadingCoupons()].includes(true)) return;
-  const next = JSON.stringify([orderRequest(), point(), hasMachines(), skipsMachines(quoteState.quote)]);
+  // All are called, so that they load in parallel.
+  const isLoading = [isLoadingProgrammes(), isLoadingCoupons()].includes(true);
+  if (!ensurePlan() || !orderLines().length) {
+    clearTimeout(timer);
+    quoteKey = '';
+    quoteState.quote = null;
+    return;
+  }
+  if (isLoading) return;
+  const next = JSON.stringify([orderRequest(), orderPoint(), hasMachines(), skipsMachines(quoteState.quote)]);
   const ends = Date.parse(quoteState.quote?.expiresAt ?? '');
   const isOld = ends - now() < MIN_QUOTE_LIFE_MS;
-  if (!basket.lines.length || !point() || (next === quoteKey && !isOld && !isStale)) return;
+  if (!orderPoint() || (next === quoteKey && !isOld && !isStale)) return;
   if (next === quoteKey) quoteState.before ??= quoteState.quote;
   else quoteState.before = null;
   quoteKey = next;
@@ -148,7 +180,7 @@ const PENDING_ORDER_MS = 3_600_000;
  * @returns {Promise<boolean>} whether there was such an order
  */
 export async function resumePlacedOrder() {
-  /** @type {{reference: string, at: number, laterSkus?: string[]} | null} */
+  /** @type {{reference: string, at: number, rest?: Line[], laterSkus?: string[]} | null} release 0.5.0 stored `laterSkus` */
   const last = loadStored(pendingOrderKey());
   if (!last) return false;
   /** @type {{items: import('../../../types.js').Order[]}} */
@@ -158,18 +190,18 @@ export async function resumePlacedOrder() {
     now() - last.at < PENDING_ORDER_MS
       ? await requestJson('GET', `/v1/orders?reference=${last.reference}`)
       : { items: [] };
-  if (placed) goToOrder(placed, last.laterSkus);
+  if (placed) goToOrder(placed, last.rest ?? basket.lines.filter(line => last.laterSkus?.includes(line.sku)));
   else saveStored(pendingOrderKey(), null);
   return !!placed;
 }
 
 /**
  * @param {import('../../../types.js').Order} placed
- * @param {string[]} [laterSkus]
+ * @param {Line[]} rest the lines that stay in the cart
  */
-function goToOrder(placed, laterSkus = []) {
+function goToOrder(placed, rest) {
   saveStored(pendingOrderKey(), null);
-  emptyBasket(placed.orderId, laterSkus);
+  emptyBasket(placed.orderId, rest);
   location.replace(isUnpaid(placed) ? payingPage('order', placed.orderId) : `/resident/order/?id=${placed.orderId}`);
 }
 
@@ -194,10 +226,10 @@ async function submitOrder() {
   const [coupon, total] = [appliedCoupon(quote), totalOf(quote)];
   const isDelivery = basket.fulfilment === 'delivery';
   const address = currentAddress();
-  if (!basket.lines.length || !quote?.total || (isDelivery && !address) || (await resumePlacedOrder())) return;
+  if (!orderLines().length || !quote?.total || (isDelivery && !address) || (await resumePlacedOrder())) return;
   const reference = newIdempotencyKey();
-  const laterSkus = laterLines().map(line => line.sku);
-  saveStored(pendingOrderKey(), { reference, at: now(), laterSkus });
+  const rest = remainingLines();
+  saveStored(pendingOrderKey(), { reference, at: now(), rest });
   const note = (basket.note ?? address?.note)?.trim() || undefined;
   const paying = basket.method === 'provider' ? onlinePayment() : null;
   try {
@@ -215,7 +247,7 @@ async function submitOrder() {
             destination: { point: address.point, address: address.address },
             recipient: { name: address.name, phone: address.phone, note },
           }
-        : { destination: { point: point() }, recipient: ownContact() }),
+        : { destination: { point: orderPoint() }, recipient: ownContact() }),
       ...(basket.invoice ? { invoice: basket.invoice } : {}),
       ...(quote.ageRestricted ? { ageConfirmed: basket.isAgeConfirmed } : {}),
       ...(isDelivery && isPrepaid() && basket.isLeft && !quote.ageRestricted ? { unreachable: 'leave_at_door' } : {}),
@@ -231,7 +263,7 @@ async function submitOrder() {
     });
     // The payment page then starts the wallet that was chosen here.
     if (paying?.checkout) saveDraft('paying at once', placed.orderId);
-    goToOrder(placed, laterSkus);
+    goToOrder(placed, rest);
   } catch (failure) {
     // After a 401 the pending-order record is kept, because an earlier attempt may have placed the order.
     if (failure instanceof ApiError && failure.status === 401) throw failure;

@@ -1,12 +1,16 @@
-/// The rest of a cart that splits into two orders, because a programme's goods are ordered on their own.
+/// The rest of a cart that splits into several orders: a programme's goods are ordered on their own, and so are each
+/// store's.
 import { newIdempotencyKey, requestJson } from '../../../shared/api.js';
 import { redraw, html, nothing } from '../../../shared/render.js';
 import { formatMoney } from '../../../shared/i18n.js';
 import { formatMoment, unserviceableText } from '../../orders.js';
-import { basket, costOf } from '../basket.js';
-import { cartLines } from '../cart.js';
+import { basket } from '../basket.js';
 import { quotedStoreName } from '../catalogue.js';
-import { chosenProgramme, laterLines, programmeName } from '../programmes/allowances.js';
+import { laterGroups, storeGroups } from '../groups/plan.js';
+import { texts as groupTexts } from '../groups/texts.js';
+import { cartLines, groupCard } from '../groups/views.js';
+import { orderFirst } from '../steps.js';
+import { chosenProgramme, programmeName } from '../programmes/allowances.js';
 import { laterQuoteRequest } from './quote.js';
 import { texts } from './texts.js';
 
@@ -18,8 +22,9 @@ import { texts } from './texts.js';
  */
 let preview = { key: '' };
 
-function previewQuote() {
-  const body = laterQuoteRequest();
+/** @param {import('../groups/plan.js').Group} group */
+function previewQuote(group) {
+  const body = laterQuoteRequest(group);
   const key = JSON.stringify(body);
   if (key !== preview.key) {
     const requested = (preview = /** @type {typeof preview} */ ({ key }));
@@ -34,18 +39,27 @@ function previewQuote() {
   return preview.quote;
 }
 
-export const isSplit = () => laterLines().length > 0;
+export const isSplit = () => laterGroups().length > 0;
+
+export const placeOrderText = () =>
+  laterGroups().length > 1
+    ? groupTexts.placeFirstOf(laterGroups().length + 1)
+    : isSplit()
+      ? texts.placeFirstOrder
+      : texts.placeOrder;
 
 export const splitNote = () =>
-  isSplit()
-    ? html`<p class="note">
-        <span
-          ><b class="line">${texts.twoOrders}</b>${(basket.fulfilment === 'delivery' ? texts.twoFees : texts.ownOrder)(
-            programmeName(chosenProgramme()),
-          )}</span
-        >
-      </p>`
-    : nothing;
+  storeGroups().length > 1
+    ? html`<p class="note">${groupTexts.severalStores(storeGroups().length)}</p>`
+    : isSplit()
+      ? html`<p class="note">
+          <span
+            ><b class="line">${texts.twoOrders}</b>${(basket.fulfilment === 'delivery'
+              ? texts.twoFees
+              : texts.ownOrder)(programmeName(chosenProgramme()))}</span
+          >
+        </p>`
+      : nothing;
 
 /** @param {Quote | undefined} quote */
 function summary(quote) {
@@ -69,12 +83,24 @@ function summary(quote) {
   </dl>`;
 }
 
-export function secondOrderCard() {
-  if (!isSplit()) return nothing;
-  const quote = previewQuote();
+/** @param {string} storeId */
+function switchTo(storeId) {
+  orderFirst(storeId);
+  scrollTo(0, 0);
+}
+
+export function laterOrders() {
+  const [group] = laterGroups();
+  if (!group) return nothing;
+  if (storeGroups().length > 1) {
+    const action = chosenProgramme() ? undefined : { label: groupTexts.orderFirst, run: switchTo };
+    return html`<h2>${groupTexts.orderedNext}</h2>
+      ${laterGroups().map(each => groupCard(each, action))}`;
+  }
+  const quote = previewQuote(group);
   const facts = [quotedStoreName(quote), quote?.promiseAt && formatMoment(quote.promiseAt)];
   return html`<section class="card second">
     <h2>${texts.secondOrder}<small>${facts.filter(Boolean).join(' · ')}</small></h2>
-    ${cartLines(costOf, laterLines())}${summary(quote)}<small>${texts.restStays}</small>
+    ${cartLines(group.lines)}${summary(quote)}<small>${texts.restStays}</small>
   </section>`;
 }

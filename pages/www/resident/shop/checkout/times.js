@@ -6,8 +6,8 @@ import { unserviceableText } from '../../orders.js';
 import { cachedGet, withData } from '../../shared/cache.js';
 import { dayLabel } from '../../shared/time-text.js';
 import { basket, saveBasket } from '../basket.js';
-import { deliveryPlace } from '../addresses.js';
-import { orderLines, programmeFields } from '../programmes/allowances.js';
+import { nextGroup, orderPoint } from '../groups/plan.js';
+import { programmeFields } from '../programmes/allowances.js';
 import { closeSheet, sheetWithClose } from '../sheets.js';
 import { couponStoreField } from './coupon-choice.js';
 import { quoteState } from './quote.js';
@@ -19,11 +19,10 @@ import { texts } from './texts.js';
 /** The day whose slots are listed. */
 let shownDay = '';
 
-/** Returns the API path of the time slots. If the whole cart is from one store, they are that store's slots. */
+/** Returns the API path of the time slots at the next order's store. */
 function path() {
-  const { onlyStoreId } = { ...programmeFields(), ...couponStoreField() };
-  const [store, ...others] = new Set(orderLines().map(line => onlyStoreId ?? line.storeId));
-  return `/v1/time-slots?lat=${deliveryPlace()?.point.lat}&lng=${deliveryPlace()?.point.lng}&fulfilment=${basket.fulfilment}${store && !others.length ? `&onlyStoreId=${store}` : ''}`;
+  const { onlyStoreId = nextGroup()?.storeId } = { ...programmeFields(), ...couponStoreField() };
+  return `/v1/time-slots?lat=${orderPoint()?.lat}&lng=${orderPoint()?.lng}&fulfilment=${basket.fulfilment}${onlyStoreId ? `&onlyStoreId=${onlyStoreId}` : ''}`;
 }
 
 /** @param {Slots} response */

@@ -36,7 +36,7 @@ export default {
   payOnline: '在线支付',
   paidTo: (/** @type {string} */ store) => `直接付给${store}`,
   cash: { name: '货到付款', hint: '收货时付现金' },
-  cashAtStore: { name: '到店付款', hint: '取货时付现金' },
+  cashAtStore: { name: '到店付款', hint: '取货时付现金或扫码' },
   cardAtDoor: { name: '货到刷卡或扫码', hint: '收货时支付' },
   demoCard: { name: '演示卡', hint: '模拟支付，不会真实扣款' },
   credit: '回收余额',
@@ -98,4 +98,7 @@ export default {
   placing: '正在提交',
   hasChanged: (/** @type {string} */ total, /** @type {string} */ time) =>
     `价格或时间有变（原为 ${total}，${time} 送达），请确认后再提交。`,
+  choose: '请选择',
+  tooLittleCredit: (/** @type {string} */ balance, /** @type {string} */ total) =>
+    `余额 ${balance}，不足以全额支付 ${total}`,
 };

@@ -7,6 +7,7 @@ import { lessSubsidy } from '../../../shared/subsidy.js';
 import { localDate, formatDay, formatMoney, commonTexts } from '../../../shared/i18n.js';
 import { loadStored } from '../../offline.js';
 import { cachedGet, loadErrorOf } from '../../shared/cache.js';
+import { me } from '../../shared/frame.js';
 import { basket, costOf, scope } from '../basket.js';
 import { allowancesPath } from '../catalogue.js';
 import { texts } from './texts.js';
@@ -14,7 +15,7 @@ import { texts } from './texts.js';
 /** @typedef {import('../../../types.js').Allowance} Allowance */
 
 /** @returns {Allowance[]} */
-const allowances = () => cachedGet(allowancesPath())?.items ?? [];
+const allowances = () => (me.id && cachedGet(allowancesPath())?.items) || [];
 
 /** @param {Allowance} [allowance] */
 export const programmeName = allowance => inLanguage(allowance?.name, allowance?.secondName);
@@ -49,8 +50,13 @@ const storeOf = allowance =>
   );
 
 /** @param {Allowance} allowance */
-const coveredLines = ({ goods }) =>
-  basket.lines.filter(line => !line.grams && goods.some(({ sku }) => sku === line.sku));
+const coveredLines = ({ goods, storeIds }) =>
+  basket.lines.filter(
+    line =>
+      !line.grams &&
+      (!line.isPinned || storeIds.includes(line.storeId ?? '')) &&
+      goods.some(({ sku }) => sku === line.sku),
+  );
 
 /** Returns the programme that covers the most cart lines. None for a machine, or a round with its own. */
 const closest = () =>
@@ -77,16 +83,10 @@ export function cartSubsidy() {
 export const isLoadingProgrammes = () =>
   !scope.roundId && !cachedGet(allowancesPath()) && !loadErrorOf(allowancesPath());
 
-/** The lines of the next order. A programme's goods are ordered first, and on their own. */
-export function orderLines() {
+/** A programme's goods are ordered first, and on their own. */
+export function programmeLines() {
   const allowance = chosenProgramme();
-  return allowance ? coveredLines(allowance) : basket.lines;
-}
-
-/** The lines that stay in the cart for a second order. */
-export function laterLines() {
-  const first = orderLines();
-  return basket.lines.filter(line => !first.includes(line));
+  return allowance ? coveredLines(allowance) : [];
 }
 
 /**

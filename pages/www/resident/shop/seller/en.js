@@ -40,4 +40,13 @@ export default {
   stars: count => many(count, 'star', 'stars'),
   noRatings: 'No ratings yet',
   reply: text => `Store’s reply: ${text}`,
+  storesNearby: 'Stores nearby',
+  searchStore: 'Search this store',
+  share: 'Share',
+  unknown: 'There is no store at this link',
+  otherStores: 'See other stores',
+  tooFar: 'Your address is outside this store’s delivery area.',
+  pickupOnly: 'Pickup only',
+  nextDoor: promise => `Nearby: ${promise}`,
+  popularHere: 'Popular here',
 };

@@ -42,4 +42,13 @@ export default {
   stars: count => many(count, 'estrela', 'estrelas'),
   noRatings: 'Ainda sem avaliações',
   reply: text => `Resposta da loja: ${text}`,
+  storesNearby: 'Lojas próximas',
+  searchStore: 'Pesquisar nesta loja',
+  share: 'Partilhar',
+  unknown: 'Não há nenhuma loja nesta ligação',
+  otherStores: 'Ver outras lojas',
+  tooFar: 'A sua morada fica fora da área de entrega desta loja.',
+  pickupOnly: 'Só levantamento',
+  nextDoor: promise => `Por perto: ${promise}`,
+  popularHere: 'Mais vendidos aqui',
 };

@@ -3,8 +3,10 @@ import { now } from '../../../shared/api.js';
 import { html, icon, nothing } from '../../../shared/render.js';
 import { addressOf, nameOf } from '../../../shared/names.js';
 import { formatLongDay, commonTexts, formatClock } from '../../../shared/i18n.js';
+import { storePage } from '../../../shared/store-page.js';
 import { cachedGet, withData } from '../../shared/cache.js';
 import { withPagedList } from '../../shared/paged-list.js';
+import { scope } from '../basket.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Seller} Seller */
@@ -14,7 +16,7 @@ import { texts } from './texts.js';
  * Today's opening hours, by the store's clock.
  * @param {Seller} seller
  */
-function hoursToday({ hours, timeZone }) {
+export function hoursToday({ hours, timeZone }) {
   const at = new Date(now());
   const date = at.toLocaleDateString('sv', { timeZone });
   const weekday = at.toLocaleDateString('en', { timeZone, weekday: 'long' }).toLowerCase();
@@ -68,6 +70,15 @@ const ratingText = ({ averageStars, count }) =>
     count,
   );
 
+/**
+ * Such as `★ 4.5 · 2 ratings`; empty without ratings.
+ * @param {string} storeId
+ */
+export function ratingSummary(storeId) {
+  const page = cachedGet(ratingsPath(storeId));
+  return page?.count ? `★ ${ratingText(page)}` : '';
+}
+
 /** @param {string} storeId */
 function ratings(storeId) {
   const path = ratingsPath(storeId);
@@ -114,6 +125,7 @@ export const sellerCard = storeId =>
           ${particular(texts.services, servicesOf(seller))} ${particular(texts.afterSales, texts.afterSalesHow)}
         </dl>
         ${ratings(storeId)}
+        ${[scope.storeId, scope.machineId].includes(storeId) ? nothing : html`<a class="button" href=${storePage(storeId)}>${commonTexts.visitStore}</a>`}
       </section>`,
   );
 
@@ -122,8 +134,8 @@ export const sellerCard = storeId =>
  * @param {string} storeId
  */
 export function sellerRow(storeId) {
-  const [seller, page] = [cachedGet(`/v1/sellers/${storeId}`), cachedGet(ratingsPath(storeId))];
-  const facts = [seller && nameOf(seller), page?.count && `★ ${ratingText(page)}`];
+  const seller = cachedGet(`/v1/sellers/${storeId}`);
+  const facts = [seller && nameOf(seller), ratingSummary(storeId)];
   return html`<details class="sold-by">
     <summary class="row">
       <span class="badge">${icon('shop')}</span

@@ -37,4 +37,13 @@ export default {
   stars: (/** @type {number} */ count) => `${count} 星`,
   noRatings: '暂无评价',
   reply: (/** @type {string} */ text) => `商家回复：${text}`,
+  storesNearby: '附近门店',
+  searchStore: '搜索店内商品',
+  share: '分享',
+  unknown: '没有找到这家门店',
+  otherStores: '看看其他门店',
+  tooFar: '您的地址超出本店配送范围。',
+  pickupOnly: '仅限到店自提',
+  nextDoor: (/** @type {string} */ promise) => `门店附近${promise}`,
+  popularHere: '本店热销',
 };

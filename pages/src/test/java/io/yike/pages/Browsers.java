@@ -174,6 +174,12 @@ public final class Browsers implements AutoCloseable {
                 .toList();
     }
 
+    /// Scrolls to the end, where a sticky button lies on no other control.
+    public static Page scrolledToEnd(Page page) {
+        page.evaluate("scrollTo(0, document.documentElement.scrollHeight)");
+        return page;
+    }
+
     private static String axe() {
         return new String(ScreenCheck.resource("/axe.min.js"), StandardCharsets.UTF_8);
     }

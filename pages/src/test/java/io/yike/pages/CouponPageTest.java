@@ -252,10 +252,10 @@ class CouponPageTest extends PageTest {
         platform.stubs.put("POST /v1/campaigns/c1/coupons", _ -> Reply.problem(422, "phone_required"));
         Page phone = open("/resident/?lat=31.23&lng=121.47");
 
-        assertThat(phone.getByLabel("This week nearby")).containsText("¥10.00 off ¥50.00 · 212 left");
+        assertThat(phone.locator(".festive")).containsText("¥10.00 off ¥50.00 · 212 left");
         phone.getByText("Spring Festival").click();
         assertThat(phone.locator("main h2"))
-                .hasText(new String[] {"Spring Festival", "Vouchers", "Stores", "Specials"});
+                .hasText(new String[] {"Spring Festival", "Vouchers", "Specials", "Stores"});
         assertThat(phone.locator("main s")).containsText("10.00");
         check(phone, "festival");
         press(phone, "Log in to take");

@@ -273,7 +273,8 @@ final class FakePlatform implements AutoCloseable {
     }
 
     private static byte[] page(String name) throws IOException {
-        Path file = PAGES.resolve(name.substring(1));
+        // The gateway draws the QR codes.
+        Path file = PAGES.resolve(name.endsWith("/qr.svg") ? "icon.svg" : name.substring(1));
         return Files.isRegularFile(file)
                 ? ServedScript.of(name, Files.readString(file)).getBytes(StandardCharsets.UTF_8)
                 : new byte[0];

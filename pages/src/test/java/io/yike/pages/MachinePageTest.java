@@ -98,13 +98,13 @@ class MachinePageTest extends PageTest {
         press(phone, "改为自提");
         assertThat(phone.locator("main")).containsText("自提门店：晨篱便利");
 
-        phone.getByLabel("¥50.00").check();
+        openPaymentMethods(phone).getByText("¥50.00").click();
         assertThat(phone.locator("main")).containsText("自动售货机：输入自提码即可出货");
         assertThat(phone.locator("button.go.big")).isEnabled();
         assertThat(Browsers.obstacles(phone)).isEmpty();
 
         shopHasIt.set(false);
-        phone.getByLabel("到店付款").check();
+        openPaymentMethods(phone).getByText("到店付款").click();
         assertThat(phone.getByRole(AriaRole.ALERT)).containsText("需要先在线付款");
         assertThat(phone.locator("button.go.big")).hasCount(0);
 
@@ -115,7 +115,8 @@ class MachinePageTest extends PageTest {
         press(phone, "加入购物车：可乐");
         assertThat(Browsers.obstacles(phone)).isEmpty();
         press(phone, "去结算");
-        assertThat(phone.locator(".payway b")).hasText(new String[] {"回收余额"});
+        assertThat(openPaymentMethods(phone)).containsText("回收余额");
+        press(phone, "关闭");
         assertThat(phone.locator("button.go.big")).isEnabled();
         assertThat(phone.locator(".when, .switch")).hasCount(0);
         api.stub("POST /v1/quotes", quote("m1"));

@@ -120,14 +120,14 @@ class OrdersPageTest extends PageTest {
     }
 
     @Test
-    void doesNotSubtractADiscountFromTheGoodsAgain() {
-        String order = order("completed", "captured", 2500);
+    void showsFullPricesAndOneDiscountAsTheBuyerSeesThem() {
+        String order =
+                order("completed", "captured", 2500).replace(euros(1000), euros(1150) + ", 'total': " + euros(2000));
         api.stub("GET " + ORDER, order.replace("'goodsTotal'", "'discount': " + euros(300) + ", 'goodsTotal'"));
 
         Page page = open("?view=orders&id=o1", 320);
 
-        assertThat(page.locator(".bill > div:has-text('Discount, already deducted') dd"))
-                .hasText("€3.00");
+        assertThat(page.locator(".bill dd")).containsText(new String[] {"€23.00", "-€3.00", "€5.00", "€25.00"});
         assertThat(Browsers.obstacles(page)).isEmpty();
     }
 

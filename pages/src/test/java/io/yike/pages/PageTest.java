@@ -3,6 +3,7 @@ package io.yike.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.nio.file.Path;
@@ -82,6 +83,16 @@ abstract class PageTest {
                     .setFullPage(isFullPage)
                     .setPath(Path.of("target", "screenshots", name + ".png")));
         }
+    }
+
+    /// The checkout's row that names the payment method, and opens the list of them.
+    static Locator paymentRow(Page page) {
+        return page.locator("button[name=payment]");
+    }
+
+    static Locator openPaymentMethods(Page page) {
+        paymentRow(page).click();
+        return page.locator("dialog .choice");
     }
 
     static void press(Page page, String button) {

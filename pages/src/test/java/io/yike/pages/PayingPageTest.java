@@ -50,9 +50,11 @@ class PayingPageTest extends PageTest {
         page.addInitScript("globalThis.WeixinJSBridge = { invoke: () => console.error('not inside WeChat') }");
         press(page, "加入购物车：纯牛奶");
         press(page, "去结算");
-        assertThat(page.locator(".payway small").first()).hasText("直接付给晨篱便利");
-        assertThat(page.locator(".payway b")).hasText(new String[] {"微信支付", "支付宝", "货到付款", "货到刷卡或扫码"});
-        assertThat(page.getByLabel("微信支付")).isChecked();
+        assertThat(paymentRow(page)).containsText("微信支付");
+        var methods = openPaymentMethods(page);
+        assertThat(methods).containsText(new String[] {"微信支付直接付给晨篱便利", "支付宝", "货到付款", "货到刷卡或扫码"});
+        assertThat(methods).hasCount(4);
+        press(page, "关闭");
         press(page, "提交订单 ¥33.60");
 
         assertThat(page.locator(".amount")).hasText("¥33.60");
@@ -63,8 +65,7 @@ class PayingPageTest extends PageTest {
         checkAppearance(page, "pay-qr-zh");
 
         ended(ORDER, checkout("wechat_native", "paid", "'outcome': 'applied', 'refunds': []"));
-        assertThat(page.locator("main h2")).hasText("支付成功 ¥33.60");
-        checkAppearance(page, "pay-paid-zh");
+        assertThat(page).hasURL(platform.uri() + "/resident/order/?id=o1");
     }
 
     @Test
@@ -77,8 +78,8 @@ class PayingPageTest extends PageTest {
         press(page, "去结算");
 
         assertThat(page.getByText("请在微信中打开本页")).isVisible();
-        assertThat(page.locator(".payway b").first()).hasText("支付宝");
-        checkAppearance(page, "pay-without-h5-zh");
+        assertThat(paymentRow(page)).containsText("支付宝");
+        checkAppearance(Browsers.scrolledToEnd(page), "pay-without-h5-zh");
     }
 
     @Test

@@ -203,9 +203,7 @@ class ShopPageTest extends PageTest {
         Page phone = open("/resident/shop/", DOOR);
         assertThat(phone.locator(".ware")).containsText(new String[] {"250 ml / 1 L", "¥6.00", "已售罄"});
         assertThat(phone.locator(".ware.out .add")).hasCount(0);
-        assertThat(phone.locator(".ware use[href$='#carton']")).hasCount(1);
-        // Nothing says which kind of their mixed category the beer and the tofu are.
-        assertThat(phone.locator(".ware use[href$='#tote']")).hasCount(2);
+        assertThat(phone.locator(".ware use[href$='#carton']")).hasCount(3);
 
         press(phone, "选规格 纯牛奶");
         phone.locator("dialog .pick").last().click();
@@ -353,7 +351,7 @@ class ShopPageTest extends PageTest {
         phone.locator("button.choice").click();
 
         assertThat(phone.locator(".end")).containsText("¥10.00 起送，还差 ¥4.00。");
-        assertThat(Browsers.obstacles(phone)).isEmpty();
+        assertThat(Browsers.obstacles(Browsers.scrolledToEnd(phone))).isEmpty();
         press(phone, "改为自提");
         press(phone, "提交订单 ¥10.00");
 
@@ -367,14 +365,14 @@ class ShopPageTest extends PageTest {
         Page phone = open("/resident/shop/", DOOR);
         press(phone, "加入购物车：啤酒");
         press(phone, "去结算");
-        assertThat(phone.locator(".payway b")).hasText(new String[] {"货到刷卡或扫码"});
+        assertThat(paymentRow(phone)).containsText("货到刷卡或扫码");
 
         api.stub("GET /v1/payment-methods", "{'cash': true, 'cashAtDoor': false, 'cardAtDoor': false}");
         phone.reload();
 
         assertThat(phone.locator(".end")).containsText("请改为自提");
         press(phone, "到店自提");
-        assertThat(phone.getByLabel("到店付款")).isChecked();
+        assertThat(paymentRow(phone)).containsText("到店付款");
     }
 
     @Test
@@ -384,7 +382,7 @@ class ShopPageTest extends PageTest {
         press(phone, "去结算");
         press(phone, "改为自提");
         assertThat(phone.locator("main")).containsText("自提门店：晨篱便利");
-        assertThat(phone.getByLabel("到店付款")).isChecked();
+        assertThat(paymentRow(phone)).containsText("到店付款");
         assertThat(Browsers.obstacles(phone)).isEmpty();
         press(phone, "提交订单 ¥10.00");
 
@@ -400,7 +398,7 @@ class ShopPageTest extends PageTest {
         press(phone, "加入购物车：啤酒");
         press(phone, "去结算");
         press(phone, "到店自提");
-        assertThat(phone.getByLabel("到店付款")).isChecked();
+        assertThat(paymentRow(phone)).containsText("到店付款");
         press(phone, "提交订单 ¥10.00");
 
         assertThat(api.received("POST /v1/orders").at("/recipient/phone").asString())

@@ -239,7 +239,7 @@ class StoreTermsPageTest extends PageTest {
         });
         Page page = shop("#/store");
 
-        press(page, "Set age limits and pictures");
+        press(page, "Edit categories");
         page.getByLabel("Restriction of Facas").selectOption("age");
         press(page, "Save");
 

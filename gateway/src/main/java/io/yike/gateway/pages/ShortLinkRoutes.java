@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +37,7 @@ class ShortLinkRoutes {
             for (SharedPage page : SharedPage.values()) {
                 Matcher link = request.path().startsWith(page.shortPrefix) ? LINK.matcher(request.path()) : null;
                 if (link != null && link.matches() && PageRoutes.isReading(request)) {
-                    String code = link.group(1);
+                    String code = Objects.requireNonNull(link.group(1));
                     URI url = session.publicUrl().resolve(page.shortPrefix + code);
                     return Mono.fromCallable(() -> link.group(2) == null
                             ? redirect(page, code)

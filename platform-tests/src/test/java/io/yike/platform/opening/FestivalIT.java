@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A [Festival] in an empty real city that sends SMS. Screenshots are left in `target/festival`.
+/// A [Festival], and then [TwoShops], in an empty real city that sends SMS. Screenshots are left in `target/festival`.
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class FestivalIT {
 
@@ -34,7 +34,7 @@ class FestivalIT {
     Path folder;
 
     @Test
-    void theSponsorsReportAndTheStoresStatementAreRightToTheCent() throws Exception {
+    void aFestivalsBooksAndACartFromTwoShopsAreRightToTheCent() throws Exception {
         int port = Ports.findFree();
         String url = "http://localhost:" + port;
         Folders.delete(OUTPUTS);
@@ -56,7 +56,9 @@ class FestivalIT {
                 String invitation = serve.ready().replaceFirst("(?s).*\\s(\\S+invitation\\S+).*", "$1");
                 try {
                     Person operator = day.visit(invitation, 1280).createLogin("Ana", "ana");
-                    new Festival(day, sms, OUTPUTS, operator, day.openStore(operator)).run(url);
+                    Person clerk = day.openStore(operator);
+                    new Festival(day, sms, OUTPUTS, operator, clerk).run(url);
+                    new TwoShops(day, sms, OUTPUTS).run(operator, clerk);
                 } finally {
                     day.closeWindows("end-");
                 }

@@ -159,7 +159,7 @@ class HomeServiceIT {
         look(resident, "pay");
         resident.press("Pay ¥80.00");
         page.waitForURL(url -> !url.contains("/resident/"));
-        resident.pressStartingWith("Pay now").follow("See the booking").sees("Arrival code");
+        resident.pressStartingWith("Pay now").sees("Arrival code");
         look(resident, "booked");
         System.out.printf("The resident tapped %d times from the home page to the arrival code%n", taps.get());
     }

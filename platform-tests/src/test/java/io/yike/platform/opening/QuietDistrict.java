@@ -147,7 +147,9 @@ final class QuietDistrict {
                 .press("Save address")
                 .sees(ADDRESS)
                 .sees("Arrives by");
-        assertThat(resident.page().locator(".payway b")).hasText(new String[] {"Cash on delivery"});
+        assertThat(resident.pressStartingWith("Payment method").page().locator("dialog .choice"))
+                .hasText(new String[] {"Cash on deliveryPay at the door"});
+        resident.press("Close");
     }
 
     /// While no courier is on shift, the delivery is the store's from the start.

@@ -110,7 +110,6 @@ class DeskJourneyIT {
         resident.getByLabel("Alipay").check();
         press(resident, "Pay ¥250.00");
         press(resident, "Pay now");
-        ShoppingJourneyIT.link(resident, "See the booking").click();
         ShoppingJourneyIT.link(resident, "All dates of this series").click();
         assertThat(resident.getByText("Awaiting approval")).hasCount(4);
 

@@ -55,8 +55,9 @@ class MachineJourneyIT {
                     .click();
         }
         phone.locator(".cart .go").click();
-        phone.locator(".payway").last().click();
-        assertThat(phone.getByLabel("Cash at the store")).hasCount(0);
+        phone.locator("button[name=payment]").click();
+        assertThat(phone.locator("dialog")).not().containsText("Cash at the store");
+        phone.locator("dialog .choice:enabled").last().click();
         assertThat(phone.locator("main")).containsText("Vending machine: enter your code there");
         phone.locator("button.go.big").click();
         return phone;

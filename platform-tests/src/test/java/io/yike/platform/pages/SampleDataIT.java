@@ -21,6 +21,7 @@ class SampleDataIT {
         try (var demo = RunningDemo.withSampleData()) {
             assertThat(demo.awaitSampleData()).startsWith("sample data added");
             assertThat(demo.invariants()).allMatch(Invariant::held);
+            buysFromTheGreengrocerAndTheBakery(demo);
 
             var operator = visit(demo, "operator");
             var today = LocalDate.now(ZoneId.of("Asia/Shanghai"));
@@ -77,6 +78,29 @@ class SampleDataIT {
             crew.waitForCondition(() -> !Api.get(crew, route).path("stops").isEmpty());
             assertThat(demo.browserErrors()).isEmpty();
         }
+    }
+
+    private static void buysFromTheGreengrocerAndTheBakery(RunningDemo demo) {
+        var phone = demo.visit("resident?alone", 390, "zh-CN");
+        phone.locator(".festive a").click();
+        phone.locator(".special .add").first().click();
+        ShoppingJourneyIT.link(phone, "去逛逛").click();
+        for (String store : List.of("阿芳菜店", "麦香面包房")) {
+            phone.locator(".storestrip").getByText(store).click();
+            phone.locator(".storefront ~ main .ware .add").first().click();
+            ShoppingJourneyIT.link(phone, "返回").click();
+        }
+        phone.getByText("分 3 单").click();
+        phone.getByText("结算这家店").last().click();
+        ShoppingJourneyIT.chooseAddress(phone);
+        phone.locator("button[name=payment]").click();
+        phone.locator("dialog").getByText("货到付款").click();
+        ShoppingJourneyIT.button(phone, "提交第 1 单").click();
+        String order = "/v1/orders/" + ShoppingJourneyIT.placedOrder(phone);
+        phone.waitForCondition(
+                () -> Api.get(phone, order).path("state").asString().equals("ready"),
+                new Page.WaitForConditionOptions().setTimeout(180_000));
+        assertThat(Api.get(phone, order).path("storeName").asString()).isEqualTo("麦香面包房");
     }
 
     private static Page visit(RunningDemo demo, String player) {

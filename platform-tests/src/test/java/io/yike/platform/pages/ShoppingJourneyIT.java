@@ -31,7 +31,7 @@ class ShoppingJourneyIT {
         checkOut(phone);
 
         assertThat(phone.locator(".when")).containsText("Arrives by");
-        assertThat(Browsers.obstacles(phone)).isEmpty();
+        assertThat(Browsers.obstacles(Browsers.scrolledToEnd(phone))).isEmpty();
         button(phone, "Place order").click();
         assertThat(phone.locator(".steps")).containsText("Ordered");
         acceptAll(demo.visit("clerk", 1024, "en-GB"), phone.locator(".digits"));

@@ -29,14 +29,14 @@ class WalletJourneyIT {
         phone.addInitScript("Object.defineProperty(navigator, 'userAgent', { value: 'Android Mobile' })");
         phone.reload();
         OneOrderIT.fillBasket(phone);
-        phone.getByLabel(wallet).check();
+        button(phone, "Payment method").click();
+        phone.locator("dialog").getByText(wallet).click();
         button(phone, "Place order").click();
 
         assertThat(phone.locator("main")).containsText("DEMO");
         assertThat(phone.locator("h1")).containsText(wallet);
         assertThat(Browsers.obstacles(phone)).isEmpty();
         button(phone, "Pay now").click();
-        link(phone, "See the order").click();
         String order = "/v1/orders/" + ShoppingJourneyIT.placedOrder(phone);
         Api.post(phone, order + "/cancel", Map.of("reason", "changed_mind"));
 

@@ -1,0 +1,233 @@
+package io.yike.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.yike.pages.FakeRecycling.json;
+import static io.yike.pages.FakeShop.product;
+import static io.yike.pages.FakeShop.size;
+import static io.yike.pages.FakeShop.yuan;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A store's own page, and carts with the goods of two stores.
+class StoreShopPageTest extends PageTest {
+
+    private static final String DOOR = "kept doors 1=" + json("""
+            [{'address': '3 Elm Row', 'point': {'lat': 31.23, 'lng': 121.47}, 'name': 'Lin', 'phone': '+8613800138000'}]""");
+    private static final String DAYBREAK =
+            "{'storeId': 's1', 'name': 'Daybreak', 'openNow': true, 'promiseSeconds': 880, 'distanceMetres': 300}";
+    private static final String GREENS = """
+            {'storeId': 's2', 'name': 'Fang Greens', 'address': '8 Mill Lane', 'timeZone': 'Asia/Shanghai',
+             'point': {'lat': 31.3, 'lng': 121.5}, 'openNow': true, 'promiseSeconds': 600, 'distanceMetres': 500}""";
+
+    /// As release 0.5.0 stored it.
+    private static final String OLD_CART = "kept basket 1=" + json("""
+            {'lines': [{'sku': 'noodles', 'name': 'Noodles', 'storeId': 's1', 'price': %s, 'quantity': 1},
+                       {'sku': 'gourd', 'name': 'Gourd', 'storeId': 's2', 'price': %s, 'quantity': 1}],
+             'fulfilment': 'delivery', 'window': null, 'locker': null, 'method': 'cash', 'isMethodChosen': false,
+             'isLeft': false, 'note': null, 'invoice': null, 'isAgeConfirmed': false, 'afterOrderId': ''}""".formatted(yuan(300), yuan(1300)));
+
+    private FakeRecycling api;
+    private FakeShop shop;
+
+    @BeforeEach
+    void openTwoStores() {
+        platform.party = "resident:1";
+        api = new FakeRecycling(platform);
+        shop = new FakeShop(platform);
+        shop.sells(product("Noodles", "", size("noodles", "Noodles", "", 300)), product("Gourd", "", gourd()));
+        api.lists("/v1/sellers", DAYBREAK, GREENS);
+        api.stub("GET /v1/sellers/s2", GREENS);
+        api.lists("/v1/orders");
+        api.stub("POST /v1/orders", "{'orderId': 'o1', 'state': 'offered'}");
+        api.stub("GET /v1/orders/o1", "{'orderId': 'o1', 'state': 'offered'}");
+        platform.stubs.put(
+                "POST /v1/quotes",
+                request -> json(
+                        "s2".equals(request.get("onlyStoreId"))
+                                ? quote("s2", "gourd", 1300)
+                                : quote("s1", "noodles", 300)));
+    }
+
+    @Test
+    void aCartFromTwoStoresSaysSoAndOffersTheSecondOrderAfterTheFirst() {
+        plans("", group(DAYBREAK, line(0, 300)), group(GREENS, line(1, 1300)));
+        Page phone = open("", DOOR);
+        press(phone, "Add to cart: Noodles");
+        press(phone, "Add to cart: Gourd");
+        assertThat(phone.locator(".toast")).hasText("Gourd comes from Fang Greens, as a separate order.");
+        screenshot(phone, "two-stores-added");
+        phone.locator(".cart .contents").click();
+        assertThat(phone.locator(".cart-group h3")).hasText(new String[] {
+            "DaybreakAbout 15 min · ¥4.00 delivery", "Fang GreensAbout 10 min · ¥4.00 delivery"
+        });
+        assertThat(phone.locator("dialog .sum dd")).hasText("¥24.00");
+        assertThat(Browsers.obstacles(phone)).isEmpty();
+        screenshot(phone, "two-stores-cart");
+
+        phone.getByText("Check out this store").last().click();
+        assertThat(phone.locator(".checkout .end button")).containsText("¥17.00");
+        screenshot(phone, "two-stores-checkout", true);
+        press(phone, "Place order 1 of 2 ¥17.00");
+        assertOrdered("s2", "gourd");
+        phone.getByText("Order the other items").click();
+        press(phone, "Place order ¥7.00");
+        phone.waitForURL("**/order/?id=o1");
+        assertOrdered("s1", "noodles");
+    }
+
+    @Test
+    void aCartOfTheLastReleaseIsOrderedAndItsSoldOutLineStays() {
+        plans("{'index': 1, 'reason': 'sold_out'}", group(DAYBREAK, line(0, 300)));
+        api.stub("GET /v1/residents/1/credit", "{'balance': %s}".formatted(yuan(250)));
+        Page phone = open("#/basket", DOOR, OLD_CART);
+        assertThat(phone.locator(".unavailable li")).containsText("GourdSold out");
+        assertThat(openPaymentMethods(phone).last()).containsText("You have ¥2.50. Credit must cover the whole ¥7.00.");
+        screenshot(phone, "two-stores-payment");
+        phone.getByText("Card on delivery").click();
+        assertThat(paymentRow(phone)).containsText("Card on delivery");
+        screenshot(phone, "two-stores-sold-out", true);
+
+        press(phone, "Place order ¥7.00");
+
+        assertOrdered("", "noodles");
+    }
+
+    @Test
+    void withoutAPlanEachLineIsOrderedWhereItWasShown() {
+        platform.stubs.put("POST /v1/cart-plans", _ -> Reply.problem(503, "unavailable"));
+
+        press(open("#/basket", DOOR, OLD_CART), "Place order 1 of 2 ¥7.00");
+
+        assertOrdered("s1", "noodles");
+    }
+
+    @Test
+    void anItemThatCostsMoreAtTheCartsStoreCanKeepItsPrice() {
+        plans("", group(GREENS, line(0, 350), line(1, 1300)));
+        Page phone = open("", DOOR, OLD_CART);
+        phone.getByText("price changed").click();
+        assertThat(phone.locator(".price-change span"))
+                .hasText("Noodles costs ¥3.50 instead of ¥3.00, because this order comes from Fang Greens.");
+        screenshot(phone, "two-stores-moved");
+
+        plans("", group(DAYBREAK, line(0, 300)), group(GREENS, line(1, 1300)));
+        press(phone, "Order it separately for ¥3.00");
+
+        assertThat(phone.locator(".cart-group")).hasCount(2);
+        assertThat(api.received("POST /v1/cart-plans").at("/lines/0/pinned").asBoolean())
+                .isTrue();
+    }
+
+    @Test
+    void anOrderNamesTheCartsStoreIfTheFastestChargesMore() {
+        plans("", group(GREENS, line(0, 1300)));
+        platform.stubs.put(
+                "POST /v1/quotes",
+                request -> json(
+                        request.containsKey("onlyStoreId") ? quote("s2", "gourd", 1300) : quote("s1", "gourd", 1500)));
+        Page phone = open("", DOOR);
+        press(phone, "Add to cart: Gourd");
+        press(phone, "Check out");
+        press(phone, "Place order ¥17.00");
+
+        assertThat(api.received("POST /v1/orders").path("quoteId").asString()).isEqualTo("qs2");
+    }
+
+    @Test
+    void aSpecialIsBoughtAtItsStoreAndCheckoutSaysWhenItHasEnded() {
+        String former = "'formerPrice': " + yuan(1600) + ", 'price'";
+        shop.sells(product("Gourd", "", gourd().replace("'price'", former)));
+        plans("", group(GREENS, line(0, 1300).replace("'price'", former)));
+        Page phone = open("#/kind/_specials", DOOR);
+        assertThat(phone.locator(".ware")).containsText("Fang Greens");
+        press(phone, "Add to cart: Gourd");
+        press(phone, "Check out");
+        assertThat(phone.locator("main")).containsText("Special prices save you ¥3.00");
+
+        plans("", group(GREENS, line(0, 1600)));
+        api.stub("POST /v1/quotes", quote("s2", "gourd", 1600));
+        phone.reload();
+
+        assertThat(phone.locator(".price-change"))
+                .hasText("Gourd now costs ¥16.00 instead of ¥13.00: the special price has ended.");
+        press(phone, "Place order ¥20.00");
+        assertOrdered("s2", "gourd");
+    }
+
+    @Test
+    void aStoreThatIsTooFarOffersPickup() {
+        api.lists("/v1/sellers");
+        plans("", group(GREENS.replace(", 'distanceMetres': 500", ""), line(0, 1300)));
+        Page phone = open("?store=s2", DOOR);
+        assertThat(phone.locator(".storefront")).containsText("outside this store’s delivery area");
+        assertThat(Browsers.obstacles(phone)).isEmpty();
+        screenshot(phone, "two-stores-too-far");
+        press(phone, "Pick up instead");
+        press(phone, "Add to cart: Gourd");
+        press(phone, "Check out");
+        press(phone, "Place order ¥17.00");
+
+        assertOrdered("s2", "gourd");
+        assertThat(api.received("POST /v1/orders").at("/destination/point/lat").asDouble())
+                .isEqualTo(31.3);
+    }
+
+    @Test
+    void aGuestLearnsThatAStoreIsClosedRetiredOrUnknown() {
+        platform.login = FakePlatform.Login.OUT;
+        shop.store("'openNow': false, 'opensAt': '%s'".formatted(Instant.now().plusSeconds(7200)));
+        Page phone = open("?store=s1", "size=elder");
+        assertThat(phone.locator(".promise")).containsText("Order ahead");
+        screenshot(phone, "two-stores-large-type");
+        press(phone, "Seller and licences");
+        assertThat(phone.locator("dialog")).containsText("DEMO-JY-0026");
+
+        shop.store("'openNow': false, 'retired': true");
+        assertThat(open("?store=s1").locator("main")).containsText("Daybreak has closed for good");
+        assertThat(open("?store=s9").locator("main")).containsText("There is no store at this link");
+    }
+
+    private void assertOrdered(String onlyStoreId, String sku) {
+        var order = api.received("POST /v1/orders");
+        assertThat(order.path("onlyStoreId").asString("")).isEqualTo(onlyStoreId);
+        assertThat(order.findValuesAsString("sku")).containsExactly(sku);
+    }
+
+    private Page open(String query, String... settings) {
+        return browsers.open(platform.uri() + "/resident/shop/" + query, 390, "en-GB", settings);
+    }
+
+    private void plans(String unavailable, String... groups) {
+        api.stub("POST /v1/cart-plans", "{'groups': %s, 'unavailable': [%s]}".formatted(List.of(groups), unavailable));
+    }
+
+    private static String gourd() {
+        return size("gourd", "Gourd", "", 1300).replace("s1", "s2");
+    }
+
+    private static String group(String seller, String... lines) {
+        return "{'seller': %s, 'onlyThisStore': false, 'lines': %s}".formatted(seller, List.of(lines));
+    }
+
+    private static String line(int index, int fen) {
+        return "{'index': %s, 'price': %s}".formatted(index, yuan(fen));
+    }
+
+    private static String quote(String storeId, String sku, int fen) {
+        return """
+                {'quoteId': 'q%1$s', 'serviceable': true, 'storeId': '%1$s', 'goodsTotal': %3$s, 'deliveryFee': %4$s,
+                 'lines': [{'sku': '%2$s', 'quantity': 1, 'unitPrice': %3$s}], 'total': %5$s,
+                 'promiseAt': '%6$s', 'expiresAt': '%6$s'}""".formatted(
+                        storeId,
+                        sku,
+                        yuan(fen),
+                        yuan(400),
+                        yuan(fen + 400),
+                        Instant.now().plusSeconds(900));
+    }
+}

@@ -1,0 +1,4 @@
+/// The address of a store's own page.
+
+/** @param {string} storeId */
+export const storePage = storeId => `/resident/shop/?store=${storeId}`;
