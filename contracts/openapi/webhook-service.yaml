@@ -695,7 +695,7 @@ paths:
       summary: Stop sending announcements to the recipient of an email
       description: >-
         The target of the email's `List-Unsubscribe` header (RFC 8058). A request body is ignored. The token works until its
-        announcement is deleted. Repeating the request returns the same response.
+        announcement is deleted. Repeating the request returns the same response. The gateway redirects a `GET` to the unsubscribe page.
       security: []
       parameters:
         - {name: token, in: query, required: true, description: The secret from the email., schema: {type: string, format: uuid}, example: 6f1d2c3b-4a59-4687-9a0b-1c2d3e4f5a6b}
@@ -1394,6 +1394,7 @@ components:
           items: {$ref: '#/components/schemas/AnnouncementText'}
         startsAt: {type: string, format: date-time, description: 'When it is first shown and sent. Default: now.'}
         endsAt: {type: string, format: date-time, description: When it is no longer shown or sent.}
+        emergency: {type: boolean, description: 'Whether it reports a service outage or a disaster. WeChat forbids other announcements, so without this the channel `wechat` is dropped. Default: false.'}
 
     Announcement:
       type: object
@@ -1415,6 +1416,7 @@ components:
           items: {$ref: '#/components/schemas/AnnouncementText'}
         startsAt: {type: string, format: date-time, description: When it is first shown and sent.}
         endsAt: {type: string, format: date-time, description: When it is no longer shown or sent.}
+        emergency: {type: boolean, description: True if it reports a service outage or a disaster. Otherwise absent.}
         sending: {type: boolean, description: Whether it is still to be sent to some people.}
         sent: {type: integer, format: int32, description: The number of people for whom a provider accepted it.}
         failed: {type: integer, format: int32, description: 'The number of people for whom sending failed or has an unknown outcome. It is updated after each pass through the audience.'}
@@ -1432,6 +1434,7 @@ components:
           description: The channels on which the city can send announcements.
           items: {$ref: '#/components/schemas/AnnouncementChannel'}
         nextCursor: {type: string, description: The cursor of the next page. Absent on the last page.}
+        emailsPerDay: {type: integer, format: int32, description: The most emails that all announcements together send in 24 hours.}
 
     CurrentAnnouncement:
       type: object

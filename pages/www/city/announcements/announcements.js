@@ -10,7 +10,7 @@ import { texts } from './texts.js';
 /** @typedef {import('./form.js').Announcement} Announcement */
 /** @typedef {import('./form.js').Channels} Channels */
 
-/** @type {() => import('../../shared/polling.js').Polled<{items: Announcement[], availableChannels: Channels}>} */
+/** @type {() => import('../../shared/polling.js').Polled<{items: Announcement[], availableChannels: Channels, emailsPerDay?: number}>} */
 const announcements = polled(() => requestJson('GET', '/v1/announcements?limit=200'), 10);
 
 /** @param {string} at */
@@ -67,9 +67,7 @@ function card(announcement, channels) {
     </p>
     ${progress(announcement)}
     <div class="row wrap">
-      <button @click=${() => openAnnouncementForm(channels, announcements().reload, announcement)}>
-        ${texts.edit}
-      </button>
+      <button @click=${() => openAnnouncementForm(channels, announcements(), announcement)}>${texts.edit}</button>
       ${state === 'ended' ? nothing : html`<button @click=${() => confirmEnd(announcement)}>${texts.end}</button>`}
     </div>
   </section>`;
@@ -81,7 +79,7 @@ export function announcementsPage() {
   return html`<main>
     <div class="row wrap">
       <p class="grow soft">${texts.means}</p>
-      <button class="go" ?disabled=${!value} @click=${() => openAnnouncementForm(channels, reload)}>
+      <button class="go" ?disabled=${!value} @click=${() => openAnnouncementForm(channels, announcements())}>
         ${icon('plus')}${texts.create}
       </button>
     </div>

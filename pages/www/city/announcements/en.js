@@ -36,4 +36,8 @@ export default {
   needsText: 'Enter a title and a text in at least one language.',
   incomplete: language => `Enter both a title and a text, or neither (${language}).`,
   needsAudience: 'Choose who should see it.',
+  emergency: 'This reports a service outage or a disaster',
+  weChatRule: 'WeChat allows only notices of outages and disasters. An event or promotion can get your account blocked',
+  needsEmergency: 'Only an outage or a disaster may be sent by WeChat. Untick WeChat, or confirm that this is one.',
+  emailLimit: count => `At most ${count} in 24 hours, to leave room for login codes. The rest wait`,
 };

@@ -32,10 +32,12 @@ function instantOf(day, time) {
 /**
  * @param {string[]} languages
  * @param {Channels} channels
+ * @param {number} [emailsPerDay]
  * @param {Announcement} [edited]
  * @returns {Field[]}
  */
-function fields(languages, channels, edited) {
+function fields(languages, channels, emailsPerDay, edited) {
+  const hints = { push: '', wechat: texts.weChatRule, email: emailsPerDay && texts.emailLimit(emailsPerDay) };
   const start = edited?.startsAt ?? now();
   const isOptional = languages.length > 1;
   return [
@@ -73,9 +75,12 @@ function fields(languages, channels, edited) {
           label: texts.sendBy(texts.channels[name]),
           kind: 'tick',
           value: edited?.channels.includes(name),
-          hint: index === 0 ? texts.sendMeans : undefined,
+          hint: [index === 0 && texts.sendMeans, hints[name]].filter(Boolean).join(' · '),
         }),
     ),
+    ...(channels.includes('wechat')
+      ? [/** @type {Field} */ ({ name: 'emergency', label: texts.emergency, kind: 'tick', value: edited?.emergency })]
+      : []),
   ];
 }
 
@@ -95,11 +100,13 @@ function bodyOf(values, languages, channels) {
   if (incomplete) throw new UserError(texts.incomplete(languageName(incomplete.language)));
   if (!written.length) throw new UserError(texts.needsText);
   if (!audiences.length) throw new UserError(texts.needsAudience);
+  if (values.wechat && !values.emergency) throw new UserError(texts.needsEmergency);
   const { startDay = '', startTime = '', endDay = '', endTime = '' } = values;
   return {
     audiences,
     channels: channels.filter(name => values[name]),
     texts: written,
+    emergency: Boolean(values.emergency),
     startsAt: instantOf(startDay, startTime),
     endsAt: instantOf(endDay, endTime),
   };
@@ -107,15 +114,15 @@ function bodyOf(values, languages, channels) {
 
 /**
  * @param {Channels} channels those on which the city can send announcements
- * @param {() => unknown} reload
+ * @param {{value: {emailsPerDay?: number} | null, reload: () => unknown}} list
  * @param {Announcement} [edited]
  */
-export function openAnnouncementForm(channels, reload, edited) {
+export function openAnnouncementForm(channels, { value, reload }, edited) {
   const languages = [...new Set([...city.languages, ...(edited?.texts.map(each => each.language) ?? [])])];
   openFormDialog({
     title: edited ? texts.editTitle : texts.create,
     text: () => (edited ? html`<p class="soft">${texts.editMeans}</p>` : nothing),
-    fields: fields(languages, channels, edited),
+    fields: fields(languages, channels, value?.emailsPerDay, edited),
     button: texts.publish,
     successText: texts.published,
     async run(values) {

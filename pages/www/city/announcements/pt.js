@@ -38,4 +38,11 @@ export default {
   needsText: 'Escreva um título e um texto em pelo menos um idioma.',
   incomplete: language => `Preencha o título e o texto, ou deixe ambos vazios (${language}).`,
   needsAudience: 'Escolha quem o deve ver.',
+  emergency: 'Comunica uma interrupção do serviço ou uma catástrofe',
+  weChatRule:
+    'O WeChat só permite avisos de interrupções e catástrofes. Um evento ou promoção pode levar ao bloqueio da conta',
+  needsEmergency:
+    'Só uma interrupção ou catástrofe pode seguir por WeChat. Desmarque o WeChat ou confirme que é o caso.',
+  emailLimit: count =>
+    `No máximo ${count} em 24 horas, para deixar margem aos códigos de acesso. Os restantes aguardam`,
 };

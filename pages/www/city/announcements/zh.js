@@ -29,4 +29,8 @@ export default {
   needsText: '请至少用一种语言填写标题和正文。',
   incomplete: (/** @type {string} */ language) => `标题和正文需要同时填写或同时留空（${language}）。`,
   needsAudience: '请选择向谁显示。',
+  emergency: '这是服务中断或灾害通知',
+  weChatRule: '微信只允许群发服务中断和灾害通知，发送活动或促销可能被封号',
+  needsEmergency: '只有服务中断或灾害通知才能通过微信发送。请取消微信，或确认公告属于此类。',
+  emailLimit: (/** @type {number} */ count) => `每 24 小时最多 ${count} 封，为验证码留出额度，其余顺延发送`,
 };

@@ -158,6 +158,7 @@ yike:
     announcements-per-minute: 600
     # Half of the daily quota of a service account, so that order notifications keep the rest.
     wechat-announcements-per-day: 50000
+    email-announcements-per-day: 300
     smtp:
       host: ${YIKE_SMTP_HOST:}
       port: ${YIKE_SMTP_PORT:}

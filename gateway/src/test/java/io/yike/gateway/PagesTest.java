@@ -344,6 +344,15 @@ class PagesTest {
         assertThat(browser.get("/session/start?to=/store/").header("Location")).doesNotContain("login_method");
     }
 
+    @Test
+    void opensTheUnsubscribePageForTheUrlOfTheEmailHeader() {
+        GatewayClient.Response opened = browser.get("/v1/announcement-opt-outs?token=abc");
+
+        assertThat(opened.status()).isEqualTo(303);
+        assertThat(opened.header("Location")).isEqualTo("/unsubscribe/?token=abc");
+        assertThat(SERVICE.requests()).isEmpty();
+    }
+
     /// By default, a gateway that closes shuts down Reactor Netty's global event loops, on which the first gateway's
     /// connections to the services run.
     private static void useOwnEventLoops(ConfigurableApplicationContext context) {

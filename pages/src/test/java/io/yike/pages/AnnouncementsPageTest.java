@@ -37,7 +37,9 @@ class AnnouncementsPageTest extends PageTest {
     void anOperatorSchedulesOneInTheCitysZoneAndEndsIt() {
         platform.party = "operator:1";
         platform.stubs.put(
-                "GET /v1/announcements", _ -> Map.of("availableChannels", List.of("push", "email"), "items", sent));
+                "GET /v1/announcements",
+                _ -> Map.of(
+                        "availableChannels", List.of("push", "wechat", "email"), "emailsPerDay", 300, "items", sent));
         platform.stubs.put("POST /v1/announcements", body -> {
             Map<String, Object> created = new HashMap<>(body);
             created.put("announcementId", "a1");
@@ -60,13 +62,19 @@ class AnnouncementsPageTest extends PageTest {
         page.locator("[name=startTime]").fill("09:00");
         page.getByLabel("Last day").fill("2098-12-01");
         page.getByLabel("Also send by email").check();
+        page.getByLabel("Also send by WeChat").check();
+        press(page, "Publish");
+        assertThat(page.locator("dialog .wrong")).containsText("Only an outage or a disaster");
+        assertThat(page.locator("dialog")).containsText("At most 300 in 24 hours");
+        page.getByLabel("This reports a service outage").check();
         screenshot(page, "announcement-form");
         press(page, "Publish");
 
         assertThat(page.locator("main .chip")).hasText("Scheduled");
         assertThat(sent.getFirst())
                 .containsEntry("audiences", List.of("resident", "store"))
-                .containsEntry("channels", List.of("email"))
+                .containsEntry("channels", List.of("wechat", "email"))
+                .containsEntry("emergency", true)
                 .containsEntry("startsAt", "2098-03-30T08:00:00.000Z")
                 .containsEntry(
                         "texts",

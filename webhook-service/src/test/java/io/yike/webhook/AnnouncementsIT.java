@@ -239,14 +239,51 @@ class AnnouncementsIT extends WebhookTestBase {
         assertThat(clicks.stream().map(each -> each.join().status())).containsExactlyInAnyOrder(201, 409);
     }
 
+    @Test
+    void sendsOnlyAnEmergencyByWeChat() {
+        audience(null, List.of(withWeChat("both")));
+
+        JsonNode festival = sent(create(Map.of("channels", List.of("wechat", "email"), "emergency", false)));
+
+        assertThat(festival.path("channels").toString()).isEqualTo("[\"email\"]");
+        assertThat(weChatMessages("both")).isZero();
+        assertThat(mails("both")).hasSize(1);
+    }
+
+    @Test
+    void keepsEmailsBeyondTheDailyLimitUntilThereIsRoom() {
+        String earlier = create(Map.of());
+        jdbc.sql("""
+                        insert into announcement_recipient (announcement_id, user_id, outcome, channel, attempted_at)
+                        select :id::uuid, number, 'sent', 'email', :at from generate_series(1, 300) number
+                        """)
+                .param("id", earlier)
+                .param("at", Row.utc(clock.instant().minus(Duration.ofDays(1)).plusSeconds(50)))
+                .update();
+        audience(null, List.of(person("mail")));
+
+        String id = create(Map.of("channels", List.of("email")));
+        await().until(() -> find(id).path("failed").asInt() == 1);
+        assertThat(mails("mail")).isEmpty();
+        clock.advance(Duration.ofMinutes(1));
+        steps.wakeAfterCommit();
+
+        assertThat(sent(id).path("failed").asInt()).isZero();
+        assertThat(mails("mail")).hasSize(1);
+    }
+
     private Map<String, Object> body(Map<String, Object> changes) {
         Map<String, Object> body = new HashMap<>(Map.of(
-                "audiences", List.of("resident"),
+                "audiences",
+                List.of("resident"),
+                "emergency",
+                true,
                 "texts",
-                        List.of(
-                                Map.of("language", "en", "title", "No <b>water</b>", "text", "{time} <a href=x>"),
-                                Map.of("language", "zh", "title", "停水", "text", "水".repeat(1000))),
-                "endsAt", in(Duration.ofHours(1))));
+                List.of(
+                        Map.of("language", "en", "title", "No <b>water</b>", "text", "{time} <a href=x>"),
+                        Map.of("language", "zh", "title", "停水", "text", "水".repeat(1000))),
+                "endsAt",
+                in(Duration.ofHours(1))));
         body.putAll(changes);
         return body;
     }

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
@@ -27,6 +28,10 @@ public final class SmtpSender implements Sender<Mail> {
 
     private static final int FIRST_TEMPORARY_REPLY = 400;
     private static final int FIRST_PERMANENT_REPLY = 500;
+
+    /// Gmail and QQ Mail report an exhausted quota with 550, although it is renewed within a day.
+    private static final Pattern SENDING_LIMIT =
+            Pattern.compile("(?i)\\b5\\d\\d[ -]5\\.4\\.5\\b|frequency limited|sending quota exceeded");
 
     private final JavaMailSenderImpl server = new JavaMailSenderImpl();
     private final InternetAddress from;
@@ -138,7 +143,8 @@ public final class SmtpSender implements Sender<Mail> {
         }
     }
 
-    /// Classifies a failed send. A 5xx reply is permanent; a 4xx reply and a failure to connect are temporary.
+    /// Classifies a failed send. A 5xx reply is permanent, unless it reports a sending limit. A 4xx reply and a failure
+    /// to connect are temporary.
     private static SendResult resultOf(MailSendException failed) {
         Exception[] causes = failed.getMessageExceptions();
         if (causes.length == 0) {
@@ -147,7 +153,7 @@ public final class SmtpSender implements Sender<Mail> {
         }
         String error = describe(causes[0]);
         int reply = highestReply(causes[0]);
-        if (reply >= FIRST_PERMANENT_REPLY) {
+        if (reply >= FIRST_PERMANENT_REPLY && !SENDING_LIMIT.matcher(error).find()) {
             return new SendResult.Never(error);
         }
         // Spring's exception has a cause only if connecting failed.

@@ -96,6 +96,8 @@ class SmtpSenderTest {
         "RCPT,550 No such user,true",
         "RCPT,451 Greylisted,false",
         "MAIL,553 Not yours,true",
+        "DATA,550 5.4.5 Daily user sending limit exceeded,false",
+        "MAIL,550 Sender frequency limited,false",
         "DATA,452 Full,false"
     })
     void retriesOnlyTemporaryReplies(String command, String reply, boolean isPermanent) throws IOException {

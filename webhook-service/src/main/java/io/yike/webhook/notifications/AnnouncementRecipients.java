@@ -75,9 +75,10 @@ class AnnouncementRecipients {
                 .update();
     }
 
-    long countByWeChatSince(Instant since) {
+    long countSince(Channel channel, Instant since) {
         return jdbc.sql(
-                        "select count(*) from announcement_recipient where channel = 'wechat' and attempted_at > :since")
+                        "select count(*) from announcement_recipient where channel = :channel and attempted_at > :since")
+                .param("channel", WireValues.wireValue(channel))
                 .param("since", Row.utc(since))
                 .query(Long.class)
                 .single();

@@ -8,6 +8,7 @@ import io.yike.messages.Letterhead;
 import io.yike.webhook.notifications.Announcements.Lease;
 import io.yike.webhook.notifications.ReachClient.Person;
 import io.yike.webhook.notifications.domain.Announcement;
+import io.yike.webhook.notifications.domain.Channel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,8 +45,8 @@ public class AnnouncementSteps implements SmartLifecycle {
     private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofHours(6);
 
-    /// With the pauses above, retries go on for about two days.
-    private static final int MAX_PASSES = 16;
+    /// So many failures without a success point to the provider, not to the recipients.
+    private static final int MANY_FAILURES = 10;
 
     private final Announcements announcements;
     private final FollowUploadedTexts uploadedTexts;
@@ -101,14 +102,12 @@ public class AnnouncementSteps implements SmartLifecycle {
         List<AttemptOutcome> outcomes = sendTo(page, announcement);
         if (page.people().size() < pageSize) {
             int passes = lease.passes() + 1;
-            announcements.endPass(
-                    lease,
-                    passes < MAX_PASSES
-                            ? clock.instant().plus(Backoff.after(passes, FIRST_PAUSE, LONGEST_PAUSE))
-                            : null);
+            announcements.endPass(lease, clock.instant().plus(Backoff.after(passes, FIRST_PAUSE, LONGEST_PAUSE)));
         } else {
             // A provider that accepts nothing is down or throttling, and gets time to recover.
-            Instant next = outcomes.contains(AttemptOutcome.LATER) && !outcomes.contains(AttemptOutcome.SENT)
+            boolean needsPause = !outcomes.contains(AttemptOutcome.SENT)
+                    && (outcomes.contains(AttemptOutcome.LATER) || outcomes.size() >= MANY_FAILURES);
+            Instant next = needsPause
                     ? clock.instant().plus(FIRST_PAUSE)
                     : start.plus(Duration.ofMinutes(outcomes.size()).dividedBy(settings.announcementsPerMinute()));
             announcements.continueAfter(lease, page.people().getLast().userId(), next);
@@ -125,8 +124,8 @@ public class AnnouncementSteps implements SmartLifecycle {
         var batch = new SendAnnouncement.Batch(
                 announcement,
                 Objects.requireNonNullElse(page.letterhead(), Letterhead.NONE),
-                new AtomicLong(settings.wechatAnnouncementsPerDay()
-                        - recipients.countByWeChatSince(clock.instant().minus(Duration.ofDays(1)))));
+                quota(Channel.WECHAT, settings.wechatAnnouncementsPerDay()),
+                quota(Channel.EMAIL, settings.emailAnnouncementsPerDay()));
         List<CompletableFuture<Optional<AttemptOutcome>>> calls = new ArrayList<>();
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(PEOPLE_AT_ONCE, Thread.ofVirtual().factory())) {
@@ -137,6 +136,11 @@ public class AnnouncementSteps implements SmartLifecycle {
             }
         }
         return calls.stream().flatMap(call -> call.join().stream()).toList();
+    }
+
+    private AtomicLong quota(Channel channel, int perDay) {
+        return new AtomicLong(
+                perDay - recipients.countSince(channel, clock.instant().minus(Duration.ofDays(1))));
     }
 
     /// Looks for due announcements after the current transaction commits, or immediately if there is none.

@@ -41,8 +41,10 @@ class Announcements {
     Announcement add(UUID id, Content content, String by, Instant now) {
         return write("""
                         insert into announcement
-                            (id, version, audiences, channels, texts, starts_at, ends_at, created_at, changed_by, due_at)
-                        values (:id, 1, :audiences, :channels, :texts::jsonb, :startsAt, :endsAt, :now, :by, :dueAt)
+                            (id, version, audiences, channels, texts, starts_at, ends_at, created_at, changed_by, due_at,
+                             emergency)
+                        values (:id, 1, :audiences, :channels, :texts::jsonb, :startsAt, :endsAt, :now, :by, :dueAt,
+                            :emergency)
                         returning *
                         """, id, content, by)
                 .param("now", Row.utc(now))
@@ -57,7 +59,7 @@ class Announcements {
         return write("""
                         update announcement set version = version + 1, audiences = :audiences, channels = :channels,
                             texts = :texts::jsonb, starts_at = :startsAt, ends_at = :endsAt, changed_by = :by,
-                            due_at = :dueAt, after_user = null, passes = 0, leases = leases + 1
+                            emergency = :emergency, due_at = :dueAt, after_user = null, passes = 0, leases = leases + 1
                         where id = :id and version = :version
                         returning *
                         """, id, content, by)
@@ -75,6 +77,7 @@ class Announcements {
                         content.channels().stream().map(WireValues::wireValue).toArray(String[]::new))
                 .param("texts", JsonMapper.shared().writeValueAsString(content.texts()))
                 .param("startsAt", Row.utc(content.startsAt()))
+                .param("emergency", content.isEmergency())
                 .param("endsAt", Row.utc(content.endsAt()))
                 .param("dueAt", content.channels().isEmpty() ? null : Row.utc(content.startsAt()))
                 .param("by", by);
@@ -190,7 +193,8 @@ class Announcements {
                         .toList(),
                 List.of(StoredJson.read(JsonMapper.shared(), row.text("texts"), Wording[].class)),
                 row.instant("starts_at"),
-                row.instant("ends_at"));
+                row.instant("ends_at"),
+                row.flag("emergency"));
         return new Announcement(
                 row.uuid("id"),
                 row.integer("version"),

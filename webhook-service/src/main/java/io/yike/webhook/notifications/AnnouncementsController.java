@@ -46,6 +46,7 @@ class AnnouncementsController implements AnnouncementsApi {
     private final Preferences preferences;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
+    private final NotificationSettings settings;
     private final Ids ids;
     private final Clock clock;
 
@@ -57,6 +58,7 @@ class AnnouncementsController implements AnnouncementsApi {
             Preferences preferences,
             Idempotency idempotency,
             CurrentCaller currentCaller,
+            NotificationSettings settings,
             Ids ids,
             Clock clock) {
         this.announcements = announcements;
@@ -66,6 +68,7 @@ class AnnouncementsController implements AnnouncementsApi {
         this.preferences = preferences;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
+        this.settings = settings;
         this.ids = ids;
         this.clock = clock;
     }
@@ -88,6 +91,7 @@ class AnnouncementsController implements AnnouncementsApi {
                 most -> announcements.list(Page.after(cursor), most),
                 each -> new Cursor(each.createdAt(), each.id()));
         return ResponseEntity.ok(new AnnouncementPageJson(page.map(this::wire), channels(sendAnnouncement.channels()))
+                .emailsPerDay(settings.emailAnnouncementsPerDay())
                 .nextCursor(page.nextCursor()));
     }
 
@@ -172,7 +176,7 @@ class AnnouncementsController implements AnnouncementsApi {
                 .sorted()
                 .map(AnnouncementAudienceJson::getValue)
                 .toList();
-        return new Content(audiences, channels, texts, startsAt, endsAt);
+        return new Content(audiences, channels, texts, startsAt, endsAt, Boolean.TRUE.equals(edit.getEmergency()));
     }
 
     private ResponseEntity<CurrentAnnouncementsJson> current(List<String> roles) {
@@ -189,16 +193,17 @@ class AnnouncementsController implements AnnouncementsApi {
     private AnnouncementJson wire(Announcement announcement) {
         Content content = announcement.content();
         return new AnnouncementJson(
-                announcement.id(),
-                announcement.version(),
-                audiences(content),
-                channels(content.channels()),
-                texts(content),
-                WireValues.time(content.startsAt()),
-                WireValues.time(content.endsAt()),
-                announcement.isSending() && content.endsAt().isAfter(clock.instant()),
-                announcement.sent(),
-                announcement.failed());
+                        announcement.id(),
+                        announcement.version(),
+                        audiences(content),
+                        channels(content.channels()),
+                        texts(content),
+                        WireValues.time(content.startsAt()),
+                        WireValues.time(content.endsAt()),
+                        announcement.isSending() && content.endsAt().isAfter(clock.instant()),
+                        announcement.sent(),
+                        announcement.failed())
+                .emergency(content.isEmergency() ? Boolean.TRUE : null);
     }
 
     private static List<AnnouncementAudienceJson> audiences(Content content) {

@@ -20,6 +20,7 @@ import org.springframework.validation.annotation.Validated;
 /// @param digestEvery Minimum time between two digests to one operator.
 /// @param announcementsPerMinute Maximum number of people per minute to whom one announcement is sent.
 /// @param wechatAnnouncementsPerDay Maximum number of announcement messages by WeChat in 24 hours.
+/// @param emailAnnouncementsPerDay Maximum number of announcement emails in 24 hours.
 @Validated
 @ConfigurationProperties("yike.notifications")
 public record NotificationSettings(
@@ -31,4 +32,5 @@ public record NotificationSettings(
         @Min(0) int smsPerClientAndDay,
         @NotNull Duration digestEvery,
         @Min(1) int announcementsPerMinute,
-        @Min(1) int wechatAnnouncementsPerDay) {}
+        @Min(1) int wechatAnnouncementsPerDay,
+        @Min(1) int emailAnnouncementsPerDay) {}

@@ -89,7 +89,8 @@ class SendAnnouncement {
     /// What the people of one page share.
     ///
     /// @param weChatQuota how many more messages WeChat may get today
-    record Batch(Announcement announcement, Letterhead letterhead, AtomicLong weChatQuota) {}
+    /// @param emailQuota how many more emails may be sent today
+    record Batch(Announcement announcement, Letterhead letterhead, AtomicLong weChatQuota, AtomicLong emailQuota) {}
 
     /// Returns the channels on which the city can send announcements.
     List<Channel> channels() {
@@ -126,7 +127,7 @@ class SendAnnouncement {
         }
         String address = person.email();
         if (usable.contains(Channel.EMAIL) && address != null) {
-            calls.put(Channel.EMAIL, token -> senders.send(mail(batch, person, address, token)));
+            calls.put(Channel.EMAIL, token -> sendByEmail(batch, person, address, token));
         }
         return calls;
     }
@@ -212,6 +213,13 @@ class SendAnnouncement {
                         announcement.content().in(person.language()).title(),
                         announcement.content().startsAt()),
                 URI.create(senders.url(path(announcement, rolesOf(person).getFirst())))));
+    }
+
+    private SendResult sendByEmail(Batch batch, Person person, String address, UUID token) {
+        if (batch.emailQuota().getAndDecrement() <= 0) {
+            return new SendResult.Later("The daily limit of announcements by email is reached");
+        }
+        return senders.send(mail(batch, person, address, token));
     }
 
     private Mail mail(Batch batch, Person person, String address, UUID token) {

@@ -15,8 +15,21 @@ public record Announcement(
     ///
     /// @param audiences roles, such as `resident` or `store`
     /// @param channels those on which it may be sent, in the order in which they are tried
+    /// @param isEmergency whether it reports an outage or a disaster. WeChat blocks an account that sends anything
+    ///     else unasked, so other announcements lose that channel.
     public record Content(
-            List<String> audiences, List<Channel> channels, List<Wording> texts, Instant startsAt, Instant endsAt) {
+            List<String> audiences,
+            List<Channel> channels,
+            List<Wording> texts,
+            Instant startsAt,
+            Instant endsAt,
+            boolean isEmergency) {
+
+        public Content {
+            channels = channels.stream()
+                    .filter(channel -> isEmergency || channel != Channel.WECHAT)
+                    .toList();
+        }
 
         /// Returns the text in this language, or else the first.
         public Wording in(String language) {

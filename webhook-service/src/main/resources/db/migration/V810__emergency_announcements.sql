@@ -1,0 +1,1 @@
+alter table announcement add column emergency boolean not null default false;
