@@ -90,7 +90,7 @@ groups:
       - alert: YikeRefundsOverdue
         expr: max by (service) (yike_refunds_overdue) > 0
         labels: {severity: page}
-        annotations: {summary: '{{ $value }} refunds of {{ $labels.service }} have not been accepted by the provider for an hour', runbook: docs/operate/monitoring.md#yikerefundsoverdue}
+        annotations: {summary: '{{ $value }} refunds of {{ $labels.service }} are overdue at the provider', runbook: docs/operate/monitoring.md#yikerefundsoverdue}
       - alert: YikeCheckoutsUndecided
         expr: max by (service) (yike_checkouts_undecided) > 0
         labels: {severity: page}

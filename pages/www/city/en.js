@@ -100,6 +100,7 @@ export default {
   seePoint: 'View point',
   wantsBack: sum => (sum ? `Refund request: ${sum}` : 'Full refund request'),
   refundOverdue: sum => `A refund of ${sum} is overdue; still retrying`,
+  refundPending: sum => `A refund of ${sum} has been pending for days; check the balance`,
   paymentIssues: {
     dispute: sum => `A payment of ${sum} is disputed`,
     deduction: sum => `Your share of ${sum} was not deducted`,

@@ -101,6 +101,7 @@ export default {
   seePoint: 'Ver o ecoponto',
   wantsBack: sum => (sum ? `Pede reembolso de ${sum}` : 'Pede reembolso total'),
   refundOverdue: sum => `Reembolso de ${sum} em atraso; a tentar de novo`,
+  refundPending: sum => `Reembolso de ${sum} pendente há dias; verifique o saldo`,
   paymentIssues: {
     dispute: sum => `Um pagamento de ${sum} foi contestado`,
     deduction: sum => `A sua parte de ${sum} não foi deduzida`,

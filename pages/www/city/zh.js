@@ -80,6 +80,7 @@ export default {
   seePoint: '查看回收点',
   wantsBack: (/** @type {string} */ sum) => (sum ? `申请退款 ${sum}` : '申请全额退款'),
   refundOverdue: (/** @type {string} */ sum) => `${sum} 退款超时，仍在重试`,
+  refundPending: (/** @type {string} */ sum) => `${sum} 退款超过三天仍未到账，请检查商户余额`,
   paymentIssues: {
     dispute: (/** @type {string} */ sum) => `一笔 ${sum} 的付款被拒付`,
     deduction: (/** @type {string} */ sum) => `您应得的 ${sum} 未能扣取`,

@@ -12,11 +12,14 @@ import { decide, pollSeconds, storeAndNumber } from './item.js';
 export const PAYING_SERVICES = /** @type {const} */ (['order-service', 'booking-service', 'recycling-service']);
 
 const claims = polled(() => fetchAll('/v1/refund-claims?state=open'), pollSeconds(20));
+/** @type {Record<string, number>} the hours that a refund may stay in each state */
+const OVERDUE_HOURS = { due: 1, accepted: 72 };
 /**
- * Whether the provider has not accepted a refund for an hour. It is still retried, so it has no actions.
+ * Whether the provider takes too long over a refund. It is still retried or queried, so it has no actions.
  * @param {import('../../types.js').StuckRefund} refund
  */
-const isOverdue = refund => refund.state === 'due' && now() - Date.parse(refund.createdAt) > 3_600_000;
+const isOverdue = refund =>
+  now() - Date.parse(refund.createdAt) > (OVERDUE_HOURS[refund.state] ?? Infinity) * 3_600_000;
 const refunds = polled(
   async () =>
     (
@@ -25,6 +28,7 @@ const refunds = polled(
           [
             ...(await fetchAll(`/v1/services/${service}/refunds?state=stuck`)),
             ...(await fetchAll(`/v1/services/${service}/refunds?state=due`)).filter(isOverdue),
+            ...(await fetchAll(`/v1/services/${service}/refunds?state=accepted`)).filter(isOverdue),
           ].map(refund => ({ ...refund, service })),
         ),
       )
@@ -74,7 +78,11 @@ const refundItem = refund => ({
   group: 'money',
   urgency: 3,
   since: refund.createdAt,
-  title: (isOverdue(refund) ? texts.refundOverdue : texts.refundStuck)(formatMoney(refund.amount)),
+  title: (refund.state === 'accepted'
+    ? texts.refundPending
+    : isOverdue(refund)
+      ? texts.refundOverdue
+      : texts.refundStuck)(formatMoney(refund.amount)),
   details: () => ({
     more: [texts.providers[/** @type {'stripe'} */ (refund.provider)] ?? refund.provider, refund.failure]
       .filter(Boolean)

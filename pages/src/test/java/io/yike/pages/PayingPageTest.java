@@ -247,14 +247,20 @@ class PayingPageTest extends PageTest {
                  "failure": "NOT_ENOUGH", "payee": "Corner shop", "amount": {"amount": 350, "currency": "CNY"},
                  "createdAt": "%s"}""";
         String due = "{\"items\": [%s, %s]}".formatted(refund.formatted("r1", in(-90)), refund.formatted("r2", in(0)));
+        String accepted = "{\"items\": [%s, %s]}"
+                .formatted(refund.formatted("r3", in(-73 * 60)), refund.formatted("r4", in(-90)))
+                .replace("due", "accepted");
         platform.handlers.put(
                 "GET /v1/services/order-service/refunds",
-                request -> request.query().contains("state=due") ? FakeRecycling.json(due) : Map.of());
+                request -> request.query().contains("state=due")
+                        ? FakeRecycling.json(due)
+                        : request.query().contains("state=accepted") ? FakeRecycling.json(accepted) : Map.of());
         Page page = browsers.open(platform.uri() + "/city/?view=stuck", 1280, "en-GB");
 
         var overdue = page.locator(".stuck li:has-text('A refund of ¥3.50 is overdue')");
         assertThat(overdue).containsText("Corner shop");
         assertThat(overdue.locator("button")).hasCount(0);
+        assertThat(page.locator(".stuck li:has-text('pending for days')")).hasCount(1);
         checkAppearance(page, "overdue-refund-en");
     }
 

@@ -57,10 +57,9 @@ public class CheckoutBeans {
 
     @Bean
     AttentionQuery stuckRefunds() {
-        return new AttentionQuery("refund_stuck", """
-                select due_since as since from checkout_refund
-                where state = 'stuck' or (state = 'due' and due_since < :now - interval '1 hour')
-                """);
+        return new AttentionQuery(
+                "refund_stuck",
+                "select due_since as since from checkout_refund where state = 'stuck' or " + CheckoutRefunds.OVERDUE);
     }
 
     @Bean

@@ -31,13 +31,12 @@ final class CheckoutMeters {
                 (select count(*) from checkout where outcome = 'wrong_amount' and paid_at > :now - interval '1 day')
                     as wrong_amount,
                 (select count(*) from checkout_refund where state in ('due', 'accepted', 'stuck')) as owed,
-                (select count(*) from checkout_refund where state = 'due' and due_since < :now - interval '1 hour')
-                    as overdue,
+                (select count(*) from checkout_refund where %s) as overdue,
                 (select count(*) from checkout_refund where state = 'stuck') as stuck,
                 (select coalesce(sum(unsettled), 0) from checkout_bill where day > :weekAgo) as differences,
                 (select count(*) from checkout_bill
                     where day > :weekAgo and fetched_at is null and ends_at < :now - interval '34 hours') as missing
-            """;
+            """.formatted(CheckoutRefunds.OVERDUE);
 
     private record Meter(String name, String column, String description) {}
 
@@ -46,7 +45,7 @@ final class CheckoutMeters {
             new Meter("yike.checkouts.undecided", "undecided", "Checkouts without a result an hour after the deadline"),
             new Meter("yike.checkouts.wrong.amount", "wrong_amount", "Checkouts paid with another amount in 24 hours"),
             new Meter("yike.refunds.owed", "owed", "Refunds that the payer does not have yet"),
-            new Meter("yike.refunds.overdue", "overdue", "Refunds that the provider has not accepted for an hour"),
+            new Meter("yike.refunds.overdue", "overdue", "Refunds not accepted for an hour, or pending for three days"),
             new Meter("yike.refunds.stuck", "stuck", "Refunds that failed and need an operator"),
             new Meter("yike.bills.differences", "differences", "Unsettled differences on the bills of seven days"),
             new Meter("yike.bills.missing", "missing", "Bills of seven days that are more than a day late"));

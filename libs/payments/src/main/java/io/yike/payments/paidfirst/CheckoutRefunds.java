@@ -26,6 +26,12 @@ public final class CheckoutRefunds {
     private static final String SELECT =
             "select r.*, c.paid_currency from checkout_refund r join checkout c on c.id = r.checkout_id ";
 
+    /// The condition for a refund that needs an operator although it has not failed. Stripe accepts a card refund that
+    /// the balance does not cover, and leaves it pending for weeks.
+    static final String OVERDUE = """
+            (state = 'due' and due_since < :now - interval '1 hour')
+                or (state = 'accepted' and due_since < :now - interval '3 days')""";
+
     private final JdbcClient jdbc;
     private final Supplier<SubjectKind> kind;
     private final Ids ids;

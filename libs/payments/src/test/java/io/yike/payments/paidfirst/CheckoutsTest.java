@@ -458,6 +458,19 @@ class CheckoutsTest extends CheckoutFixture {
     }
 
     @Test
+    void alertsWhenAnAcceptedRefundIsPendingForThreeDays() {
+        refunding(new RefundStatus.Accepted());
+
+        after(Duration.ofHours(71));
+        assertThat(gauge("yike.refunds.overdue")).isZero();
+        after(Duration.ofHours(2));
+        assertThat(gauge("yike.refunds.overdue")).isOne();
+        provider.refundStatus = new RefundStatus.Done();
+        after(Duration.ofHours(1));
+        assertThat(gauge("yike.refunds.overdue")).isZero();
+    }
+
+    @Test
     void stopsSendingARefundThatIsStillDeclinedAfterADay() {
         StoredRefund refund = refunding(new RefundStatus.Later("NOT_ENOUGH"));
         after(Duration.ofHours(25).minusMinutes(1));
