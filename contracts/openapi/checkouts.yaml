@@ -421,6 +421,7 @@ components:
         subjectId: {type: string, description: 'Id of the order, booking, pickup, weigh-in, transfer, bill or refund.'}
         subjectName: {type: string, description: 'The resources of a booking, the items of a pickup, or the point of a weigh-in, such as `Sofa, Chair × 2`.'}
         subjectSecondName: {type: string, description: '`subjectName` in a second language.'}
+        voucherTitle: {type: string, description: The title of the voucher with which the order was placed. Absent without a voucher.}
         subjectAt: {type: string, format: date-time, description: "The start of the booking or of the pickup's slot, or the time of the weigh-in."}
         orderNumber: {type: integer, format: int32, description: "The order's short number, which repeats across stores and days. Only for an accepted order."}
         orderPlacedAt: {type: string, format: date-time, description: When the order was placed. Only for an order.}

@@ -3896,7 +3896,7 @@ components:
           example: {type: 'urn:yike:problem:none_left', title: All coupons of the campaign are taken, status: 409, code: none_left}
     TakingRefused:
       description: >-
-        `phone_required`: a voucher needs a verified phone number. `customers_only`: the resident had no completed order before the campaign was created.
+        `phone_required`: a voucher needs a verified phone number or a desk verification. `customers_only`: the resident had no completed order before the campaign was created.
         `resident_required`, `resident_unknown`: an agent must name a resident who has given a mandate.
       content:
         application/problem+json:
@@ -5327,6 +5327,8 @@ components:
         storeName: {type: string, description: "The store that accepted the order."}
         storeSecondName: {type: string, description: "The store's name in a second language."}
         orderReference: {type: string, description: "The buyer's reference. Only in the statements of the buyer and of internal accounts."}
+        voucherTitle: {type: string, description: "The title of the order's voucher. Only in the statements of the store and of the voucher's payer."}
+        voucherAmount: {$ref: '#/components/schemas/Money', description: "Only for a store: the part of `goods` and `refund` that the voucher's payer bears. It is not added to `net`."}
         day: {type: string, format: date, description: "The day of the line's first entry."}
         at: {type: string, format: date-time, description: "The time of the line's first entry."}
         kind: {type: string, description: "What caused the first entry: `completion`, `cancellation`, `return`, `payment_change` (cash was recorded as a card payment, or the reverse), `trip` (the courier's trip for an order that was not completed), `late_collection`, `prepayment` (the part of an order that was paid already but not charged), `unpaid`, `refund`, `refund_paid`, `goods_lost`, `goods_checked`, `adjustment`, `deduction`, `deduction_return`, `chargeback`, or the kind of a transfer. More may be added."}

@@ -8,6 +8,8 @@ import { html, icon, nothing } from '../render.js';
 import { figure, loadingNote, shortId } from '../statement/parts.js';
 import { dataTable, formatCount } from '../table/table.js';
 import { factsText, stateChip } from './list.js';
+import { isRunning, runAction } from '../forms.js';
+import { downloadUses } from './uses-file.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Campaign} Campaign */
@@ -46,7 +48,8 @@ const storesTable = ({ stores }) =>
   });
 
 /** @param {Campaign} campaign */
-export function reportPart({ campaignId }) {
+export function reportPart(campaign) {
+  const { campaignId } = campaign;
   const source = reportOf(campaignId);
   const report = source.value;
   if (!report) return loadingNote(source);
@@ -61,10 +64,11 @@ export function reportPart({ campaignId }) {
     ${
       report.stores.length
         ? html`<p class="soft">${open ? texts.open(open) : ''} ${texts.nearMinimumMeans}</p>
-            <p>
-              <a class="button" href="/v1/campaigns/${campaignId}/uses-export" download
-                >${icon('down')}${texts.export}</a
-              >
+            <p class="row wrap">
+              <button ?disabled=${isRunning('uses')} @click=${() => runAction('uses', () => downloadUses(campaign))}>
+                ${icon('down')}${texts.export}
+              </button>
+              <a class="button plain" href="/v1/campaigns/${campaignId}/uses-export" download>${texts.exportCodes}</a>
             </p>`
         : nothing
     }`;

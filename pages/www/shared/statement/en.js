@@ -140,4 +140,5 @@ export default {
   refundPaid: sum => `I have paid ${sum}`,
   cannotUndo: 'This record cannot be changed or undone.',
   recorded: 'Recorded',
+  includesVoucher: sum => `A voucher pays ${sum} of the sales. Your balance includes it.`,
 };

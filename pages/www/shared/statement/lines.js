@@ -45,7 +45,13 @@ function entry(line, { title, note, amount = line.net.amount, details }) {
         <span class="grow"
           ><b>${line.orderNumber ? `#${line.orderNumber} · ` : ''}${title || kind}</b
           ><small
-            >${[dayAndTime(line.at), title && line.kind !== 'completion' && kind, note, line.transferReference]
+            >${[
+              dayAndTime(line.at),
+              title && line.kind !== 'completion' && kind,
+              note,
+              line.voucherTitle,
+              line.transferReference,
+            ]
               .filter(Boolean)
               .join(' · ')}</small
           ></span
@@ -63,6 +69,7 @@ function entry(line, { title, note, amount = line.net.amount, details }) {
                   line.courierPay ? billRow(texts.fleetPay, formatMoney(line.courierPay)) : nothing
                 }
               </dl>
+              ${line.voucherAmount ? html`<small>${texts.includesVoucher(formatMoney(line.voucherAmount))}</small>` : nothing}
               ${adjustmentNotes(line)}
             </div>`
           : nothing

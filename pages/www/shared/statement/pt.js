@@ -142,4 +142,5 @@ export default {
   refundPaid: sum => `Paguei ${sum}`,
   cannotUndo: 'Este registo não pode ser alterado nem anulado.',
   recorded: 'Registado',
+  includesVoucher: sum => `Um vale paga ${sum} das vendas. O seu saldo já o inclui.`,
 };

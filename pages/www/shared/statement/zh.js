@@ -138,4 +138,5 @@ export default {
   refundPaid: (/** @type {string} */ sum) => `已退还 ${sum}`,
   cannotUndo: '登记后不能修改或撤销。',
   recorded: '已登记',
+  includesVoucher: (/** @type {string} */ sum) => `销售额中含消费券 ${sum}，由出资方承担，已计入余额。`,
 };

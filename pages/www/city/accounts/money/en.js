@@ -67,4 +67,9 @@ export default {
   differs: 'The ledger changed during the download, so the file’s sums differ from it. Download it again.',
   inParts: 'The journal is too long for one spreadsheet. Save each part:',
   part: number => `Part ${number}`,
+  totalsAreNet: 'The table shows each account’s net amount.',
+  cancelOut: (file, table, rest) =>
+    `The file’s debits and credits are ${file} each: the table’s ${table}, plus ${rest} that cancel out in these accounts:`,
+  deliveryEntries: 'Journal entries of the delivery fee',
+  ofDeliverySale: (sum, seller) => `Buyer’s delivery fee of ${sum} taxed under: ${seller}`,
 };

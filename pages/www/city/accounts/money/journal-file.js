@@ -15,11 +15,13 @@ import { kindOf, LEDGERS } from '../ledgers.js';
 import { findName } from '../party-names.js';
 import { texts as accountTexts } from '../texts.js';
 import { texts } from './texts.js';
+import { entryNote } from './trace.js';
 
 /** @typedef {import('../ledgers.js').Ledger} Ledger */
 /** @typedef {import('../../../shared/statement/range.js').Range} Range */
 /** @typedef {import('../../../shared/statement/types.js').Posting} Posting */
 /** @typedef {import('../../../shared/statement/types.js').JournalTotal} JournalTotal */
+/** @typedef {JournalTotal & {ledger: string, debit: number}} Turnover a total with the sum of its debits */
 
 /** Excel and LibreOffice open at most 1,048,576 rows. */
 const ROWS_PER_FILE = 1_000_000;
@@ -64,7 +66,7 @@ export const readTotals = ({ service }, { from, to }) =>
  */
 function readerOf(ledger, range, names) {
   const path = `/v1/services/${ledger.service}/journal?from=${range.from}&to=${range.to}&limit=2000`;
-  /** @type {Map<string, number>} */
+  /** @type {Map<string, Turnover>} */
   const sums = new Map();
   /** @type {string | undefined} */
   let cursor;
@@ -72,6 +74,7 @@ function readerOf(ledger, range, names) {
     ledger,
     /** @type {Posting[]} the rest of the current page, with the next posting last */
     postings: [],
+    sums,
     hasMore: true,
     agrees: false,
     async load() {
@@ -81,7 +84,17 @@ function readerOf(ledger, range, names) {
       const totals = nextCursor ? undefined : (await readTotals(ledger, range)).items;
       for (const { account, code, amount, currency } of items.flatMap(posting => posting.entries)) {
         const key = keyOf({ accountKind: accountKind(account), code, currency });
-        sums.set(key, (sums.get(key) ?? 0) + amount);
+        const sum = sums.get(key) ?? {
+          ledger: texts.ledgers[ledger.name],
+          accountKind: accountKind(account),
+          code,
+          currency,
+          amount: 0,
+          debit: 0,
+        };
+        sum.amount += amount;
+        sum.debit += Math.max(0, -amount);
+        sums.set(key, sum);
         if (!names.has(account)) names.set(account, await findName(account));
       }
       for (const { account = '' } of items.flatMap(posting => posting.taxes ?? []))
@@ -90,8 +103,8 @@ function readerOf(ledger, range, names) {
       reader.postings = items.reverse();
       reader.hasMore = !totals;
       reader.agrees =
-        totals?.length === [...sums.values()].filter(Boolean).length &&
-        totals.every(total => sums.get(keyOf(total)) === total.amount);
+        totals?.length === [...sums.values()].filter(sum => sum.amount).length &&
+        totals.every(total => sums.get(keyOf(total))?.amount === total.amount);
     },
   };
   return reader;
@@ -123,13 +136,16 @@ function rowsOf(posting, number, ledger, names) {
       entries.length === 2 ? names.get(entries[1 - index]?.account ?? '') : '',
       entry.account.includes(':') ? entry.account.slice(entry.account.lastIndexOf(':') + 1) : '',
       subjectId,
-      [description, posting.reason].filter(Boolean).join(' · '),
+      [description, posting.reason, entryNote(posting, entry.code, names)].filter(Boolean).join(' · '),
     ]),
   );
 }
 
 /** @typedef {{header: string, rowsOf: typeof rowsOf}} Layout the first line of a file, and a posting's lines */
-/** @typedef {{files: Blob[], entries: number, agrees: boolean}} Journal `agrees` if its sums equal the ledgers' */
+/**
+ * @typedef {{files: Blob[], entries: number, agrees: boolean, turnover: Turnover[]}} Journal `agrees` if its sums equal
+ *   the ledgers'
+ */
 
 /**
  * Fails if a ledger or a register of names is unavailable, so that no incomplete file is saved.
@@ -180,5 +196,10 @@ export async function buildJournal(range, progress, layout = { header: HEADER, r
     if (rows.length >= ROWS_PER_BLOB) flush();
   }
   endFile();
-  return { files, entries, agrees: readers.every(reader => reader.agrees) };
+  return {
+    files,
+    entries,
+    agrees: readers.every(reader => reader.agrees),
+    turnover: readers.flatMap(reader => [...reader.sums.values()]),
+  };
 }

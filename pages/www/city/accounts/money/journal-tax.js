@@ -11,6 +11,7 @@ import { dataTable, noValue } from '../../../shared/table/table.js';
 import { kindOf } from '../ledgers.js';
 import { texts as accountTexts } from '../texts.js';
 import { texts } from './texts.js';
+import { traceCells } from './trace.js';
 
 /** @typedef {import('../../../shared/statement/types.js').TaxLine} TaxLine */
 
@@ -28,17 +29,21 @@ export const TAX_LAYOUT = {
       ...[fileTexts.day, fileTexts.time, texts.posting, texts.ledger, fileTexts.event],
       ...[fileTexts.orderNumber, fileTexts.orderDay, texts.accountKind, fileTexts.account, texts.code, texts.kind],
       ...[texts.taxRate, texts.gross, texts.tax, texts.net, fileTexts.currency, fileTexts.id],
+      ...[fileTexts.voucher, fileTexts.voucherAmount, texts.deliveryEntries],
     ]),
-  rowsOf: ({ day, at, kind, orderNumber, orderPlacedAt, subjectId, taxes = [] }, number, ledger, names) =>
-    taxes.map(line =>
+  rowsOf(posting, number, ledger, names) {
+    const { day, at, kind, orderNumber, orderPlacedAt, subjectId, taxes = [] } = posting;
+    return taxes.map(line =>
       sheetLine([
         ...[day, localTime(at), number, texts.ledgers[ledger.name], kindName(kind)],
         ...[orderNumber, orderPlacedAt && localDate(orderPlacedAt), sellerKind(line), names.get(line.account ?? '')],
         ...[kindText(line), side(line), rateText(line)],
         ...[line.gross, line.tax, line.gross - line.tax].map(amount => amountCell(amount, line.currency)),
         ...[line.currency, subjectId],
+        ...traceCells(posting, line, names),
       ]),
-    ),
+    );
+  },
 };
 
 /**

@@ -6,7 +6,7 @@ import { html, icon, nothing, redraw } from '../../../shared/render.js';
 import { sign } from '../../../shared/signs.js';
 import { BYTE_ORDER_MARK, fileName, sheetLine } from '../../../shared/statement/file/sheet.js';
 import { texts as fileTexts } from '../../../shared/statement/file/texts.js';
-import { nameOf } from '../../../shared/statement/parts.js';
+import { billRow, nameOf } from '../../../shared/statement/parts.js';
 import { daysIn, rangePicker } from '../../../shared/statement/range.js';
 import { texts as statementTexts } from '../../../shared/statement/texts.js';
 import { dataTable, formatCount, noValue } from '../../../shared/table/table.js';
@@ -77,6 +77,20 @@ function stop() {
   redraw();
 }
 
+/**
+ * Explains why the file's debits exceed those of the table, which shows each account's balance.
+ * @param {import('./journal-file.js').Turnover[]} turnover
+ */
+function cancelledNote(turnover) {
+  const cancelled = turnover
+    .map(sum => ({ ...sum, amount: sum.debit - Math.max(0, -sum.amount) }))
+    .filter(({ amount }) => amount);
+  if (!cancelled.length) return nothing;
+  const debits = turnover.map(sum => ({ ...sum, amount: sum.debit }));
+  return html`<p>${texts.cancelOut(sumText(debits, 1), sumText(turnover, -1) || '0', sumText(cancelled, 1))}</p>
+    <dl class="bill">${cancelled.map(each => billRow(namesOf(each).join(' · '), formatMoney(each)))}</dl>`;
+}
+
 /** @param {Range} shown */
 function status(shown) {
   if (!current) return nothing;
@@ -92,6 +106,7 @@ function status(shown) {
         >${journal.agrees ? texts.agrees(formatCount(journal.entries)) : texts.differs}</span
       >
     </p>
+    ${journal.agrees && title === texts.journal ? cancelledNote(journal.turnover) : nothing}
     ${
       journal.files.length > 1
         ? html`<p class="row wrap">
@@ -130,19 +145,24 @@ const downloadTotals = (range, totals) =>
   );
 
 /**
+ * @param {Total[]} totals
+ * @param {1 | -1} side the sign of the amounts to add
+ */
+function sumText(totals, side) {
+  /** @type {Map<string, number>} */
+  const sums = new Map();
+  for (const { amount, currency } of totals)
+    if (amount * side > 0) sums.set(currency, (sums.get(currency) ?? 0) + amount * side);
+  return [...sums].map(([currency, amount]) => formatMoney({ amount, currency })).join(' + ');
+}
+
+/**
  * @param {string} label
  * @param {1 | -1} side the sign of the column's amounts
  * @returns {import('../../../shared/table/table.js').Column<Total>}
  */
 function sideColumn(label, side) {
-  /** @param {Total[]} totals */
-  function total(totals) {
-    /** @type {Map<string, number>} */
-    const sums = new Map();
-    for (const { amount, currency } of totals)
-      if (amount * side > 0) sums.set(currency, (sums.get(currency) ?? 0) + amount * side);
-    return [...sums].map(([currency, amount]) => formatMoney({ amount, currency })).join(' + ') || noValue;
-  }
+  const total = (/** @type {Total[]} */ totals) => sumText(totals, side) || noValue;
   return { label, isNumber: true, cell: each => total([each]), total };
 }
 
@@ -155,7 +175,7 @@ export function journalView() {
   const totals = ledgers?.flatMap(each => each.totals) ?? null;
   /** @type {TaxLine[]} */
   const taxes = ledgers?.flatMap(each => each.taxes) ?? [];
-  return html`<p class="soft">${texts.journalMeans}</p>
+  return html`<p class="soft">${texts.journalMeans} ${texts.totalsAreNet}</p>
     <div class="row wrap">
       ${picker.part()}
       <div class="row wrap push">

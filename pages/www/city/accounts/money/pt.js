@@ -67,4 +67,9 @@ export default {
     'Houve lançamentos durante a transferência, pelo que as somas do ficheiro diferem do razão. Descarregue-o de novo.',
   inParts: 'O diário é demasiado longo para uma folha de cálculo. Guarde cada parte:',
   part: number => `Parte ${number}`,
+  totalsAreNet: 'A tabela mostra o valor líquido de cada conta.',
+  cancelOut: (file, table, rest) =>
+    `Os débitos e os créditos do ficheiro somam ${file} cada: os ${table} da tabela, mais ${rest} que se anulam nestas contas:`,
+  deliveryEntries: 'Lançamentos da taxa de entrega',
+  ofDeliverySale: (sum, seller) => `Taxa de entrega de ${sum} do comprador, tributada em: ${seller}`,
 };

@@ -65,4 +65,10 @@ export default {
   differs: '下载期间有新的分录入账，文件合计与账簿不一致。请重新下载。',
   inParts: '日记账超出单个表格的行数上限，请分别保存：',
   part: (/** @type {number} */ number) => `第 ${number} 部分`,
+  totalsAreNet: '下表为各科目借贷相抵后的净额。',
+  cancelOut: (/** @type {string} */ file, /** @type {string} */ table, /** @type {string} */ rest) =>
+    `文件的借方、贷方合计各为 ${file}，等于下表的 ${table}，加上以下借贷相抵的 ${rest}：`,
+  deliveryEntries: '配送费对应的分录',
+  ofDeliverySale: (/** @type {string} */ sum, /** @type {string} */ seller) =>
+    `对应顾客的配送费 ${sum}，计税方：${seller}`,
 };

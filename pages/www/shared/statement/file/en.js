@@ -18,4 +18,6 @@ export default {
   currency: 'Currency',
   id: 'Record ID',
   opening: 'Opening balance',
+  voucher: 'Voucher',
+  voucherAmount: 'Of which paid by voucher',
 };

@@ -18,4 +18,6 @@ export default {
   currency: 'Moeda',
   id: 'ID do registo',
   opening: 'Saldo inicial',
+  voucher: 'Vale',
+  voucherAmount: 'Parte paga por vale',
 };

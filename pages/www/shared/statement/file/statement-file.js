@@ -76,6 +76,13 @@ export async function downloadStatement(request) {
   ];
   const details = possible.filter(([, cell]) => lines.some(cell));
 
+  /** @type {typeof possible} */
+  const ofVouchers = [
+    [texts.voucher, line => line.voucherTitle],
+    [texts.voucherAmount, line => optional(line.voucherAmount?.amount)],
+  ];
+  const vouchers = ofVouchers.filter(([, cell]) => lines.some(cell));
+
   let balance = opening.amount;
   const rows = [
     [
@@ -84,12 +91,13 @@ export async function downloadStatement(request) {
       ...codes.map(code => nameOf(statementTexts.codes, code)),
       ...[texts.total, texts.balance, texts.currency, texts.id],
       ...taxes.map(({ heading }) => heading),
+      ...vouchers.map(([heading]) => heading),
     ],
     [
       ...[range.from, '', name, texts.opening],
       ...[...details, ...codes].map(() => ''),
       ...['', amountCell(balance, currency), currency, ''],
-      ...taxes.map(() => ''),
+      ...[...taxes, ...vouchers].map(() => ''),
     ],
     ...lines.map(line => [
       ...[line.day, localTime(line.at), name, kindName(line.kind)],
@@ -100,6 +108,7 @@ export async function downloadStatement(request) {
       currency,
       line.orderId ?? line.transferId ?? line.reference,
       ...taxes.map(({ amountOf }) => optional(amountOf(line.taxes))),
+      ...vouchers.map(([, cell]) => cell(line)),
     ]),
   ];
   download(nameOfFile(request), BYTE_ORDER_MARK + rows.map(sheetLine).join(''));

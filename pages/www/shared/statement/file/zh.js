@@ -16,4 +16,6 @@ export default {
   currency: '币种',
   id: '业务编号',
   opening: '期初余额',
+  voucher: '消费券',
+  voucherAmount: '其中消费券支付',
 };

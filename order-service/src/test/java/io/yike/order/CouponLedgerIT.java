@@ -3,6 +3,7 @@ package io.yike.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.security.Caller;
+import io.yike.kit.testing.Tokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,26 @@ class CouponLedgerIT extends CouponJourney {
                         .get("/v1/accounts/" + platformParty + "/statement" + thisWeek())
                         .body())
                 .contains("\"coupon\":-1000");
+    }
+
+    @Test
+    void namesAVoucherAndItsCostAfterRefundsInTheStoresStatementAndTheJournal() {
+        UUID orderId = delivered(placed(vouchers()), RICE, MILKS);
+        String statement = "/v1/accounts/" + SHOP + "/statement" + thisWeek() + "&orderId=" + orderId;
+
+        assertThat(api.as(store).get(statement).text("/lines/0/voucherAmount/amount"))
+                .isEqualTo("1000");
+        refundedAsPreviewed(api.as(store), orderId, ticking("1", 1));
+
+        JsonNode line = api.as(store).get(statement).json().at("/lines/0");
+        assertThat(line.path("voucherTitle").asString()).isEqualTo("Spring Festival");
+        assertThat(fen(line, "voucherAmount")).isEqualTo(334).isEqualTo(fen(report(campaign), "paid"));
+        String day = line.path("day").asString();
+        assertThat(api.as(Tokens.operator())
+                        .get("/v1/services/order-service/journal?limit=2000&from=" + day + "&to=" + day)
+                        .json()
+                        .findValuesAsString("voucherTitle"))
+                .contains("Spring Festival");
     }
 
     @Test

@@ -12,6 +12,7 @@ import static io.yike.pages.FakeShop.yuan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.nio.charset.StandardCharsets;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -190,8 +191,17 @@ class CampaignPageTest extends PageTest {
         page.getByText(TITLE).click();
 
         assertThat(page.locator("main a[download]")).hasAttribute("href", "/v1/campaigns/c1/uses-export");
-        assertThat(page.locator("main button")).hasCount(0);
+        assertThat(page.locator("main button")).hasCount(1);
         check(page, "campaign-sponsor");
+        platform.stubs.put(
+                "GET /v1/campaigns/c1/uses-export",
+                _ -> Reply.text(
+                        200,
+                        "text/csv",
+                        "\uFEFFstate,store,at_counter,currency,goods,paid\r\ncompleted,\"Sol, Lda\",false,EUR,21.50,10.00\r\n"));
+        assertThat(page.waitForDownload(page.locator("main button")::click).path())
+                .content(StandardCharsets.UTF_8)
+                .contains("券抵扣金额,顾客实付", "已完成,,\"Sol, Lda\",否,,EUR,,21.50,10.00,11.50");
     }
 
     private static void check(Page page, String name) {

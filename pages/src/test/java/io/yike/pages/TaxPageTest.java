@@ -26,6 +26,7 @@ class TaxPageTest extends PageTest {
         Map<String, Object> line =
                 new HashMap<>(ledger.line("order-000001", "completion", Map.of("goods", 2140, "refund", -1070)));
         line.put("taxes", TAXES);
+        line.putAll(Map.of("voucherTitle", "Spring", "voucherAmount", Map.of("amount", 500, "currency", "CNY")));
         var statement = ledger.statement(STORE, 0, 1, Map.of("goods", 2640, "refund", -1070), List.of(line));
         statement.put("taxes", TAXES);
         platform.handlers.put("GET /v1/accounts/" + STORE + "/statement", _ -> statement);
@@ -36,11 +37,13 @@ class TaxPageTest extends PageTest {
         assertThat(page.getByLabel("Tax by rate")).containsText("Goods, 7%");
         assertThat(page.getByLabel("Tax by rate").locator("dd").last()).containsText("0.70");
         assertThat(page.getByLabel("Tax by rate")).containsText("5.00 are from before an upgrade");
+        page.locator(".entries summary").click();
+        assertThat(page.locator(".entries")).containsText("5.00 of the sales");
         screenshot(page, "statement-tax", true);
         List<String> file = Files.readAllLines(
                 page.waitForDownload(() -> press(page, "Download statement")).path());
         assertThat(file.getFirst()).contains("Record ID,\"Sales (Goods, 7%)\",\"Tax in sales (Goods, 7%)\"");
-        assertThat(file.getLast()).endsWith(",21.40,1.40,-10.70,-0.70");
+        assertThat(file.getLast()).endsWith(",21.40,1.40,-10.70,-0.70,Spring,5.00");
     }
 
     @Test
@@ -87,6 +90,48 @@ class TaxPageTest extends PageTest {
         assertThat(page.locator("dialog")).hasCount(0);
         assertThat(saved)
                 .containsExactly("[{kind=delivery, taxRate=5.5}]", "[{kind=booking, taxRate=6}]", "[{kind=pickup}]");
+    }
+
+    @Test
+    void theJournalAndTheTaxFileTraceAVoucherAndADeliveryFee() throws IOException {
+        platform.party = "operator:1";
+        var api = new FakeRecycling(platform);
+        String taxes = """
+                [{'account': 'treasury', 'kind': 'goods', 'gross': 1000, 'currency': 'CNY'},
+                 {'account': 'city', 'kind': 'delivery', 'gross': 400, 'currency': 'CNY'}]""";
+        String entries = """
+                {'account': 'city', 'code': 'coupon', 'amount': -1000, 'currency': 'CNY'},
+                {'account': 'treasury', 'code': 'goods', 'amount': 1000, 'currency': 'CNY'},
+                {'account': 'provider', 'code': 'payment_held', 'amount': -400, 'currency': 'CNY'},
+                {'account': 'treasury', 'code': 'delivery_fee', 'amount': 400, 'currency': 'CNY'}""";
+        String settledRefund = """
+                {'entries': [{'account': 'refunds_due', 'code': 'refund_due', 'amount': 364, 'currency': 'CNY'},
+                             {'account': 'refunds_due', 'code': 'refund_due', 'amount': -364, 'currency': 'CNY'}]}""";
+        for (String service : List.of("booking", "recycling")) {
+            api.lists("/v1/services/" + service + "-service/journal");
+            api.lists("/v1/services/" + service + "-service/journal-totals");
+        }
+        String path = "/v1/services/order-service/journal";
+        api.lists(
+                path,
+                "{'voucherTitle': 'Spring', 'entries': [%s], 'taxes': %s}".formatted(entries, taxes),
+                settledRefund);
+        api.stub(
+                "GET " + path + "-totals",
+                "{'items': [%s], 'taxes': %s}".formatted(entries.replace("'account'", "'accountKind'"), taxes));
+        Page page = browsers.open(platform.uri() + "/city/?view=accounts&section=journal", 1280, "en");
+
+        List<String> tax = Files.readAllLines(
+                page.waitForDownload(() -> press(page, "Download tax")).path());
+        List<String> journal = Files.readAllLines(
+                page.waitForDownload(() -> press(page, "Download journal")).path());
+
+        assertThat(tax.get(1)).endsWith(",Spring,10.00,");
+        assertThat(tax.get(2)).contains(",,,The city’s treasury · ").endsWith(" 4.00");
+        assertThat(journal.get(1)).endsWith(",Spring");
+        assertThat(journal.get(4)).endsWith("delivery fee of 4.00 taxed under: The city’s income and costs");
+        assertThat(page.locator(".journal-status")).containsText("¥17.64 each: the table’s ¥14.00, plus ¥3.64");
+        screenshot(page, "duties-journal", true);
     }
 
     private static Map<String, Object> tax(int gross, int tax) {

@@ -26,7 +26,9 @@ import io.yike.payments.ledger.Transfer;
 import io.yike.payments.paidfirst.CheckoutJournals;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -143,6 +145,7 @@ class AccountViews {
         Map<String, BankReferences.Details> banks = bankReferences.of(references);
         Map<String, List<String>> reasons = adjustments.reasons(account, range, page.items());
         Map<String, List<TaxLine>> lineTaxes = taxes.byReference(account, range, references);
+        Map<String, MoneyJson> vouchers = account.startsWith("store:") ? voucherAmounts(orders, range) : Map.of();
         return new AccountStatementJson(
                         Parties.owner(account),
                         range.from(),
@@ -158,6 +161,7 @@ class AccountViews {
                                 .toList(),
                         page.map(line -> labelled(
                                 line(account, line, payrollLines.get(line.reference()))
+                                        .voucherAmount(vouchers.get(line.reference()))
                                         .adjustmentReasons(reasons.get(line.reference()))
                                         .taxes(TaxLine.views(
                                                 lineTaxes.getOrDefault(line.reference(), List.of()),
@@ -167,6 +171,22 @@ class AccountViews {
                                 banks.get(line.reference()))))
                 .taxes(TaxLine.views(cursor == null ? taxes.totals(account, range) : List.of(), TaxLineJson.class))
                 .nextCursor(page.nextCursor());
+    }
+
+    /// Returns what each order's voucher cost its payer within the range, by reference.
+    private Map<String, MoneyJson> voucherAmounts(Map<String, OrderLabels.Label> orders, DayRange range) {
+        Map<String, List<String>> byPayer = new HashMap<>();
+        orders.forEach((reference, order) -> {
+            OrderLabels.Voucher voucher = order.voucher();
+            if (voucher != null) {
+                byPayer.computeIfAbsent(voucher.payer(), _ -> new ArrayList<>()).add(reference);
+            }
+        });
+        List<String> codes = List.of(Codes.COUPON, Codes.COUPON_REFUND);
+        Map<String, MoneyJson> amounts = new HashMap<>();
+        byPayer.forEach((payer, references) -> accounts.totals(payer, range, references)
+                .forEach((reference, totals) -> amounts.put(reference, money(-totals.amount(codes)))));
+        return amounts;
     }
 
     /// The payroll entries of a fleet's lines, by reference. Empty for other accounts.
@@ -233,6 +253,10 @@ class AccountViews {
                     .storeName(order.storeName())
                     .storeSecondName(order.storeSecondName())
                     .orderReference(account.equals(order.buyer()) || !account.contains(":") ? order.reference() : null);
+            OrderLabels.Voucher voucher = order.voucher();
+            if (voucher != null && (account.startsWith("store:") || account.equals(voucher.payer()))) {
+                line.voucherTitle(voucher.title());
+            }
         }
         if (bank != null) {
             String party = bank.account();

@@ -28,8 +28,12 @@ class StoredOrderLabels implements OrderLabels {
                     case when buyer_role = 'platform' or reference !~ '^[0-9a-f]{32}$' then reference end as reference,
                     (detail #>> '{acceptance,number}')::integer as number,
                     detail #>> '{acceptance,storeName}' as store_name,
-                    detail #>> '{acceptance,storeSecondName}' as store_second_name
-                from orders where id = any(:ids::uuid[])
+                    detail #>> '{acceptance,storeSecondName}' as store_second_name,
+                    voucher.title, voucher.payer
+                from orders left join lateral (
+                    select c.title, c.payer from coupon_use u join campaign c on c.id = u.campaign_id
+                    where u.order_id = orders.id and c.payer <> 'store') voucher on true
+                where id = any(:ids::uuid[])
                 """)
                 .param("ids", BankReferences.ids(references))
                 .query(Row.to(row -> Map.entry(
@@ -40,7 +44,10 @@ class StoredOrderLabels implements OrderLabels {
                                 row.findText("store_name").orElse(null),
                                 row.findText("store_second_name").orElse(null),
                                 row.text("buyer"),
-                                row.findText("reference").orElse(null)))))
+                                row.findText("reference").orElse(null),
+                                row.findText("payer").isEmpty()
+                                        ? null
+                                        : new Voucher(row.text("title"), row.text("payer"))))))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

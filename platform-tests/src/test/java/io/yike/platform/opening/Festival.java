@@ -176,8 +176,8 @@ final class Festival {
         shoot(sponsor);
 
         List<String> export = Files.readAllLines(
-                report.waitForDownload(() -> sponsor.follow("Export orders")).path());
-        int paid = List.of(export.getFirst().split(",", -1)).indexOf("paid");
+                report.waitForDownload(() -> sponsor.press("Export orders")).path());
+        int paid = List.of(export.getFirst().split(",", -1)).indexOf("Paid by the coupon");
         assertThat(export.subList(1, export.size()))
                 .map(row -> new BigDecimal(row.split(",", -1)[paid]))
                 .containsExactly(new BigDecimal("4.06"), new BigDecimal("5.00"));

@@ -140,7 +140,9 @@ public class JournalController implements JournalApi {
                                 entry.amount().currency()))
                         .toList());
         if (order != null) {
+            OrderLabels.Voucher voucher = order.voucher();
             view.orderNumber(order.number())
+                    .voucherTitle(voucher == null ? null : voucher.title())
                     .orderPlacedAt(WireValues.time(order.placedAt()))
                     .storeName(order.storeName())
                     .storeSecondName(order.storeSecondName())

@@ -19,7 +19,13 @@ public interface OrderLabels {
             @Nullable String storeName,
             @Nullable String storeSecondName,
             String buyer,
-            @Nullable String reference) {}
+            @Nullable String reference,
+            @Nullable Voucher voucher) {}
+
+    /// A coupon that the city or a sponsor pays for.
+    ///
+    /// @param payer the payer's account
+    record Voucher(String title, String payer) {}
 
     /// Returns the labels by the journals' references, and omits the references of other subjects.
     Map<String, Label> of(Collection<String> references);
