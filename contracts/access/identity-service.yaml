@@ -10,6 +10,10 @@ identity-service:
     any: {operator: helps a resident who lost their phone}
   removeResidentContact:
     any: {operator: helps a resident who lost their phone}
+  verifyResidentAtDesk:
+    any: {operator: sees the resident in person}
+  withdrawDeskVerification:
+    any: {operator: corrects a mistake}
   getResidentProfile:
     any: {operator: answers a resident's call or letter}
   listResidentLookups:

@@ -40,6 +40,8 @@ tags:
     description: Residents registered by a platform, and their personal data.
   - name: ResidentContacts
     description: The phone number and email address of a resident.
+  - name: DeskVerifications
+    description: Residents whom staff have verified in person.
   - name: ResidentLookups
     description: The identity of a resident as an operator sees it, and the audit log of these reads.
   - name: Mandates
@@ -284,6 +286,47 @@ paths:
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/residents/{residentId}/desk-verification:
+    parameters:
+      - {name: residentId, in: path, required: true, description: The resident., schema: {type: string, format: uuid}}
+    put:
+      tags: [DeskVerifications]
+      operationId: verifyResidentAtDesk
+      summary: Record that staff have verified a resident in person
+      description: >-
+        For operators. The resident can then take vouchers without an SMS code. Replaces an earlier verification, and is audit-logged. Repeating the request
+        changes nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DeskVerificationRequest'}
+            example: {phone: '+8613800000001'}
+      responses:
+        '204':
+          description: The resident is verified.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/ContactTaken'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    delete:
+      tags: [DeskVerifications]
+      operationId: withdrawDeskVerification
+      summary: Withdraw a resident's desk verification
+      description: For operators. It is audit-logged. Vouchers that the resident has taken stay valid.
+      responses:
+        '204':
+          description: The resident has no desk verification.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/resident-lookups:
@@ -2306,6 +2349,11 @@ components:
         residentId: {type: string, format: uuid, description: The id of the resident.}
         userId: {type: string, format: uuid, description: The user who logs in with the contact. Absent if the resident has no login.}
         displayName: {type: string, description: The name shown for that user. Absent if there is none.}
+    DeskVerificationRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        phone: {type: string, maxLength: 40, description: "The resident's phone number, in E.164 or as typed. It only prevents a second voucher on another account: it gets no messages and cannot log in. Omit it for a resident without a phone."}
     ResidentProfile:
       type: object
       required: [residentId, maskedContacts]
@@ -2314,13 +2362,14 @@ components:
         userId: {type: string, format: uuid, description: The user who logs in as the resident. Absent if the resident has no login.}
         displayName: {type: string, description: The name shown for that user. Absent if there is none.}
         maskedContacts: {type: array, items: {type: string}, description: 'The last four digits of each phone number, and the first letter and domain of each email address.'}
+        deskVerifiedAt: {type: string, format: date-time, description: When staff verified the resident in person. Absent if they have not.}
     ResidentLookup:
       type: object
       required: [residentId, reader, kind, readAt]
       properties:
         residentId: {type: string, format: uuid, description: The resident who was looked up.}
         reader: {type: string, description: The id of the operator's user or client.}
-        kind: {type: string, description: '`phone` or `email` for a search by that contact, `record` for a read of the profile. More values may be added.', example: phone}
+        kind: {type: string, description: '`phone` or `email` for a search by that contact, `record` for a read of the profile, `verification` and `withdrawal` for a desk verification. More values may be added.', example: phone}
         readAt: {type: string, format: date-time, description: The time of the lookup.}
     ResidentLookupPage:
       type: object
@@ -2858,6 +2907,7 @@ components:
           description: One entry for each person.
           items: {$ref: '#/components/schemas/ReachablePerson'}
         letterhead: {$ref: '#/components/schemas/Letterhead'}
+        deskIdentity: {type: string, description: 'Only for a resident whom staff have verified in person: the phone number that they recorded, in E.164, or else the party. Send no messages to it.'}
         languagesVersion: {type: integer, format: int32, description: 'The `version` of `GET /v1/language-files`. Absent until the first upload.'}
     ReachablePerson:
       type: object
@@ -2897,6 +2947,8 @@ components:
         contact: {type: string, description: 'How to reach that organisation, such as its postal and email address.'}
         filingNumber: {type: string, description: 'The ICP filing number in China; elsewhere, a company or registration number.'}
         filingUrl: {type: string, description: 'The register to which the filing number must link. Present only in China.'}
+        policeFilingNumber: {type: string, description: 'The public security filing number (公安备案号) in China.'}
+        policeFilingUrl: {type: string, description: 'The entry in the police register to which that number must link.'}
         logoId: {type: string, description: Changes with the logo. Absent if the city has no logo.}
         legalVersion: {type: integer, format: int32, description: The current version of the terms and the privacy notice. Absent if none is published.}
         languagesVersion: {type: integer, format: int32, description: 'The `version` of `GET /v1/language-files`. Absent until the first upload.'}
@@ -2918,6 +2970,7 @@ components:
         legalName: {type: string, maxLength: 200, pattern: '^[^\x00-\x1F\x7F]*$', description: The registered name of the organisation that operates the city.}
         contact: {type: string, maxLength: 300, pattern: '^[^\x00-\x1F\x7F]*$', description: 'How to reach that organisation, such as its postal and email address.'}
         filingNumber: {type: string, maxLength: 60, pattern: '^[^\x00-\x1F\x7F]*$', description: 'The ICP filing number in China; elsewhere, a company or registration number.'}
+        policeFilingNumber: {type: string, maxLength: 60, pattern: '^([^0-9\x00-\x1F\x7F]*[0-9]{6,20}[^\x00-\x1F\x7F]*)?$', description: 'The public security filing number in China, such as `京公网安备11010802000001号`. Omit it to keep the current value; send an empty string to remove it.'}
     WelcomeText:
       type: object
       additionalProperties: false

@@ -1901,7 +1901,7 @@ paths:
       tags: [Catalogue]
       operationId: getProductPhoto
       summary: Get the link to a product's photo
-      description: Needs no token. Returns 404 unless a confirmed store shows the photo on an item that is on sale. The link expires after 10 minutes.
+      description: Needs no token. Returns 404 unless a confirmed store shows the photo on an item that is on sale, or as the picture of a licence. The link expires after 10 minutes.
       security: []
       parameters:
         - name: photoId
@@ -2452,6 +2452,7 @@ components:
         licence: {$ref: '#/components/schemas/Licence'}
         number: {type: string, minLength: 1, maxLength: 64, description: 'The licence number, as issued by the authority.'}
         validUntil: {type: string, format: date, description: The last day of validity. Absent if the licence does not expire.}
+        photoId: {type: string, format: uuid, description: 'A picture of the licence, which the caller has uploaded. It is public once the licence is confirmed. If it is omitted, a licence with an unchanged number keeps its picture.'}
     StoreProfile:
       type: object
       additionalProperties: false
@@ -2487,6 +2488,7 @@ components:
         secondName: {type: string, maxLength: 100, description: 'The name in a second language. Omit it to keep the current value; send an empty string to remove it.'}
         legalName: {type: string, maxLength: 200, description: 'The name of the company that sells. It is public. Omit it to keep the current value; send an empty string to remove it.'}
         registrationNumber: {type: string, maxLength: 64, description: 'The number of the business licence or company registration. It is public. Omit it to keep the current value; send an empty string to remove it.'}
+        registrationPhotoId: {type: string, format: uuid, description: 'A public picture of the business licence, which the caller has uploaded. Only an operator can set it (`operator_required`). If it is omitted, the picture stays until `legalName` or `registrationNumber` changes.'}
     Store:
       type: object
       required: [id, name, address, point, timeZone, hours, capabilities, reach, licences, preparationSeconds, loadCap, autoAccept, safetyStock, availability, version, registeredAt]
@@ -2525,6 +2527,7 @@ components:
         secondName: {type: string, description: 'The name in a second language.'}
         legalName: {type: string, description: 'The name of the company that sells. It is public.'}
         registrationNumber: {type: string, description: 'The number of the business licence or company registration. It is public.'}
+        registrationPhotoId: {type: string, format: uuid, description: 'The picture of the business licence, which an operator has checked.'}
     StoreProposal:
       type: object
       description: The place and licences that the chain or the store proposed, and the state of their review; absent once they are confirmed.
@@ -2669,6 +2672,10 @@ components:
         confirmed: {type: boolean, description: 'Whether its place is confirmed, so that it can get orders. Absent in a search by point.'}
         waiting: {type: boolean, description: Whether its place or licences wait for an operator. Absent in a search by point.}
         hasItemsOnSale: {type: boolean, description: 'Whether it is confirmed and has an item in stock that it may sell online, regardless of its hours. Up to a second old. Absent in a search by point.'}
+        legalName: {type: string, description: The name of the company that sells. Absent in a search by point.}
+        registrationNumber: {type: string, description: The number of the business licence. Absent in a search by point.}
+        registrationPhotoId: {type: string, format: uuid, description: 'The picture of the business licence, which an operator has checked. Absent in a search by point.'}
+        licences: {type: array, items: {$ref: '#/components/schemas/HeldLicence'}, description: The confirmed licences. Absent in a search by point.}
     StorePage:
       type: object
       required: [items]
@@ -3520,6 +3527,7 @@ components:
         secondName: {type: string, description: 'The name in a second language.'}
         legalName: {type: string, description: 'The name of the company that sells.'}
         registrationNumber: {type: string, description: 'The number of the business licence or company registration.'}
+        registrationPhotoId: {type: string, format: uuid, description: 'The picture of the business licence, which an operator has checked. See `getProductPhoto`.'}
         address: {type: string, description: The street address of the store.}
         secondAddress: {type: string, description: The address in a second language.}
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the store.}

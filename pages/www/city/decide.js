@@ -9,6 +9,7 @@ import { bothAddresses, nameOf } from '../shared/names.js';
 import { refundOrder } from '../shared/refund/order.js';
 import { partyName } from './accounts/party-names.js';
 import { storeNameOf } from './lists.js';
+import { photosOf } from '../shared/photo.js';
 import { texts } from './texts.js';
 
 /** @typedef {() => Promise<void>} Reload reloads the list */
@@ -246,6 +247,12 @@ export async function reviewStore(storeId, reload) {
                 ? html`<s>${licenceText(store.licences)}</s> `
                 : nothing
             }<b>${licenceText(proposed.licences)}</b>
+            <span class="row wrap photos"
+              >${photosOf(
+                proposed.licences.flatMap(each => each.photoId ?? []),
+                texts.licence,
+              )}</span
+            >
           </dd>
         </div>
       </dl>`,

@@ -33,5 +33,12 @@ export type Facts = {
     furtherLegalDocuments?: ('imprint' | 'withdrawal' | 'accessibility')[];
   };
   /** The organisation that operates the city. The filing number links to `filingUrl`, if there is one. */
-  operator?: { legalName?: string; contact?: string; filingNumber?: string; filingUrl?: string };
+  operator?: {
+    legalName?: string;
+    contact?: string;
+    filingNumber?: string;
+    filingUrl?: string;
+    policeFilingNumber?: string;
+    policeFilingUrl?: string;
+  };
 };

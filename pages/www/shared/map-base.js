@@ -1,5 +1,6 @@
 // The base map below a page's lines and pins: a provider's raster tiles, or the city's own map data (the extract) drawn
 // on a canvas.
+import { commonTexts } from './i18n.js';
 import { mapInfo } from './map-info.js';
 
 /** @typedef {import('./map-info.js').Raster} Raster */
@@ -21,7 +22,7 @@ export const fetchDrawing = () =>
  * @param {Raster | null} raster
  */
 export async function addCredit(element, raster) {
-  const { credit, creditUrl } = (await mapInfo()) ?? {};
+  const { credit, creditUrl, unpublished } = (await mapInfo()) ?? {};
   if (!(credit || raster) || !element.firstChild || element.querySelector('.credit')) return;
   const line = Object.assign(document.createElement('small'), {
     className: 'credit',
@@ -30,6 +31,7 @@ export async function addCredit(element, raster) {
   // Credits the source of the city's map data even on raster tiles, because routes and address search use that data.
   if (credit && !raster?.credit.includes(credit))
     line.append(
+      unpublished ? commonTexts.addressesBy : '',
       Object.assign(
         document.createElement('a'),
         { textContent: credit },

@@ -8,6 +8,7 @@
  *   bounds: import('./streets.js').Box,
  *   centre: Point,
  *   version: string,
+ *   unpublished?: boolean,
  * }} MapInfo
  * @typedef {{tiles: string[], subdomains: string, credit: string, datum: string, maxZoom: number}} Raster
  */

@@ -112,7 +112,7 @@ const tileCache = new Map();
  */
 export async function loadTile(tile) {
   const info = await mapInfo();
-  if (!info) return null;
+  if (!info || info.unpublished) return null;
   const loading =
     tileCache.get(tile) ??
     fetch(`/map/tiles/${tile}.json?v=${info.version}`)

@@ -167,6 +167,7 @@ export async function editProfile(change) {
     secondName,
     legalName,
     registrationNumber,
+    registrationPhotoId: change.registrationPhotoId,
   };
   await writeProfile(() => requestWithRetry('PUT', `/v1/stores/${storeState.id}`, profile, { match: storeState.etag }));
 }

@@ -177,3 +177,4 @@ yike:
       credit: ${YIKE_MAP_CREDIT:}
       datum: ${YIKE_MAP_DATUM:wgs84}
       max-zoom: ${YIKE_MAP_MAX_ZOOM:18}
+      publish-extract: ${YIKE_MAP_PUBLISH_EXTRACT:true}

@@ -23,7 +23,7 @@ export default {
   noStores: 'Add at least one store.',
   oneStore: 'A campaign that a store pays for has only that store.',
   noSms:
-    'This city sends no SMS, so residents cannot verify a phone number. Tick “Only for earlier customers”, or they cannot take the vouchers.',
+    'This city sends no SMS. Before a resident can take a voucher, open their record and choose “Verify at the desk”. A campaign for earlier customers needs no verification, but excludes newcomers.',
   statement: 'The sponsor’s statement',
   sponsor: 'The sponsor’s logins',
 };

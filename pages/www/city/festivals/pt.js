@@ -25,7 +25,7 @@ export default {
   noStores: 'Adicione pelo menos uma loja.',
   oneStore: 'Uma campanha paga por uma loja só pode ter essa loja.',
   noSms:
-    'Esta cidade não envia SMS, pelo que os moradores não podem confirmar o telefone. Marque «Só para quem já é cliente», ou não poderão obter os vales.',
+    'Esta cidade não envia SMS. Para um morador obter um vale, abra a sua ficha e escolha «Confirmar ao balcão». Uma campanha só para clientes dispensa a confirmação, mas exclui os novos.',
   statement: 'Extrato do patrocinador',
   sponsor: 'Acessos do patrocinador',
 };

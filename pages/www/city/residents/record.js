@@ -12,6 +12,7 @@ import { latestOrders } from '../orders/table.js';
 import { loadingOrError } from '../parts.js';
 import { factList, recordLayout, recordPlaceholder, titledCard } from '../records/layout.js';
 import { bookingsTable, pickupsTable } from './activity.js';
+import { deskCard } from './desk.js';
 import { mandatesCard } from './mandates.js';
 import { dataCard, lookupLog, previewOf } from './privacy.js';
 import { texts } from './texts.js';
@@ -71,7 +72,7 @@ export function sideCards(id, name) {
     contacts || profile.userId
       ? titledCard(texts.resident, html`${factList([[texts.contacts, contacts]])}${contactsButton(id, name)}`)
       : nothing
-  }${mandatesCard(id)}${dataCard(id)}${lookupLog(id)}`;
+  }${deskCard(profile, profileOf(id).reload)}${mandatesCard(id)}${dataCard(id)}${lookupLog(id)}`;
 }
 
 /**

@@ -21,6 +21,7 @@ export default {
     order: 'Test order',
     brand: 'Name and logo',
     legal: 'Legal pages',
+    papers: 'Stores’ licences',
     help: 'Help phone',
     operators: 'Second operator',
   },
@@ -132,6 +133,7 @@ export default {
   lacks: {
     operator: 'No legal name or contact',
     filing: 'No ICP filing number',
+    policeFiling: 'No police filing number',
     documents: 'No terms or privacy notice',
   },
   legalDone: (name, version) => `${name} · version ${version}`,
@@ -235,4 +237,25 @@ export default {
   noChanges: 'No changes yet.',
   savedUnchanged: 'Saved with the same values',
   older: 'Show older changes',
+  noLawyer: 'These are only warnings, and block nothing. No lawyer has checked them.',
+  mapWarnings: {
+    unapproved: 'The map has no approval number',
+    published: 'The unapproved street data is still public',
+  },
+  mapApprovalMeans:
+    'A public map needs an approval number, and OpenStreetMap has none. Use an approved provider’s tiles, put its number in map.credit, and set map.publish-extract to false.',
+  papersDone: 'Every store shows its licences',
+  papersMissing: count => `Stores with missing licences: ${count}`,
+  papersMean:
+    'A platform must check and show each store’s business licence, and its food licence or filing. Look at the originals, then enter the numbers and add pictures on the store’s page.',
+  papersExceptions:
+    'A store that sells no food, or only farm produce, may need no food licence. Most provinces require no licence to retail alcohol, so you can turn that one off. The age limit stays.',
+  storeLacks: list => `Missing: ${list}`,
+  papers: {
+    legalName: 'legal name',
+    registrationNumber: 'valid credit code',
+    registrationPhoto: 'picture of the business licence',
+    foodLicence: 'valid food licence or filing',
+    foodPhoto: 'picture of the food licence',
+  },
 };

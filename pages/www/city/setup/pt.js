@@ -22,6 +22,7 @@ export default {
     order: 'Encomenda de teste',
     brand: 'Nome e logótipo',
     legal: 'Páginas legais',
+    papers: 'Licenças das lojas',
     help: 'Telefone de apoio',
     operators: 'Segundo operador',
   },
@@ -134,6 +135,7 @@ export default {
   lacks: {
     operator: 'Sem denominação legal ou contacto',
     filing: 'Sem número de registo ICP',
+    policeFiling: 'Falta o número de registo policial',
     documents: 'Sem termos nem aviso de privacidade',
   },
   legalDone: (name, version) => `${name} · versão ${version}`,
@@ -239,4 +241,25 @@ export default {
   noChanges: 'Ainda sem alterações.',
   savedUnchanged: 'Guardado com os mesmos valores',
   older: 'Ver alterações anteriores',
+  noLawyer: 'São apenas avisos e não bloqueiam nada. Nenhum advogado os verificou.',
+  mapWarnings: {
+    unapproved: 'O mapa não tem número de aprovação',
+    published: 'Os dados de ruas não aprovados continuam públicos',
+  },
+  mapApprovalMeans:
+    'Um mapa público precisa de um número de aprovação, que o OpenStreetMap não tem. Use os mosaicos de um fornecedor aprovado, indique o número em map.credit e defina map.publish-extract como false.',
+  papersDone: 'Todas as lojas mostram as suas licenças',
+  papersMissing: count => `Lojas com licenças em falta: ${count}`,
+  papersMean:
+    'A plataforma tem de verificar e mostrar a licença comercial de cada loja e a sua licença ou registo alimentar. Veja os originais e junte os números e as fotografias na página da loja.',
+  papersExceptions:
+    'Uma loja que não vende alimentos, ou só produtos agrícolas, pode não precisar de licença alimentar. A maioria das províncias não exige licença para vender álcool, pelo que a pode desativar. O limite de idade mantém-se.',
+  storeLacks: list => `Em falta: ${list}`,
+  papers: {
+    legalName: 'denominação social',
+    registrationNumber: 'código de crédito válido',
+    registrationPhoto: 'fotografia da licença comercial',
+    foodLicence: 'licença ou registo alimentar válido',
+    foodPhoto: 'fotografia da licença alimentar',
+  },
 };

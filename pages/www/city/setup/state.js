@@ -1,6 +1,8 @@
 /// The state of each setup step, read from the service that owns it.
 import { fetchAll, requestJson, UnavailableError } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
+import { duties } from '../../shared/duties.js';
+import { rasterTiles } from '../../shared/map-info.js';
 import { polled } from '../../shared/polling.js';
 
 /** The polling interval in seconds for an unfinished and a finished setup step. */
@@ -24,12 +26,24 @@ function step(read) {
   );
 }
 
+/**
+ * Returns why the map breaks the country's rules, if it does.
+ * @param {boolean} [isUnpublished] whether the gateway withholds the extract
+ * @returns {Promise<'unapproved' | 'published' | undefined>}
+ */
+async function mapWarning(isUnpublished) {
+  if (!duties.mapApproval) return undefined;
+  if (!duties.mapApproval.test((await rasterTiles())?.credit ?? '')) return 'unapproved';
+  return isUnpublished ? undefined : 'published';
+}
+
 export const streets = step(async () => {
   const response = await fetch('/map/about.json', { cache: 'no-store' }).catch(() => null);
   if (!response || (!response.ok && response.status !== 404)) throw new UnavailableError();
-  /** @type {{streets: number, credit?: string}} */
+  /** @type {{streets: number, credit?: string, unpublished?: boolean}} */
   const about = response.ok ? await response.json() : { streets: 0 };
-  return { isDone: about.streets > 0, count: about.streets, credit: about.credit };
+  const warning = await mapWarning(about.unpublished);
+  return { isDone: about.streets > 0 && !warning, warning, count: about.streets, credit: about.credit };
 });
 
 export const payments = step(async () => {

@@ -21,6 +21,8 @@ import {
   streets,
   testOrder,
 } from './state.js';
+import { duties } from '../../shared/duties.js';
+import { papers, papersDetails, papersSummary } from './papers.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../shared/render.js').Template} Template */
@@ -153,13 +155,15 @@ function brandingWith(isDone) {
 }
 
 /**
- * Returns what the city must still publish about its operator. A site in China also needs its ICP filing number.
+ * Returns what the city must still publish about its operator. Some countries also require filing numbers.
  * @param {import('./state.js').Branding} saved
  */
-const missingLegal = ({ legalName, contact, filingNumber, legalVersion }) => [
-  ...(legalName && contact ? [] : [texts.lacks.operator]),
-  ...(filingNumber || city.country !== 'CN' ? [] : [texts.lacks.filing]),
-  ...(legalVersion ? [] : [texts.lacks.documents]),
+const missingLegal = saved => [
+  ...(saved.legalName && saved.contact ? [] : [texts.lacks.operator]),
+  ...(duties.filings ?? [])
+    .filter(field => !saved[field])
+    .map(field => (field === 'filingNumber' ? texts.lacks.filing : texts.lacks.policeFiling)),
+  ...(saved.legalVersion ? [] : [texts.lacks.documents]),
 ];
 
 /** @returns {Step[]} the steps from a pilot to a public service */
@@ -178,10 +182,14 @@ const publicSteps = () => [
     saved => missingLegal(saved).join(' · ') || texts.legalDone(saved.legalName ?? '', saved.legalVersion ?? 0),
     () =>
       html`<p>${texts.legalMeans}</p>
+        ${duties.filings ? html`<p class="soft">${texts.noLawyer}</p>` : nothing}
         <div class="row wrap">
           <a class="button" href=${viewLink({ edit: 'branding' })}>${texts.enterOperator}</a>${editorLink('documents')}
         </div>`,
   ),
+  ...(duties.isRegistrationNumber || duties.foodLicences
+    ? [stepOf('papers', papers(), papersSummary, papersDetails)]
+    : []),
   helpStep(),
   stepOf(
     'operators',
@@ -225,10 +233,14 @@ export const steps = () => [
   stepOf(
     'map',
     streets(),
-    ({ count, credit }) => (count ? [texts.streets(count), credit].filter(Boolean).join(' · ') : texts.noStreets),
-    () =>
+    ({ count, credit, warning }) =>
+      count
+        ? [texts.streets(count), warning ? texts.mapWarnings[warning] : credit].filter(Boolean).join(' · ')
+        : texts.noStreets,
+    state =>
       html`<p>${texts.mapMeans}</p>
-        ${inSettings('map.streets')}
+        ${state?.warning ? html`<p class="note hot">${texts.mapApprovalMeans} ${texts.noLawyer}</p>` : nothing}
+        ${inSettings('map.streets', ...(duties.mapApproval ? ['map.tiles', 'map.credit', 'map.publish-extract'] : []))}
         <div class="row">
           <a class="button" href=${viewLink({ view: 'addresses' }, {})}>${texts.addressList}</a>
         </div>`,

@@ -20,6 +20,7 @@ export default {
     order: '测试订单',
     brand: '名称与标志',
     legal: '法律文件',
+    papers: '门店证照',
     help: '求助电话',
     operators: '第二位运营人员',
   },
@@ -118,6 +119,7 @@ export default {
   lacks: {
     operator: '缺少主体名称或联系方式',
     filing: '缺少 ICP 备案号',
+    policeFiling: '缺少公安备案号',
     documents: '缺少用户协议和隐私政策',
   },
   legalDone: (/** @type {string} */ name, /** @type {number} */ version) => `${name} · 第 ${version} 版`,
@@ -216,4 +218,22 @@ export default {
   noChanges: '还没有修改记录。',
   savedUnchanged: '已保存，数值未变',
   older: '更早的记录',
+  noLawyer: '以上仅为提醒，不影响营业。内容未经律师审核。',
+  mapWarnings: { unapproved: '地图没有审图号', published: '未经审核的街道数据仍对外公开' },
+  mapApprovalMeans:
+    '公开的地图须有审图号，OpenStreetMap 没有。请使用天地图等服务商的瓦片，把审图号写入 map.credit，并将 map.publish-extract 设为 false。',
+  papersDone: '各门店均已公示证照',
+  papersMissing: (/** @type {number} */ count) => `${count} 家门店证照不全`,
+  papersMean:
+    '平台须核验并公示每家门店的营业执照，以及食品经营许可证或仅销售预包装食品备案。请查看原件，再到门店页面填写编号、添加照片。',
+  papersExceptions:
+    '不卖食品或只卖食用农产品的门店，可能无需食品证照。多数省份零售酒类无需另办许可，可关闭这项要求，年龄限制不受影响。',
+  storeLacks: (/** @type {string} */ list) => `缺少：${list}`,
+  papers: {
+    legalName: '主体名称',
+    registrationNumber: '有效的统一社会信用代码',
+    registrationPhoto: '营业执照照片',
+    foodLicence: '有效的食品经营许可或备案',
+    foodPhoto: '食品证照照片',
+  },
 };

@@ -15,15 +15,15 @@ export const legalLinks = () =>
       )
     : nothing;
 
-/** The operator's legal name, contact and filing number. In China, that number must link to the register. */
+/** @param {string} [url] @param {string} [number] */
+const filingLink = (url, number) =>
+  url ? html`<p><a class="button plain" href=${url} target="_blank" rel="noopener">${number}</a></p>` : nothing;
+
+/** The operator's legal name, contact and filing numbers. In China, each number must link to its register. */
 export function operatorLine() {
-  const { legalName, contact, filingNumber, filingUrl } = city.operator ?? {};
+  const { legalName, contact, filingNumber, filingUrl, policeFilingNumber, policeFilingUrl } = city.operator ?? {};
   const details = [legalName, contact, !filingUrl && filingNumber].filter(Boolean).join(' · ');
-  return html`${details ? html`<p class="soft">${details}</p>` : nothing}${
-    filingUrl
-      ? html`<p><a class="button plain" href=${filingUrl} target="_blank" rel="noopener">${filingNumber}</a></p>`
-      : nothing
-  }`;
+  return html`${details ? html`<p class="soft">${details}</p>` : nothing}${filingLink(filingUrl, filingNumber)}${filingLink(policeFilingUrl, policeFilingNumber)}`;
 }
 
 export const siteFooter = () =>

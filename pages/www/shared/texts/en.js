@@ -97,4 +97,5 @@ export default {
     unavailable: 'No connection. Try again.',
     validation_failed: 'Some details are invalid. Please check them.',
   },
+  addressesBy: '· Addresses: ',
 };

@@ -98,4 +98,5 @@ export default {
     unavailable: 'Sem ligação. Tente de novo.',
     validation_failed: 'Há dados inválidos.',
   },
+  addressesBy: '· Moradas: ',
 };

@@ -94,4 +94,5 @@ export default {
     unavailable: '网络连接失败，请重试。',
     validation_failed: '填写有误，请检查。',
   },
+  addressesBy: '· 地址数据：',
 };

@@ -107,4 +107,11 @@ export default {
   notAtMachine: 'Not on sale. A machine may not sell tobacco, alcohol, medicine or other goods with an age limit.',
   blocked: count => `${many(count, 'item is', 'items are')} not on sale because a licence or service is missing.`,
   toLicences: 'Licences and services',
+  licencePicture: 'Picture of the licence',
+  addPicture: 'Add a picture',
+  replacePicture: 'Replace the picture',
+  pictureIsPublic: 'Customers can see the picture of the licence. Cover any ID number or home address first.',
+  operatorAddsPicture:
+    'The operator checks your business licence and adds its picture. Changing the name or number removes the picture.',
+  wrongRegistrationNumber: 'This registration number cannot exist. Compare it with the business licence.',
 };

@@ -3,6 +3,8 @@ import { now } from '../../shared/api.js';
 import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { localDate, formatLongDay, commonTexts } from '../../shared/i18n.js';
+import { licencePicture, pictureField } from './papers.js';
+import { duties } from '../../shared/duties.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./cards.js').Editor} Editor */
@@ -18,7 +20,8 @@ const ofKind = (list, kind) => list.find(each => each.licence === kind);
  * @param {Licence} one
  * @param {Licence} [other]
  */
-const isSame = (one, other) => one.number === other?.number && one.validUntil === other.validUntil;
+const isSame = (one, other) =>
+  one.number === other?.number && one.validUntil === other.validUntil && one.photoId === other.photoId;
 
 /**
  * @param {Editor['store']} store
@@ -57,8 +60,10 @@ function save({ store, edit, propose }, kind, next) {
  * @param {Editor} editor
  * @param {Licence} [existing]
  */
-const askForLicence = (editor, existing) =>
+function askForLicence(editor, existing) {
+  const picture = pictureField(existing?.photoId);
   openFormDialog({
+    text: picture.view,
     title: existing ? texts.kinds[existing.licence] : texts.addLicence,
     button: editor.propose ? texts.submit : commonTexts.save,
     successText: editor.propose ? texts.submitted : commonTexts.saved,
@@ -71,6 +76,7 @@ const askForLicence = (editor, existing) =>
               label: texts.kind,
               kind: 'choice',
               options: Object.entries(texts.kinds),
+              value: duties.foodLicences && !editor.store.licences.length ? 'food' : undefined,
             }),
           ]),
       { name: 'number', label: texts.number, value: existing?.number, max: 64 },
@@ -83,11 +89,17 @@ const askForLicence = (editor, existing) =>
         isOptional: true,
       },
     ],
-    run: ({ kind, number = '', validUntil }) => {
+    run: async ({ kind, number = '', validUntil }) => {
       const licence = existing?.licence ?? /** @type {Licence['licence']} */ (kind);
-      return save(editor, licence, { licence, number, validUntil: validUntil || undefined });
+      return save(editor, licence, {
+        licence,
+        number,
+        validUntil: validUntil || undefined,
+        photoId: await picture.save(),
+      });
     },
   });
+}
 
 /**
  * @param {Editor} editor
@@ -110,7 +122,7 @@ export const licencePart = ({ licence, state }) =>
     <span class="chip ${state === 'confirmed' ? '' : 'hot'}">${texts.states[state]}</span>
     <small class="line"
       >${licence.number}${licence.validUntil ? ` · ${texts.until(formatLongDay(licence.validUntil))}` : ''}</small
-    ></span
+    >${licencePicture(licence.photoId)}</span
   >`;
 
 /**

@@ -108,4 +108,12 @@ export default {
     'Não está à venda. Uma máquina não pode vender tabaco, álcool, medicamentos nem outros artigos com limite de idade.',
   blocked: count => `${many(count, 'artigo está', 'artigos estão')} fora de venda por falta de licença ou serviço.`,
   toLicences: 'Licenças e serviços',
+  licencePicture: 'Fotografia da licença',
+  addPicture: 'Juntar fotografia',
+  replacePicture: 'Substituir a fotografia',
+  pictureIsPublic:
+    'Os clientes podem ver a fotografia da licença. Tape primeiro o número de identificação e a morada pessoal.',
+  operatorAddsPicture:
+    'O operador verifica a licença comercial e junta a fotografia. Alterar o nome ou o número remove-a.',
+  wrongRegistrationNumber: 'Este número de registo não pode existir. Compare-o com a licença comercial.',
 };

@@ -93,4 +93,10 @@ export default {
   notAtMachine: '未上架：自动售货机不得销售烟草、酒类、药品和其他有年龄限制的商品。',
   blocked: (/** @type {number} */ count) => `${count} 种商品因缺少证照或服务项目而未在售。`,
   toLicences: '证照和服务',
+  licencePicture: '证照照片',
+  addPicture: '添加证照照片',
+  replacePicture: '更换证照照片',
+  pictureIsPublic: '照片会向顾客公示。请先遮住身份证号和家庭住址。',
+  operatorAddsPicture: '营业执照照片由运营人员核验后添加。修改名称或编号后，需要重新核验。',
+  wrongRegistrationNumber: '统一社会信用代码有误。请对照营业执照核对这 18 位代码。',
 };

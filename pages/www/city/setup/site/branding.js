@@ -2,16 +2,17 @@
 import { ApiError, requestJson } from '../../../shared/api.js';
 import { city } from '../../../shared/city.js';
 import { isRunning, runAction } from '../../../shared/forms.js';
-import { commonTexts, errorMessage } from '../../../shared/i18n.js';
+import { commonTexts, errorMessage, UserError } from '../../../shared/i18n.js';
 import { html, icon, live, nothing, redraw } from '../../../shared/render.js';
 import { settledText } from '../../settled.js';
 import { branding } from '../state.js';
 import { logoFrom } from './logo.js';
 import { editorPage, errorLine, languageName, reloadWhenServed, waitingFor } from './parts.js';
+import { duties } from '../../../shared/duties.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../state.js').Branding} Branding */
-/** @typedef {'name' | 'colour' | 'legalName' | 'contact' | 'filingNumber'} Detail */
+/** @typedef {'name' | 'colour' | 'legalName' | 'contact' | 'filingNumber' | 'policeFilingNumber'} Detail */
 /**
  * @typedef {Partial<Record<Detail, string>> & {
  *   version: number,
@@ -27,17 +28,20 @@ let draft = null;
 let error = '';
 
 /** @param {Branding} saved */
-const draftOf = ({ version, name, colour, legalName, contact, filingNumber, welcome }) => ({
-  ...{ version, name, colour, legalName, contact, filingNumber },
+const draftOf = ({ version, name, colour, legalName, contact, filingNumber, policeFilingNumber, welcome }) => ({
+  ...{ version, name, colour, legalName, contact, filingNumber, policeFilingNumber },
   welcome: Object.fromEntries(welcome.map(({ language, text }) => [language, text])),
 });
 
 /** @param {Draft} edited */
 async function save({ version, welcome, logo, ...details }) {
+  const policeFilingNumber = details.policeFilingNumber?.normalize('NFKC').trim();
+  if (policeFilingNumber && !/^\D*\d{6}/.test(policeFilingNumber)) throw new UserError(texts.wrongPoliceNumber);
   // Texts in languages that the city no longer offers are kept, after the others.
   const languages = [...new Set([...city.languages, ...Object.keys(welcome)])];
   const body = {
     ...details,
+    policeFilingNumber,
     welcome: languages.map(language => ({ language, text: welcome[language]?.trim() })).filter(({ text }) => text),
   };
   await requestJson('PUT', '/v1/branding', { body, match: `"${version}"` });
@@ -194,6 +198,7 @@ function form(saved) {
           ? textField(texts.icpNumber, texts.icpHint, 60, edited, 'filingNumber')
           : textField(texts.filingNumber, texts.filingHint, 60, edited, 'filingNumber')
       }
+      ${duties.filings?.includes('policeFilingNumber') ? textField(texts.policeNumber, texts.policeHint, 60, edited, 'policeFilingNumber') : nothing}
     </section>
     ${errorLine(error)}
     <div class="row">

@@ -110,4 +110,7 @@ export default {
     variants:
       'A key that ends in @0-1 applies when value 0 is 1, and @0-none when it is empty or zero. You can add plural forms such as @0-few.',
   },
+  policeNumber: 'Police filing number',
+  policeHint: 'Such as 京公网安备11010802000001号. The footer links it to the police register',
+  wrongPoliceNumber: 'Enter the whole police filing number, with its digits.',
 };

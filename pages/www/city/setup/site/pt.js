@@ -113,4 +113,7 @@ export default {
     variants:
       'Uma chave terminada em @0-1 aplica-se quando o valor 0 é 1, e @0-none quando é vazio ou zero. Pode acrescentar plurais como @0-few.',
   },
+  policeNumber: 'Número de registo policial',
+  policeHint: 'Por exemplo, 京公网安备11010802000001号. O rodapé liga-o ao registo da polícia',
+  wrongPoliceNumber: 'Indique o número de registo policial completo, com os algarismos.',
 };

@@ -7,6 +7,7 @@ import { texts as termsTexts } from '../../../store/terms/texts.js';
 import { awaitsDecision, changeStore } from '../../kinds.js';
 import { membershipsOfParty } from '../../people.js';
 import { openItemList, readOpenItems } from './open-items.js';
+import { readRegistrationNumber } from '../../../store/terms/papers.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../records/record.js').Opened} Opened */
@@ -98,8 +99,9 @@ async function askForOwner({ record: store, match, write }) {
     ],
     button: texts.recordOwner,
     successText: texts.ownerRecorded,
-    run: ({ legalName, registrationNumber, licences, logins }) =>
+    run: ({ legalName, registrationNumber: typed, licences, logins }) =>
       write(async () => {
+        const registrationNumber = readRegistrationNumber(typed);
         // The logins go first, because the profile can be saved only once with this ETag.
         if (logins) await removeLogins(store.id, open);
         await changeStore(store, { legalName, registrationNumber, ...(licences && { licences: [] }) }, match);

@@ -7,6 +7,7 @@ import { storePage } from '../../../shared/store-page.js';
 import { cachedGet, withData } from '../../shared/cache.js';
 import { withPagedList } from '../../shared/paged-list.js';
 import { scope } from '../basket.js';
+import { photosOf } from '../../../shared/photo.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Seller} Seller */
@@ -34,11 +35,12 @@ export function hoursToday({ hours, timeZone }) {
 /**
  * @param {string} label
  * @param {string | undefined} value
+ * @param {string} [photoId]
  */
-const particular = (label, value) =>
-  value
+const particular = (label, value, photoId) =>
+  value || photoId
     ? html`<dt>${label}</dt>
-        <dd>${value}</dd>`
+        <dd>${value}${photoId ? html`<span class="row photos">${photosOf([photoId], label)}</span>` : nothing}</dd>`
     : nothing;
 
 /** @param {Seller} seller */
@@ -115,11 +117,13 @@ export const sellerCard = storeId =>
           ${particular(texts.seller, seller.legalName ?? nameOf(seller))}${particular(
             texts.registration,
             seller.registrationNumber,
+            seller.registrationPhotoId,
           )}
-          ${seller.licences.map(({ licence, number, validUntil }) =>
+          ${seller.licences.map(({ licence, number, validUntil, photoId }) =>
             particular(
               texts.licences[licence],
               `${number ?? texts.verified}${validUntil ? ` · ${texts.validUntil(formatLongDay(validUntil))}` : ''}`,
+              photoId,
             ),
           )}
           ${particular(texts.services, servicesOf(seller))} ${particular(texts.afterSales, texts.afterSalesHow)}

@@ -3,6 +3,7 @@ package io.yike.identity;
 import static io.yike.identity.IdentityFixtures.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.identity.erasure.EraseResident;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
@@ -16,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /// After a resident's phone number or email address changes, the old one gives no access.
 @SharedContext
@@ -215,6 +217,62 @@ class ContactChangeIT {
                             .status())
                     .isEqualTo(400);
         }
+    }
+
+    @Test
+    void verifiesAResidentAtTheDeskWithoutMakingTheNumberAContact() {
+        Account lin = signUp(old);
+        String other = desk(signUp(somePhone()));
+
+        assertThat(operator().put(desk(lin), Map.of("phone", next)).status()).isEqualTo(204);
+        operator().put(desk(lin), Map.of("phone", next));
+
+        assertThat(reach(lin).text("/deskIdentity")).isEqualTo(next);
+        assertThat(reach(lin).text("/people/0/phone")).isEqualTo(old);
+        assertThat(logsIn(next)).isFalse();
+        assertThat(operator().get("/v1/residents/" + lin.residentId()).body())
+                .contains("deskVerifiedAt")
+                .doesNotContain(next);
+        assertThat(operator().put(other, Map.of("phone", next)).code()).isEqualTo("contact_taken");
+        assertThat(operator().put(other, Map.of("phone", old)).code()).isEqualTo("contact_taken");
+        assertThat(operator().put(other, Map.of("phone", "12")).status()).isEqualTo(400);
+        assertThat(operator()
+                        .put("/v1/residents/" + UUID.randomUUID() + "/desk-verification", Map.of())
+                        .status())
+                .isEqualTo(404);
+
+        operator().delete(desk(lin));
+        operator().delete(desk(lin));
+
+        assertThat(reach(lin).body()).doesNotContain("deskIdentity");
+        assertThat(operator()
+                        .get("/v1/resident-lookups?residentId=" + lin.residentId())
+                        .json()
+                        .findValuesAsString("kind"))
+                .containsExactlyInAnyOrder("verification", "record", "withdrawal");
+    }
+
+    @Test
+    void exportsAndErasesADeskVerification(
+            @Autowired EraseResident erasure, @Autowired TransactionTemplate transaction) {
+        Account lin = signUp(old);
+        String export = "/v1/residents/" + lin.residentId() + "/record";
+        operator().put(desk(lin), Map.of());
+        assertThat(reach(lin).text("/deskIdentity")).isEqualTo("resident:" + lin.residentId());
+        operator().put(desk(lin), Map.of("phone", next));
+        assertThat(api.as(Tokens.service()).get(export).body()).contains(next);
+
+        transaction.executeWithoutResult(_ -> erasure.erase(UUID.fromString(lin.residentId()), UUID.randomUUID()));
+
+        assertThat(api.as(Tokens.service()).get(export).body()).doesNotContain(next);
+    }
+
+    private static String desk(Account account) {
+        return "/v1/residents/" + account.residentId() + "/desk-verification";
+    }
+
+    private ApiResponse reach(Account account) {
+        return api.as(Tokens.service()).get("/v1/reach?party=resident:" + account.residentId());
     }
 
     private ApiResponse mandate(ApiClient agent, String phone) {

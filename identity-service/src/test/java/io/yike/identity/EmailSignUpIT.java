@@ -115,8 +115,22 @@ class EmailSignUpIT {
     void removeTheBranding() {
         operator()
                 .withHeader("If-Match", api.get("/v1/branding").header("ETag"))
-                .put("/v1/branding", Map.of());
+                .put("/v1/branding", Map.of("policeFilingNumber", ""));
         operator().delete("/v1/branding/logo");
+    }
+
+    @Test
+    void linksThePoliceFilingAndKeepsItIfAClientOmitsIt() {
+        for (Map<String, String> edit :
+                List.of(Map.of("policeFilingNumber", "京公网安备 11010802000001号"), Map.of("name", "清华园"))) {
+            operator()
+                    .withHeader("If-Match", api.get("/v1/branding").header("ETag"))
+                    .put("/v1/branding", edit);
+        }
+
+        assertThat(api.get("/v1/branding").text("/policeFilingUrl"))
+                .isEqualTo("https://beian.mps.gov.cn/#/query/webSearch?code=11010802000001");
+        assertThat(new OAuthClient(api.base()).page("/login").body()).contains("beian.mps.gov.cn", "11010802000001号");
     }
 
     @Test

@@ -410,6 +410,19 @@ class IdentityAccessIT {
                             .post("/v1/resident-matches", Map.of("phones", List.of(phone, somePhone())))
                             .shows(signedUp(phone).text("/residentId"));
                 })
+                .on("verifyResidentAtDesk")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(Tokens.operator())
+                                .put(
+                                        "/v1/residents/" + signedUp(somePhone()).text("/residentId")
+                                                + "/desk-verification",
+                                        Map.of()))
+                .on("withdrawDeskVerification")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(Tokens.operator()).delete("/v1/residents/" + UUID.randomUUID() + "/desk-verification"))
+                .free("residentId", "withdrawing is idempotent")
                 .on("getResidentProfile")
                 .as(Role.OPERATOR, () -> by(Tokens.operator()).get("/v1/residents/" + UUID.randomUUID()))
                 .free("residentId", "an operator may open any resident's record")

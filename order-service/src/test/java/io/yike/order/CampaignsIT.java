@@ -2,6 +2,7 @@ package io.yike.order;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -230,6 +231,19 @@ class CampaignsIT extends CouponJourney {
         expect(503, taking(lin, campaign));
         couponOf(lin, campaign(storesCoupons()));
         expect(404, taking(lin, "/v1/campaigns/" + UUID.randomUUID()));
+    }
+
+    @Test
+    void givesOneVoucherToANumberThatWasVerifiedAtTheDesk() {
+        otherServices.stubFor(get(urlPathEqualTo("/v1/reach"))
+                .willReturn(okJson("{\"people\": [], \"deskIdentity\": \"+8613800000001\"}")));
+        UUID secondAccount = UUID.randomUUID();
+        hasPhone(secondAccount, "+8613800000001");
+        String campaign = campaign(vouchers());
+
+        couponOf(lin, campaign);
+
+        assertThat(taking(residentWith(secondAccount), campaign).code()).isEqualTo("already_taken");
     }
 
     @Test

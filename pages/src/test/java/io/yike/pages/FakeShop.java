@@ -1,6 +1,7 @@
 package io.yike.pages;
 
 import java.util.List;
+import java.util.Map;
 
 /// Fakes the public catalogue: one open store, 300 m away, with a delivery fee of ¥4.00.
 final class FakeShop {
@@ -8,13 +9,17 @@ final class FakeShop {
     private static final String SELLER = """
             {'storeId': 's1', 'name': '晨篱便利', 'secondName': 'Daybreak', 'legalName': '晨篱便利有限公司',
              'registrationNumber': 'DEMO-0026', 'address': '望篱路 26 号', 'timeZone': 'Asia/Shanghai',
-             'hours': {'weekly': []}, 'licences': [{'licence': 'food', 'number': 'DEMO-JY-0026'}],
+             'hours': {'weekly': []}, 'licences': [{'licence': 'food', 'number': 'DEMO-JY-0026', 'photoId': 'jy'}],
              'capabilities': ['parcels', 'printing'], 'sendsParcels': true, 'distanceMetres': 300, %s}""";
 
     private final FakePlatform platform;
 
     FakeShop(FakePlatform platform) {
         this.platform = platform;
+        for (String path : List.of("GET /v1/photos/jy", "GET /v1/product-photos/jy")) {
+            platform.stubs.put(
+                    path, _ -> Map.of("link", platform.uri() + "/icon.svg", "linkExpiresAt", "2099-01-01T00:00:00Z"));
+        }
         store("'openNow': true, 'promiseSeconds': 880");
         stub("/v1/delivery-fee", "{'fee': %s, 'freeAbove': %s}".formatted(yuan(400), yuan(9900)));
         stub("/v1/ratings", """

@@ -136,6 +136,31 @@ class ResidentRecordPageTest extends PageTest {
                 .isEqualTo(1500);
     }
 
+    @Test
+    void anOperatorVerifiesAResidentAtTheDeskAndWithdrawsIt() {
+        String desk = " /v1/residents/ana/desk-verification";
+        api.stub("PUT" + desk, "{}");
+        api.stub("DELETE" + desk, "{}");
+        Page page = browsers.open(platform.uri() + "/city/?view=people", 1280, "en-GB");
+        page.getByLabel("Name, phone or email").fill("ana@example.org");
+        page.getByText("Ana Sousa").click();
+
+        press(page, "Verify at the desk");
+        press(page, "Record the verification");
+        assertThat(dialog(page)).containsText("Enter the number");
+        screenshot(page, "duties-desk");
+        api.stub(
+                "GET /v1/residents/ana",
+                "{'residentId': 'ana', 'userId': 'u1', 'deskVerifiedAt': '2026-12-01T10:00:00Z'}");
+        page.getByLabel("The resident’s number").fill("+351912345678");
+        press(page, "Record the verification");
+
+        assertThat(api.received("PUT" + desk).path("phone").asString()).isEqualTo("+351912345678");
+        press(page, "Withdraw the verification");
+        dialog(page).locator("button.hot").click();
+        api.received("DELETE" + desk);
+    }
+
     private static String preview(int credit, String more) {
         return """
                 {'waitsFor': [{'service': 'recycling-service', 'what': 'pickup', 'until': '2027-01-08T10:00:00Z'}],

@@ -262,13 +262,39 @@ class SetupPageTest extends PageTest {
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("The message was not sent. 535 Bad password");
     }
 
+    @Test
+    void warnsOfTheDutiesInChina() {
+        platform.city.set(Map.of("name", "清华园"));
+        list(
+                "/v1/stores",
+                List.of(
+                        Map.of("id", "7", "name", "零食铺", "confirmed", true, "registrationNumber", "91110108"),
+                        Map.of("id", "8", "name", "旧店", "confirmed", true, "standing", "retired")));
+        Page page = setup(1280, "zh-CN");
+        page.route("**/map/about.json", route -> reply(route, "{\"streets\": 9}"));
+
+        assertThat(step(page, "地图")).containsText("地图没有审图号");
+        assertThat(page.locator(".checklist")).containsText("缺少公安备案号");
+        step(page, "门店证照").click();
+        assertThat(step(page, "门店证照")).containsText("1 家门店证照不全");
+        assertThat(page.locator(".checklist .list")).containsText("有效的统一社会信用代码");
+        screenshot(page, "duties-checklist", true);
+
+        page.route(
+                "**/map/settings.json", route -> reply(route, "{\"tiles\": [\"/t\"], \"credit\": \"GS(2024)0568号\"}"));
+        page.reload();
+        assertThat(step(page, "地图")).containsText("仍对外公开");
+        page.route("**/map/about.json", route -> reply(route, "{\"streets\": 9, \"unpublished\": true}"));
+        assertThat(step(page, "地图").locator(".done")).isVisible();
+    }
+
     @ParameterizedTest
     @CsvSource({"390, zh-CN", "1280, en"})
     void isAccessible(int width, String language) {
         platform.city.set(Map.of("name", "青芦市"));
         tariffsIn("CNY");
         Page page = browsers.open(platform.uri() + "/city/?view=setup&step=store", width, language);
-        assertThat(page.locator(".checklist .chip")).hasCount(11);
+        assertThat(page.locator(".checklist .chip")).hasCount(12);
         assertThat(Browsers.obstacles(page)).isEmpty();
 
         page.navigate(platform.uri() + "/city/?view=tariffs");

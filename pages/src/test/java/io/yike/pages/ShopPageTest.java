@@ -212,6 +212,8 @@ class ShopPageTest extends PageTest {
         phone.getByText("商家与资质").click();
         phone.locator(".seller summary").click();
         assertThat(phone.locator(".seller")).containsText(Pattern.compile("服务项目\\s*代收快递.打印.代寄快递"));
+        assertThat(phone.locator(".seller .photos img")).isVisible();
+        screenshot(phone, "duties-seller");
         for (String fact : List.of("晨篱便利有限公司", "DEMO-0026", "DEMO-JY-0026", "<b>很快</b>", "商家回复：谢谢")) {
             assertThat(phone.locator(".seller")).containsText(fact);
         }

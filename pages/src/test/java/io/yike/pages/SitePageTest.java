@@ -42,7 +42,15 @@ class SitePageTest extends PageTest {
         platform.login = FakePlatform.Login.OUT;
         platform.city.brand = Map.of(
                 "name", "<b>Harbor", "legalVersion", 2, "welcome", List.of(Map.of("language", "es", "text", "Hola")));
-        platform.city.operator = Map.of("filingNumber", "沪ICP备1号", "filingUrl", "https://beian.miit.gov.cn/");
+        platform.city.operator = Map.of(
+                "filingNumber",
+                "沪ICP备1号",
+                "filingUrl",
+                "https://beian.miit.gov.cn/",
+                "policeFilingNumber",
+                "沪公网安备2号",
+                "policeFilingUrl",
+                "https://beian.mps.gov.cn/");
         var text = Map.of("language", "en", "terms", "Terms", "privacy", "# Data\n- <img src=x>\n- Orders");
         get("/v1/legal-documents", Map.of("version", 2, "publishedAt", "2026-11-23T15:00:00Z", "texts", List.of(text)));
         Page page = browsers.open(platform.uri() + "/", 390, "en");
@@ -50,6 +58,7 @@ class SitePageTest extends PageTest {
         assertThat(page.locator("aside.bar")).hasText("<b>HarborHola");
         assertThat(page).hasTitle("<b>Harbor");
         assertThat(page.locator(".services b")).hasText(new String[] {"Shop", "Get help", "Recycle"});
+        assertThat(page.getByText("沪公网安备2号")).hasAttribute("href", "https://beian.mps.gov.cn/");
         assertThat(page.getByText("沪ICP备1号")).hasAttribute("href", "https://beian.miit.gov.cn/");
         assertThat(Browsers.obstacles(page)).isEmpty();
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -367,6 +369,41 @@ class StoreTermsPageTest extends PageTest {
 
         assertThat(page.locator("main")).containsText("Suspended Mice Only the operator can reopen the store.");
         assertThat(page.locator("main button")).hasCount(0);
+    }
+
+    @Test
+    void anOperatorAddsPicturesOfTheLicencesAndAValidCreditCode() throws InterruptedException {
+        platform.city.set(Map.of("name", "清华园"));
+        platform.stubs.put("POST /v1/photos", _ -> Map.of("photoId", "p1"));
+        platform.stubs.put(
+                "GET /v1/photos/p1",
+                _ -> Map.of("link", platform.uri() + "/icon.svg", "linkExpiresAt", "2099-01-01T00:00:00Z"));
+        var picture =
+                new FilePayload("licence.png", "image/png", Base64.getDecoder().decode(CourierPageTest.PIXEL_PNG));
+        Page page = operator(RECORD);
+
+        page.locator("[aria-labelledby=seller] button").click();
+        page.getByLabel("Add a picture").setInputFiles(picture);
+        assertThat(page.locator("dialog img")).isVisible();
+        page.locator("dialog [name=registrationNumber]").fill("91110108");
+        page.locator("dialog button.go").click();
+        assertThat(page.locator("dialog .wrong")).containsText("cannot exist");
+        screenshot(page, "duties-seller-form");
+        page.locator("dialog [name=registrationNumber]").fill("９1350100 m000100y43");
+        page.locator("dialog button.go").click();
+        assertThat(nextRequest())
+                .containsEntry("registrationNumber", "91350100M000100Y43")
+                .containsEntry("registrationPhotoId", "p1");
+
+        press(page, "Add a licence");
+        page.getByLabel("Licence number").fill("JY1");
+        page.getByLabel("Add a picture").setInputFiles(picture);
+        assertThat(page.locator("dialog img")).isVisible();
+        page.locator("dialog button.go").click();
+        assertThat(nextRequest())
+                .containsEntry("licences", List.of(Map.of("licence", "food", "number", "JY1", "photoId", "p1")));
+        assertThat(page.locator(".card .photos a img")).hasCount(2);
+        screenshot(page, "duties-store", true);
     }
 
     private void suspend() {

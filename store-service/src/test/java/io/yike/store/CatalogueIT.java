@@ -10,14 +10,18 @@ import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import io.yike.store.indexing.StoreIndex;
+import io.yike.store.photos.LicencePhotos;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -292,6 +296,77 @@ class CatalogueIT {
         assertThat(saved.has("keywords")).isFalse();
         assertThat(city.pos(store).get("/v1/stores/" + store + "/items-export").body())
                 .contains(",Coca-Cola,330 ml,,冷藏后口感更佳,,\r\n");
+    }
+
+    @Test
+    void publishesALicencesPictureOnceConfirmedAndKeepsIt(@Autowired LicencePhotos photos) {
+        UUID store = city.store("Store", 200);
+        String path = "/v1/stores/" + store;
+        UUID photo = DispatchStub.photo();
+        Function<UUID, ApiResponse> propose = id -> current(city.pos(store), path)
+                .put(
+                        path + "/licence-proposal",
+                        Map.of("licences", List.of(Map.of("licence", "food", "number", "JY-26", "photoId", id))));
+
+        assertThat(propose.apply(DispatchStub.photoOf("resident:" + UUID.randomUUID()))
+                        .status())
+                .isEqualTo(403);
+        assertThat(propose.apply(photo).text("/proposed/licences/0/photoId")).isEqualTo(photo.toString());
+        assertThat(propose.apply(photo).status()).isEqualTo(200);
+        assertThat(api.anonymous().get("/v1/product-photos/" + photo).status()).isEqualTo(404);
+        current(city.operator(), path).post(path + "/review", Map.of("decision", "confirm"));
+        Map<String, Object> olderClient = city.profile("Store", 200);
+        olderClient.put("licences", List.of(Map.of("licence", "food", "number", "JY-26")));
+        assertThat(current(city.pos(store), path).put(path, olderClient).status())
+                .isEqualTo(200);
+
+        assertThat(api.anonymous().get("/v1/sellers/" + store).text("/licences/0/photoId"))
+                .isEqualTo(photo.toString());
+        assertThat(api.anonymous().get("/v1/product-photos/" + photo).status()).isEqualTo(200);
+        assertThat(photos.keep(Instant.EPOCH.plus(Duration.ofHours(256 + (photo.getLeastSignificantBits() & 255)))))
+                .contains(photo);
+    }
+
+    @Test
+    void showsTheBusinessLicenceThatAnOperatorAddedUntilTheSellerChanges() {
+        UUID store = city.store("Store", 200);
+        String path = "/v1/stores/" + store;
+        String photo = DispatchStub.photo().toString();
+        Map<String, Object> profile = city.profile("Store", 200);
+        profile.putAll(Map.of("registrationNumber", "91350100M000100Y43", "registrationPhotoId", photo));
+
+        assertThat(current(city.pos(store), path).put(path, profile).code()).isEqualTo("operator_required");
+        current(city.operator(), path).put(path, profile);
+        current(city.pos(store), path).put(path, city.profile("Renamed", 200));
+
+        assertThat(api.anonymous().get("/v1/sellers/" + store).text("/registrationPhotoId"))
+                .isEqualTo(photo);
+        assertThat(city.pos(store).get("/v1/stores").text("/items/0/registrationPhotoId"))
+                .isEqualTo(photo);
+        assertThat(api.anonymous().get("/v1/product-photos/" + photo).status()).isEqualTo(200);
+
+        profile.put("registrationNumber", "another");
+        current(city.pos(store), path).put(path, profile);
+        assertThat(api.anonymous().get("/v1/product-photos/" + photo).status()).isEqualTo(404);
+    }
+
+    @Test
+    void refusesAnotherUsersPhotoInAProfile() {
+        String path = "/v1/stores/" + city.store("Store", 200);
+        UUID foreign = DispatchStub.photoOf("resident:" + UUID.randomUUID());
+        var licences = List.of(Map.of("licence", "food", "number", "JY-26", "photoId", foreign));
+
+        Map.of("registrationPhotoId", foreign, "licences", licences).forEach((field, value) -> {
+            Map<String, Object> profile = city.profile("Store", 200);
+            profile.put(field, value);
+            assertThat(city.operator().post("/v1/stores", profile).status()).isEqualTo(403);
+            assertThat(current(city.operator(), path).put(path, profile).status())
+                    .isEqualTo(403);
+        });
+    }
+
+    private static ApiClient current(ApiClient client, String path) {
+        return client.withHeader("If-Match", "\"" + client.get(path).text("/version") + "\"");
     }
 
     private UUID stocked(UUID store) {

@@ -179,6 +179,10 @@ class StoreAccessIT {
                     .put("/v1/stores/" + id, profile(city))
                     .naming("chainId", otherChain);
         });
+        String uploader = "dispatch-service reports who uploaded it; CatalogueIT tries another user's";
+        walk.on("registerStore").free("photoId", uploader).free("registrationPhotoId", uploader);
+        walk.on("editStore").free("photoId", uploader).free("registrationPhotoId", uploader);
+        walk.on("proposeLicences").free("photoId", uploader);
         walk.on("reviewStore").as(Role.OPERATOR, () -> {
             ApiResponse registered = api.as(chain).post("/v1/stores", profile(city));
             return by(operator)

@@ -122,7 +122,7 @@ record SyntheticCity(List<IndexedStore> outlets, CourierArrivals couriers, List<
                         random.nextBoolean()
                                 ? Map.of(
                                         Licence.MEDICINE,
-                                        new Profile.HeldLicence("M-" + number, LocalDate.of(2027, 1, 1)))
+                                        new Profile.HeldLicence("M-" + number, LocalDate.of(2027, 1, 1), null))
                                 : Map.of(),
                         Duration.ofSeconds(120 + 30 * random.nextInt(20)),
                         10,

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 public record Brand(Details details, @Nullable Logo logo, Map<String, Map<String, String>> texts) {
 
     public static final Brand NONE = new Brand(
-            new Details(null, null, null, null, null, null, null, null, null, null, null, null), null, Map.of());
+            new Details(null, null, null, null, null, null, null, null, null, null, null, null, null, null),
+            null,
+            Map.of());
 
     /// The response of `GET /v1/branding`.
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -24,6 +26,8 @@ public record Brand(Details details, @Nullable Logo logo, Map<String, Map<String
             @Nullable String contact,
             @Nullable String filingNumber,
             @Nullable String filingUrl,
+            @Nullable String policeFilingNumber,
+            @Nullable String policeFilingUrl,
             @Nullable String logoId,
             @Nullable Integer legalVersion,
             @Nullable Integer languagesVersion,

@@ -58,7 +58,9 @@ class CityRoutes {
             @Nullable String legalName,
             @Nullable String contact,
             @Nullable String filingNumber,
-            @Nullable String filingUrl) {}
+            @Nullable String filingUrl,
+            @Nullable String policeFilingNumber,
+            @Nullable String policeFilingUrl) {}
 
     @Bean
     CityFacts cityFacts(Environment environment) {
@@ -136,7 +138,13 @@ class CityRoutes {
                         brand.furtherLegalDocuments()));
         facts.put(
                 "operator",
-                new OperatorFacts(brand.legalName(), brand.contact(), brand.filingNumber(), brand.filingUrl()));
+                new OperatorFacts(
+                        brand.legalName(),
+                        brand.contact(),
+                        brand.filingNumber(),
+                        brand.filingUrl(),
+                        brand.policeFilingNumber(),
+                        brand.policeFilingUrl()));
         if (!demoUrl.isBlank()) {
             facts.put("demoUrl", demoUrl);
         }

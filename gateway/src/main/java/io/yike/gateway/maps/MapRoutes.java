@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,11 +43,15 @@ class MapRoutes implements DisposableBean {
     private static final Pattern TILE = Pattern.compile("/map/tiles/(\\d{1,2})/(\\d{1,6})/(\\d{1,6})\\.json");
     private static final int MAX_ADDRESS_BYTES = 2048;
 
+    /// The paths that reveal no street.
+    private static final Set<String> DESCRIPTIONS = Set.of("/map/settings.json", "/map/about.json");
+
     /// The threads on which map requests wait for a file to load, so that they block neither the event loop nor
     /// the shared pool.
     private final Scheduler workers = Schedulers.newBoundedElastic(2, 10_000, "map", 60, true);
 
     private final Streets streets;
+    private final boolean publishesExtract;
     private final PageFile settings;
     private final PageRoutes pages;
 
@@ -60,7 +65,9 @@ class MapRoutes implements DisposableBean {
         this.streets = new Streets(
                 location.isBlank() ? null : Path.of(location),
                 Runtime.getRuntime().maxMemory(),
-                city.languages());
+                city.languages(),
+                raster.publishExtract());
+        this.publishesExtract = raster.publishExtract();
         this.settings = PageFile.of("settings.json", JsonMapper.shared().writeValueAsBytes(raster.describe()));
         this.pages = pages;
     }
@@ -75,6 +82,9 @@ class MapRoutes implements DisposableBean {
     }
 
     private Mono<HandlerFunction<ServerResponse>> route(ServerRequest request) {
+        if (!publishesExtract && !DESCRIPTIONS.contains(request.path())) {
+            return Mono.empty();
+        }
         if (request.method().equals(HttpMethod.POST) && request.path().equals("/map/corners")) {
             return offload(streets::get).map(loaded -> post -> corners(post, loaded.corners()));
         }

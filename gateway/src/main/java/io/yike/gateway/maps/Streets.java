@@ -36,6 +36,7 @@ final class Streets {
     private final @Nullable Path location;
     private final long heapBytes;
     private final List<String> languages;
+    private final boolean isPublished;
     private @Nullable Loaded loaded;
     private String loadedVersion = "";
     private @Nullable PageFile geoJson;
@@ -44,7 +45,9 @@ final class Streets {
     /// Creates the street source without reading the file yet.
     /// @param location a file, or a folder with `streets.osm.pbf` or `streets.geojson`
     /// @param languages the city's languages, in which maps show names
-    Streets(@Nullable Path location, long heapBytes, List<String> languages) {
+    /// @param isPublished whether browsers may get more than the description
+    Streets(@Nullable Path location, long heapBytes, List<String> languages, boolean isPublished) {
+        this.isPublished = isPublished;
         this.languages = languages;
         this.location = location;
         this.heapBytes = heapBytes;
@@ -62,7 +65,8 @@ final class Streets {
             @Nullable String creditUrl,
             Box bounds,
             Point centre,
-            String version) {}
+            String version,
+            @Nullable Boolean unpublished) {}
 
     /// Returns the streets, and reloads them if the file has changed. An unusable file is logged once and leaves
     /// the previous streets in place.
@@ -124,7 +128,8 @@ final class Streets {
                 data.credit().contains("OpenStreetMap") ? StreetData.OSM_CREDIT_URL : null,
                 data.bounds(),
                 data.centre(),
-                version);
+                version,
+                isPublished ? null : Boolean.TRUE);
         log.info("Loaded {} streets for the maps from {}", about.streets(), file);
         return new Loaded(
                 version,

@@ -17,13 +17,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param credit The credit that the tile provider requires on every map. Required with tiles.
 /// @param datum The datum of the tiles: `wgs84` or `gcj02`.
 /// @param maxZoom The highest zoom level that the provider has. Closer views enlarge its tiles.
+/// @param publishExtract Whether browsers get the extract's streets. If false, maps show only raster tiles.
 @ConfigurationProperties("yike.gateway.map")
 public record RasterTiles(
         @DefaultValue("") String tiles,
         @DefaultValue("abc") String subdomains,
         @DefaultValue("") String credit,
         @DefaultValue("wgs84") String datum,
-        @DefaultValue("18") int maxZoom) {
+        @DefaultValue("18") int maxZoom,
+        @DefaultValue("true") boolean publishExtract) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(?:[sxyzr]|-y)}");
     private static final Pattern ORIGIN = Pattern.compile("(https?://(?:[A-Za-z0-9.-]|\\{s})+(?::\\d{1,5})?)/.*");

@@ -133,6 +133,7 @@ class PlatformRoutes {
                                 "/v1/residents",
                                 "/v1/residents/*",
                                 "/v1/residents/*/contacts",
+                                "/v1/residents/*/desk-verification",
                                 "/v1/resident-lookups",
                                 "/v1/invitations/**",
                                 "/v1/applications/**",

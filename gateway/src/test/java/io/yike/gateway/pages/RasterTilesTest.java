@@ -15,7 +15,7 @@ class RasterTilesTest {
     @ParameterizedTest
     @ValueSource(strings = {" ", ",", ", "})
     void allowsImagesFromExactlyTheTileServers(String separator) {
-        var raster = new RasterTiles(GROUND + separator + NAMES, "01", "© Example", "wgs84", 18);
+        var raster = new RasterTiles(GROUND + separator + NAMES, "01", "© Example", "wgs84", 18, true);
 
         assertThat(raster.describe().tiles()).containsExactly(GROUND, NAMES);
         assertThat(raster.imageSources())
@@ -31,16 +31,16 @@ class RasterTilesTest {
                 "https://tiles.example;script-src/{z}/{x}/{y}"
             })
     void refusesAnUnusableUrlWithoutRepeatingIt(String url) {
-        assertThatThrownBy(() -> new RasterTiles(url, "abc", "© Example", "wgs84", 18))
+        assertThatThrownBy(() -> new RasterTiles(url, "abc", "© Example", "wgs84", 18, true))
                 .hasMessageStartingWith("YIKE_MAP_TILES must be")
                 .hasMessageNotContaining("tiles.example");
     }
 
     @Test
     void needsACreditAndAKnownDatum() {
-        assertThatThrownBy(() -> new RasterTiles(GROUND, "abc", "", "wgs84", 18))
+        assertThatThrownBy(() -> new RasterTiles(GROUND, "abc", "", "wgs84", 18, true))
                 .hasMessageContaining("YIKE_MAP_CREDIT");
-        assertThatThrownBy(() -> new RasterTiles(GROUND, "abc", "© Example", "bd09", 18))
+        assertThatThrownBy(() -> new RasterTiles(GROUND, "abc", "© Example", "bd09", 18, true))
                 .hasMessageContaining("YIKE_MAP_DATUM");
     }
 }

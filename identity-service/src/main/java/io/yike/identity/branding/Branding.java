@@ -10,9 +10,10 @@ public record Branding(
         List<Welcome> welcome,
         @Nullable String legalName,
         @Nullable String contact,
-        @Nullable String filingNumber) {
+        @Nullable String filingNumber,
+        @Nullable String policeFilingNumber) {
 
-    static final Branding NONE = new Branding(null, null, List.of(), null, null, null);
+    static final Branding NONE = new Branding(null, null, List.of(), null, null, null, null);
 
     /// The welcome text in one language.
     public record Welcome(String language, String text) {}

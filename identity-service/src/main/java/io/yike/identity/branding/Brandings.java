@@ -24,6 +24,9 @@ public class Brandings implements Letterheads {
     /// The register of the Ministry of Industry and Information Technology, to which an ICP number must link.
     private static final String ICP_REGISTER = "https://beian.miit.gov.cn/";
 
+    /// The register of the Ministry of Public Security. The digits of a filing number follow.
+    private static final String POLICE_REGISTER = "https://beian.mps.gov.cn/#/query/webSearch?code=";
+
     /// A saved state of the branding.
     ///
     /// @param version 0 before the first change
@@ -53,7 +56,8 @@ public class Brandings implements Letterheads {
                                 List.of(JsonMapper.shared().readValue(row.text("welcome"), Branding.Welcome[].class)),
                                 row.findText("legal_name").orElse(null),
                                 row.findText("contact").orElse(null),
-                                row.findText("filing_number").orElse(null)))))
+                                row.findText("filing_number").orElse(null),
+                                row.findText("police_filing_number").orElse(null)))))
                 .optional()
                 .orElse(new Saved(0, Branding.NONE));
     }
@@ -62,8 +66,10 @@ public class Brandings implements Letterheads {
     public void add(int version, Branding branding, String by) {
         jdbc.sql("""
                 INSERT INTO branding
-                    (version, name, colour, welcome, legal_name, contact, filing_number, changed_by, changed_at)
-                VALUES (:version, :name, :colour, CAST(:welcome AS jsonb), :legalName, :contact, :filing, :by, :now)
+                    (version, name, colour, welcome, legal_name, contact, filing_number, police_filing_number,
+                     changed_by, changed_at)
+                VALUES (:version, :name, :colour, CAST(:welcome AS jsonb), :legalName, :contact, :filing, :policeFiling,
+                    :by, :now)
                 ON CONFLICT DO NOTHING
                 """)
                 .param("version", version)
@@ -73,6 +79,7 @@ public class Brandings implements Letterheads {
                 .param("legalName", branding.legalName())
                 .param("contact", branding.contact())
                 .param("filing", branding.filingNumber())
+                .param("policeFiling", branding.policeFilingNumber())
                 .param("by", by)
                 .param("now", Row.utc(clock.instant()))
                 .update();
@@ -83,6 +90,11 @@ public class Brandings implements Letterheads {
         return branding.filingNumber() != null && city.country().equals("CN")
                 ? Optional.of(ICP_REGISTER)
                 : Optional.empty();
+    }
+
+    public Optional<String> policeFilingUrl(Branding branding) {
+        return Optional.ofNullable(branding.policeFilingNumber())
+                .map(number -> POLICE_REGISTER + number.replaceFirst("(?s)\\D*(\\d+).*", "$1"));
     }
 
     public Optional<UUID> logoId() {

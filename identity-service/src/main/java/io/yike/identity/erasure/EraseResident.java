@@ -3,6 +3,7 @@ package io.yike.identity.erasure;
 import io.yike.contracts.event.ResidentForgottenByIdentity;
 import io.yike.identity.contact.Contacts;
 import io.yike.identity.mandate.Mandates;
+import io.yike.identity.resident.DeskVerifications;
 import io.yike.identity.revocation.EndedTokens;
 import io.yike.identity.wechat.WeChatLinks;
 import io.yike.kit.event.Outbox;
@@ -28,6 +29,7 @@ public class EraseResident {
     private final EndedTokens endedTokens;
     private final Outbox outbox;
     private final Clock clock;
+    private final DeskVerifications deskVerifications;
 
     EraseResident(
             JdbcClient jdbc,
@@ -37,7 +39,8 @@ public class EraseResident {
             Mandates mandates,
             EndedTokens endedTokens,
             Outbox outbox,
-            Clock clock) {
+            Clock clock,
+            DeskVerifications deskVerifications) {
         this.jdbc = jdbc;
         this.eraseUser = eraseUser;
         this.contacts = contacts;
@@ -46,6 +49,7 @@ public class EraseResident {
         this.endedTokens = endedTokens;
         this.outbox = outbox;
         this.clock = clock;
+        this.deskVerifications = deskVerifications;
     }
 
     /// Erases the personal data in the current transaction.
@@ -63,6 +67,7 @@ public class EraseResident {
                 .list()
                 .forEach(endedTokens::revoke);
         contacts.erase(residentId);
+        deskVerifications.erase(residentId);
         mandates.erase(residentId);
         users.forEach(eraseUser::deleteResidentData);
         users.forEach(wechat::unlink);

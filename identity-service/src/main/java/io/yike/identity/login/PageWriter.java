@@ -137,6 +137,9 @@ final class PageWriter {
         }
         brandings.logoId().ifPresent(_ -> values.put("mark", "/logo.png"));
         Optional.ofNullable(branding.legalName()).ifPresent(text -> values.put("legalName", text));
+        Optional.ofNullable(branding.policeFilingNumber())
+                .ifPresent(number -> values.put("policeFilingNumber", number));
+        brandings.policeFilingUrl(branding).ifPresent(url -> values.put("policeFilingUrl", url));
         Optional.ofNullable(branding.filingNumber()).ifPresent(number -> {
             Optional<String> url = brandings.filingUrl(branding);
             values.put("filingNumber", number);

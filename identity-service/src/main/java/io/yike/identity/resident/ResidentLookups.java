@@ -26,11 +26,13 @@ public class ResidentLookups {
         this.clock = clock;
     }
 
-    /// A search by one of the contacts, or the opening of the resident's record.
+    /// A search by one of the contacts, the opening of the resident's record, or a change of the desk verification.
     public enum Kind {
         PHONE,
         EMAIL,
-        RECORD
+        RECORD,
+        VERIFICATION,
+        WITHDRAWAL
     }
 
     /// One entry of the log.

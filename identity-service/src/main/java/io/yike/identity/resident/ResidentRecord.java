@@ -24,18 +24,21 @@ public class ResidentRecord {
     private final Mandates mandates;
     private final LegalDocuments legalDocuments;
     private final ResidentLookups lookups;
+    private final DeskVerifications deskVerifications;
 
     ResidentRecord(
             JdbcClient jdbc,
             Contacts contacts,
             Mandates mandates,
             LegalDocuments legalDocuments,
-            ResidentLookups lookups) {
+            ResidentLookups lookups,
+            DeskVerifications deskVerifications) {
         this.lookups = lookups;
         this.legalDocuments = legalDocuments;
         this.jdbc = jdbc;
         this.contacts = contacts;
         this.mandates = mandates;
+        this.deskVerifications = deskVerifications;
     }
 
     public Map<String, Object> of(UUID residentId) {
@@ -70,6 +73,15 @@ public class ResidentRecord {
                                 "kind", lookup.kind(),
                                 "at", lookup.readAt().toString()))
                         .toList());
+        deskVerifications
+                .find(residentId)
+                .ifPresent(found -> sections.put(
+                        "deskVerification",
+                        List.of(section(
+                                "phone",
+                                found.phone(),
+                                "since",
+                                found.verifiedAt().toString()))));
         return sections;
     }
 

@@ -67,6 +67,12 @@ public enum Setting {
             Check.matching("a zoom level from 10 to 22", "1\\d|2[0-2]"),
             "18",
             "The highest zoom level that the tile provider has."),
+    MAP_PUBLISH_EXTRACT(
+            "map.publish-extract",
+            "YIKE_MAP_PUBLISH_EXTRACT",
+            Check.BOOLEAN,
+            "true",
+            "Whether browsers get the extract's streets. If false, maps show only raster tiles."),
     PUBLIC_URL(
             "server.public-url",
             "YIKE_PUBLIC_URL",

@@ -69,8 +69,8 @@ public class TakeCoupon {
         String phone = campaign.needsPhone()
                 ? verifiedPhone
                         .get()
-                        .orElseThrow(() ->
-                                Wire.refused("phone_required", "A voucher requires a verified phone number", null))
+                        .orElseThrow(() -> Wire.refused(
+                                "phone_required", "A voucher requires verification by SMS or at the desk", null))
                 : null;
         return Objects.requireNonNull(transactions.execute(_ -> issue(campaignId, residentId, phone)));
     }

@@ -43,9 +43,15 @@ final class FirstDay {
         this.folder = folder;
     }
 
+    /// In China, the map stays open without an approval number, and the stores' licences are a further step.
+    private String progress(int doneElsewhere) {
+        return (city.country().equals("CN") ? (doneElsewhere - 1) + " of 12" : doneElsewhere + " of 11")
+                + " steps done";
+    }
+
     Person createOperator(String link) {
         Person operator = visit(link, 1280).createLogin("Ana", "ana");
-        operator.sees("Set up " + city.name()).sees("4 of 11 steps done");
+        operator.sees("Set up " + city.name()).sees(progress(4));
         operator.follow("Money")
                 .follow("Tariffs")
                 .press("Edit: Delivery fee")
@@ -177,7 +183,7 @@ final class FirstDay {
     void findEverythingAgain() {
         visit(url + "/city/?view=setup", 1280)
                 .logIn("ana")
-                .sees("7 of 11 steps done")
+                .sees(progress(7))
                 .follow("Money")
                 .follow("Tariffs")
                 .sees("Saved by Ana");

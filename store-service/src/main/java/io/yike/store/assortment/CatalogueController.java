@@ -14,6 +14,8 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.store.assortment.Products.Page;
 import io.yike.store.assortment.Products.Slice;
 import io.yike.store.catalogue.Category;
+import io.yike.store.photos.LicencePhotos;
+import io.yike.store.photos.ProductPhotos;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.registering.FormerSellers;
 import io.yike.store.registering.Stores;
@@ -48,6 +50,7 @@ class CatalogueController implements CatalogueApi {
     private final ItemDetails details;
     private final ProductPhotos photos;
     private final SellerWire sellers;
+    private final LicencePhotos licencePhotos;
 
     CatalogueController(
             StoresInReach inReach,
@@ -57,7 +60,8 @@ class CatalogueController implements CatalogueApi {
             StoreCategories storeCategories,
             ItemDetails details,
             ProductPhotos photos,
-            SellerWire sellers) {
+            SellerWire sellers,
+            LicencePhotos licencePhotos) {
         this.inReach = inReach;
         this.stores = stores;
         this.formerSellers = formerSellers;
@@ -66,6 +70,7 @@ class CatalogueController implements CatalogueApi {
         this.details = details;
         this.photos = photos;
         this.sellers = sellers;
+        this.licencePhotos = licencePhotos;
     }
 
     @Override
@@ -135,7 +140,7 @@ class CatalogueController implements CatalogueApi {
 
     @Override
     public ResponseEntity<ProductPhotoJson> getProductPhoto(UUID photoId) {
-        if (!details.isPublic(photoId)) {
+        if (!details.isPublic(photoId) && !licencePhotos.isPublic(photoId)) {
             throw new ProblemException(Problem.notFound());
         }
         return ResponseEntity.ok(photos.link(photoId).orElseThrow(() -> new ProblemException(Problem.notFound())));

@@ -53,13 +53,6 @@ class ItemDetails {
         return details;
     }
 
-    boolean isOnAnItem(UUID photoId) {
-        return jdbc.sql("SELECT EXISTS (SELECT FROM item WHERE photo_id = :photo)")
-                .param("photo", photoId)
-                .query(Boolean.class)
-                .single();
-    }
-
     /// Whether a confirmed store shows the photo on an item that is on sale.
     boolean isPublic(UUID photoId) {
         return jdbc.sql("""

@@ -51,7 +51,8 @@ public class FormerSellers {
                                 row.findText("second_name").orElse(null),
                                 row.findText("second_address").orElse(null),
                                 row.findText("legal_name").orElse(null),
-                                row.findText("registration_number").orElse(null)))))
+                                row.findText("registration_number").orElse(null),
+                                null))))
                 .optional();
     }
 }

@@ -67,12 +67,12 @@ public class Stores {
                                    licences, preparation_seconds, load_cap, auto_accept, safety_stock, availability,
                                    available_until, available_since, version, registered_at, confirmed_by,
                                    confirmed_version, second_name, legal_name, registration_number, unattended,
-                                   own_delivery, slot_capacity, second_address, sends_parcels)
+                                   own_delivery, slot_capacity, second_address, sends_parcels, registration_photo_id)
                 VALUES (:id, :chain, :name, :address, :phone, :latitude, :longitude, :zone, CAST(:hours AS jsonb),
                         CAST(:capabilities AS jsonb), CAST(:reach AS jsonb), CAST(:licences AS jsonb), :preparation,
                         :loadCap, :autoAccept, :safetyStock, :availability, :until, :since, :version, :registeredAt,
                         :confirmedBy, :version, :secondName, :legalName, :registrationNumber, :unattended,
-                        :ownDelivery, :slotCapacity, :secondAddress, :sendsParcels)"""), store)
+                        :ownDelivery, :slotCapacity, :secondAddress, :sendsParcels, :registrationPhoto)"""), store)
                 .param("unattended", store.profile().unattended())
                 .param("registeredAt", Row.utc(store.registeredAt()))
                 .param("confirmedBy", confirmedBy)
@@ -89,6 +89,7 @@ public class Stores {
                        safety_stock = :safetyStock, availability = :availability, available_until = :until,
                        available_since = :since, version = :version, second_name = :secondName,
                        legal_name = :legalName, registration_number = :registrationNumber,
+                       registration_photo_id = :registrationPhoto,
                        paused_after = :pausedAfter, own_delivery = :ownDelivery, slot_capacity = :slotCapacity,
                        listed = listed AND standing = :standing AND sends_parcels = :sendsParcels,
                        sends_parcels = :sendsParcels, standing = :standing, standing_reason = :standingReason
@@ -232,6 +233,7 @@ public class Stores {
                 .param("secondName", profile.names().secondName())
                 .param("legalName", profile.names().legalName())
                 .param("registrationNumber", profile.names().registrationNumber())
+                .param("registrationPhoto", profile.names().registrationPhotoId())
                 .param("zone", profile.zone().getId())
                 .param("hours", json.writeValueAsString(profile.hours()))
                 .param(
@@ -270,7 +272,8 @@ public class Stores {
                                 .map(entry -> new LicenceRow(
                                         entry.getKey(),
                                         entry.getValue().number(),
-                                        entry.getValue().validUntil()))
+                                        entry.getValue().validUntil(),
+                                        entry.getValue().photoId()))
                                 .toList()));
     }
 
@@ -289,7 +292,8 @@ public class Stores {
                 StoredJson.read(json, row.text("reach"), ReachRow.class).toReach(),
                 Arrays.stream(StoredJson.read(json, row.text("licences"), LicenceRow[].class))
                         .collect(toMap(
-                                LicenceRow::licence, entry -> new HeldLicence(entry.number(), entry.validUntil()))),
+                                LicenceRow::licence,
+                                entry -> new HeldLicence(entry.number(), entry.validUntil(), entry.photoId()))),
                 Duration.ofSeconds(row.integer("preparation_seconds")),
                 row.integer("load_cap"),
                 row.flag("auto_accept"),
@@ -298,7 +302,8 @@ public class Stores {
                         row.findText("second_name").orElse(null),
                         row.findText("second_address").orElse(null),
                         row.findText("legal_name").orElse(null),
-                        row.findText("registration_number").orElse(null)),
+                        row.findText("registration_number").orElse(null),
+                        row.findUuid("registration_photo_id").orElse(null)),
                 row.flag("unattended"),
                 constant(OwnDelivery.class, row.text("own_delivery")),
                 row.integer("slot_capacity"),
@@ -317,7 +322,10 @@ public class Stores {
             Capability capability, @Nullable OpeningHours hours) {}
 
     private record LicenceRow(
-            Licence licence, String number, @Nullable LocalDate validUntil) {}
+            Licence licence,
+            String number,
+            @Nullable LocalDate validUntil,
+            @Nullable UUID photoId) {}
 
     private record ReachRow(
             @Nullable Integer radiusMetres, @Nullable List<double[]> polygon) {

@@ -97,7 +97,7 @@ final class StoreDraft {
     }
 
     StoreDraft licensed(Licence licence, @Nullable LocalDate until) {
-        licences.put(licence, new HeldLicence("L-1", until));
+        licences.put(licence, new HeldLicence("L-1", until, null));
         return this;
     }
 

@@ -61,8 +61,8 @@ class BrandingController implements BrandingApi {
     @Override
     public ResponseEntity<BrandingJson> setBranding(String ifMatch, BrandingEditJson edit) {
         authorities.requireOperator();
-        Branding wanted = read(edit);
         Brandings.Saved saved = brandings.current();
+        Branding wanted = read(edit, saved.branding());
         if (!saved.branding().equals(wanted)) {
             Versions.requireMatch(ifMatch, saved.version());
             brandings.add(saved.version() + 1, wanted, callers.get().subject());
@@ -74,7 +74,7 @@ class BrandingController implements BrandingApi {
         return respond(saved);
     }
 
-    private static Branding read(BrandingEditJson edit) {
+    private static Branding read(BrandingEditJson edit, Branding before) {
         List<Branding.Welcome> welcome =
                 Objects.requireNonNullElse(edit.getWelcome(), List.<WelcomeTextJson>of()).stream()
                         .map(each -> new Branding.Welcome(
@@ -91,7 +91,10 @@ class BrandingController implements BrandingApi {
                 welcome,
                 text(edit.getLegalName()),
                 text(edit.getContact()),
-                text(edit.getFilingNumber()));
+                text(edit.getFilingNumber()),
+                edit.getPoliceFilingNumber() == null
+                        ? before.policeFilingNumber()
+                        : text(edit.getPoliceFilingNumber()));
     }
 
     private static @Nullable String text(@Nullable String typed) {
@@ -112,6 +115,8 @@ class BrandingController implements BrandingApi {
                         .contact(branding.contact())
                         .filingNumber(branding.filingNumber())
                         .filingUrl(brandings.filingUrl(branding).orElse(null))
+                        .policeFilingNumber(branding.policeFilingNumber())
+                        .policeFilingUrl(brandings.policeFilingUrl(branding).orElse(null))
                         .logoId(brandings.logoId().map(UUID::toString).orElse(null))
                         .languagesVersion(languages.current().findVersion().orElse(null))
                         .furtherLegalDocuments(Optional.of(legalDocuments.furtherDocuments())

@@ -10,6 +10,7 @@ import io.yike.identity.legal.LegalDocuments;
 import io.yike.identity.organisation.domain.Party;
 import io.yike.identity.reach.FindByRole;
 import io.yike.identity.reach.FindPeople;
+import io.yike.identity.resident.DeskVerifications;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.messages.Letterhead;
@@ -30,6 +31,7 @@ class ReachController implements PartyReachApi {
     private final FindPeople findPeople;
     private final Letterheads letterheads;
     private final UploadedLanguages languages;
+    private final DeskVerifications deskVerifications;
 
     ReachController(
             CurrentCaller callers,
@@ -37,20 +39,22 @@ class ReachController implements PartyReachApi {
             Letterheads letterheads,
             UploadedLanguages languages,
             LegalDocuments legalDocuments,
-            FindByRole findByRole) {
+            FindByRole findByRole,
+            DeskVerifications deskVerifications) {
         this.languages = languages;
         this.letterheads = letterheads;
         this.callers = callers;
         this.findPeople = findPeople;
         this.legalDocuments = legalDocuments;
         this.findByRole = findByRole;
+        this.deskVerifications = deskVerifications;
     }
 
     @Override
     public ResponseEntity<PartyReachJson> getPartyReach(String party) {
         callers.get().require(Role.SERVICE);
         boolean isResident = party.startsWith("resident:");
-        return respond(findPeople.of(Party.parse(party)).stream()
+        PartyReachJson reach = reach(findPeople.of(Party.parse(party)).stream()
                 .map(person -> wire(person)
                         .legalVersion(
                                 isResident
@@ -59,16 +63,22 @@ class ReachController implements PartyReachApi {
                                                 .orElse(null)
                                         : null))
                 .toList());
+        if (isResident) {
+            deskVerifications
+                    .find(Party.parse(party).id())
+                    .ifPresent(found -> reach.deskIdentity(Objects.requireNonNullElse(found.phone(), party)));
+        }
+        return ResponseEntity.ok(reach);
     }
 
     @Override
     public ResponseEntity<PartyReachJson> listRoleReach(String roles, @Nullable String after, Integer limit) {
         callers.get().require(Role.SERVICE);
-        return respond(
+        return ResponseEntity.ok(reach(
                 findByRole.list(List.of(roles.split(",", -1)), Objects.requireNonNullElse(after, ""), limit).stream()
                         .map(holder ->
                                 wire(holder.person()).roles(holder.roles()).resident(holder.resident()))
-                        .toList());
+                        .toList()));
     }
 
     private static ReachablePersonJson wire(FindPeople.Person person) {
@@ -83,15 +93,15 @@ class ReachController implements PartyReachApi {
                         .orElse(null));
     }
 
-    private ResponseEntity<PartyReachJson> respond(List<ReachablePersonJson> people) {
+    private PartyReachJson reach(List<ReachablePersonJson> people) {
         Letterhead letterhead = letterheads.letterhead();
-        return ResponseEntity.ok(new PartyReachJson(people)
+        return new PartyReachJson(people)
                 .languagesVersion(languages.current().findVersion().orElse(null))
                 .letterhead(new LetterheadJson()
                         .name(letterhead.name())
                         .colour(letterhead.colour())
                         .logoUrl(letterhead.logoUrl())
                         .legalName(letterhead.legalName())
-                        .footer(letterhead.footer())));
+                        .footer(letterhead.footer()));
     }
 }

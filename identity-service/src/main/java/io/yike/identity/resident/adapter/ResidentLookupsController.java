@@ -6,6 +6,7 @@ import io.yike.contracts.identity.model.ResidentLookupPageJson;
 import io.yike.contracts.identity.model.ResidentProfileJson;
 import io.yike.identity.contact.Contacts;
 import io.yike.identity.resident.ChangeContact;
+import io.yike.identity.resident.DeskVerifications;
 import io.yike.identity.resident.ResidentLookups;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -25,13 +26,19 @@ class ResidentLookupsController implements ResidentLookupsApi {
     private final ResidentLookups lookups;
     private final Contacts contacts;
     private final ChangeContact changeContact;
+    private final DeskVerifications deskVerifications;
 
     ResidentLookupsController(
-            CurrentCaller callers, ResidentLookups lookups, Contacts contacts, ChangeContact changeContact) {
+            CurrentCaller callers,
+            ResidentLookups lookups,
+            Contacts contacts,
+            ChangeContact changeContact,
+            DeskVerifications deskVerifications) {
         this.callers = callers;
         this.lookups = lookups;
         this.contacts = contacts;
         this.changeContact = changeContact;
+        this.deskVerifications = deskVerifications;
     }
 
     @Override
@@ -47,6 +54,9 @@ class ResidentLookupsController implements ResidentLookupsApi {
         changeContact
                 .findLogin(residentId)
                 .ifPresent(user -> profile.userId(user.id()).displayName(user.displayName()));
+        deskVerifications
+                .find(residentId)
+                .ifPresent(found -> profile.deskVerifiedAt(WireValues.time(found.verifiedAt())));
         return ResponseEntity.ok(profile);
     }
 

@@ -128,14 +128,15 @@ class CouponsController implements CouponsApi {
                 .collect(Collectors.toSet());
     }
 
-    /// Requests the phone number from identity-service. If that is unavailable, the request fails with 503.
+    /// Requests the phone number from identity-service, or else what staff recorded at the desk. If that service is
+    /// unavailable, the request fails with 503.
     private Optional<String> findVerifiedPhone(UUID residentId) {
-        return Objects.requireNonNull(
-                        identity.getPartyReach("resident:" + residentId).getBody())
-                .getPeople()
-                .stream()
+        var reach = Objects.requireNonNull(
+                identity.getPartyReach("resident:" + residentId).getBody());
+        return reach.getPeople().stream()
                 .flatMap(person -> Optional.ofNullable(person.getPhone()).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> Optional.ofNullable(reach.getDeskIdentity()));
     }
 
     private CouponJson view(Coupon coupon) {

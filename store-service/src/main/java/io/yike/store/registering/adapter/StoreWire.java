@@ -46,6 +46,7 @@ import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +59,13 @@ final class StoreWire {
     /// Converts and validates the profile in a request.
     ///
     /// @param before the store's current profile; null for a new store
+    /// @param isOperator whether the caller may set the picture of the business licence
     static Profile profile(
-            StoreProfileJson wire, @Nullable UUID chainId, @Nullable Profile before, boolean closeOnHolidays) {
+            StoreProfileJson wire,
+            @Nullable UUID chainId,
+            @Nullable Profile before,
+            boolean closeOnHolidays,
+            boolean isOperator) {
         String phone = before == null ? null : before.phone();
         PublicNames names = before == null ? PublicNames.NONE : before.names();
         boolean keepsAddress = before != null && before.address().equals(wire.getAddress());
@@ -75,7 +81,7 @@ final class StoreWire {
                 ProfileWire.parseHoursAfter(wire.getHours(), before == null ? null : before.hours(), closeOnHolidays),
                 capabilities(wire.getCapabilities()),
                 reach(wire.getReach()),
-                licences(wire.getLicences()),
+                licences(wire.getLicences(), before),
                 Duration.ofSeconds(orElse(wire.getPreparationSeconds(), 300)),
                 orElse(wire.getLoadCap(), 10),
                 orElse(wire.getAutoAccept(), false),
@@ -84,11 +90,30 @@ final class StoreWire {
                         updatedText(wire.getSecondName(), names.secondName()),
                         updatedText(wire.getSecondAddress(), keepsAddress ? names.secondAddress() : null),
                         updatedText(wire.getLegalName(), names.legalName()),
-                        updatedText(wire.getRegistrationNumber(), names.registrationNumber())),
+                        updatedText(wire.getRegistrationNumber(), names.registrationNumber()),
+                        registrationPhoto(wire, names, isOperator)),
                 unattended,
                 ownDelivery(wire.getOwnDelivery(), unattended, before),
                 orElse(wire.getSlotCapacity(), before == null ? 0 : before.slotCapacity()),
                 orElse(wire.getSendsParcels(), before != null && before.sendsParcels()));
+    }
+
+    /// The picture shows that an operator has checked the name and number, so it is dropped when they change.
+    private static @Nullable UUID registrationPhoto(StoreProfileJson wire, PublicNames before, boolean isOperator) {
+        UUID stated = wire.getRegistrationPhotoId();
+        if (stated != null && isOperator) {
+            return stated;
+        }
+        if (stated != null && !stated.equals(before.registrationPhotoId())) {
+            throw refused("registrationPhotoId", "operator_required", "Only an operator can set this picture");
+        }
+        boolean isSameSeller = keeps(wire.getLegalName(), before.legalName())
+                && keeps(wire.getRegistrationNumber(), before.registrationNumber());
+        return isSameSeller ? before.registrationPhotoId() : null;
+    }
+
+    private static boolean keeps(@Nullable String stated, @Nullable String before) {
+        return Objects.equals(updatedText(stated, before), before);
     }
 
     private static OwnDelivery ownDelivery(
@@ -148,6 +173,7 @@ final class StoreWire {
                 .secondName(profile.names().secondName())
                 .legalName(profile.names().legalName())
                 .registrationNumber(profile.names().registrationNumber())
+                .registrationPhotoId(profile.names().registrationPhotoId())
                 .chainId(profile.chainId())
                 .address(profile.address())
                 .secondAddress(profile.names().secondAddress())
@@ -219,6 +245,7 @@ final class StoreWire {
     /// @param metres null except in a search by point, which every user may run
     static StoreSummaryJson summary(Store store, @Nullable Double metres, Instant now) {
         Profile profile = store.profile();
+        PublicNames seller = metres == null ? profile.names() : PublicNames.NONE;
         return new StoreSummaryJson()
                 .id(store.id())
                 .name(profile.name())
@@ -235,6 +262,10 @@ final class StoreWire {
                         .toList())
                 .availability(AvailabilityStateJson.fromValue(wireValue(store.stateAt(now))))
                 .standing(metres == null ? standing(store) : null)
+                .legalName(seller.legalName())
+                .registrationNumber(seller.registrationNumber())
+                .registrationPhotoId(seller.registrationPhotoId())
+                .licences(metres == null ? ProfileWire.licences(profile.licences()) : null)
                 .unattended(ProfileWire.unattended(profile))
                 .openNow(store.isOpenNow(now));
     }
@@ -269,12 +300,20 @@ final class StoreWire {
         return capabilities;
     }
 
-    static Map<Licence, Profile.HeldLicence> licences(@Nullable List<HeldLicenceJson> wire) {
+    /// Converts licences. One with an unchanged number keeps its picture, which earlier clients do not send.
+    static Map<Licence, Profile.HeldLicence> licences(@Nullable List<HeldLicenceJson> wire, @Nullable Profile before) {
         Map<Licence, Profile.HeldLicence> licences = new EnumMap<>(Licence.class);
         for (int i = 0; wire != null && i < wire.size(); i++) {
             Licence licence = constant(Licence.class, wire.get(i).getLicence().getValue());
-            Profile.HeldLicence held =
-                    new Profile.HeldLicence(wire.get(i).getNumber(), wire.get(i).getValidUntil());
+            HeldLicenceJson stated = wire.get(i);
+            Profile.HeldLicence earlier =
+                    before == null ? null : before.licences().get(licence);
+            UUID photoId = stated.getPhotoId() == null
+                            && earlier != null
+                            && earlier.number().equals(stated.getNumber())
+                    ? earlier.photoId()
+                    : stated.getPhotoId();
+            var held = new Profile.HeldLicence(stated.getNumber(), stated.getValidUntil(), photoId);
             if (licences.put(licence, held) != null) {
                 throw refused("licences[" + i + "]", "duplicate_entry", "An entry is listed twice");
             }

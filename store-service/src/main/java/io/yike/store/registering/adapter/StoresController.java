@@ -8,6 +8,7 @@ import io.yike.contracts.store.api.StoresApi;
 import io.yike.contracts.store.model.AvailabilityChangeJson;
 import io.yike.contracts.store.model.AvailabilityJson;
 import io.yike.contracts.store.model.CapabilityJson;
+import io.yike.contracts.store.model.HeldLicenceJson;
 import io.yike.contracts.store.model.LicenceProposalJson;
 import io.yike.contracts.store.model.StoreJson;
 import io.yike.contracts.store.model.StorePageJson;
@@ -24,6 +25,7 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.store.StoreSettings;
+import io.yike.store.photos.LicencePhotos;
 import io.yike.store.registering.ChangeAvailability;
 import io.yike.store.registering.Claims;
 import io.yike.store.registering.Editor;
@@ -75,6 +77,7 @@ class StoresController implements StoresApi {
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final Clock clock;
+    private final LicencePhotos photos;
 
     StoresController(
             Stores stores,
@@ -86,7 +89,8 @@ class StoresController implements StoresApi {
             StoreSettings settings,
             Idempotency idempotency,
             CurrentCaller currentCaller,
-            Clock clock) {
+            Clock clock,
+            LicencePhotos photos) {
         this.stores = stores;
         this.claims = claims;
         this.registerStore = registerStore;
@@ -97,6 +101,7 @@ class StoresController implements StoresApi {
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.clock = clock;
+        this.photos = photos;
     }
 
     @Override
@@ -104,6 +109,7 @@ class StoresController implements StoresApi {
         Caller caller = currentCaller.get();
         caller.require(Role.CHAIN, Role.OPERATOR, Role.SERVICE);
         removeHolidays(storeProfile);
+        requireOwnPhotos(null, storeProfile.getLicences(), storeProfile.getRegistrationPhotoId());
         return idempotency.once("registerStore", idempotencyKey, storeProfile, StoreJson.class, () -> {
             StoreAccess.Chain chain =
                     access.chainFor(storeProfile.getChainId(), null, true).orElseThrow(StoresController::chainRequired);
@@ -112,7 +118,13 @@ class StoresController implements StoresApi {
             Editor editor =
                     caller.has(Role.SERVICE) ? new Editor.Operator(caller.subject()) : access.editor(chain.id());
             Store store = registerStore.register(
-                    StoreWire.profile(storeProfile, chain.id(), null, settings.closeOnHolidays()), editor);
+                    StoreWire.profile(
+                            storeProfile,
+                            chain.id(),
+                            null,
+                            settings.closeOnHolidays(),
+                            editor instanceof Editor.Operator),
+                    editor);
             return ResponseEntity.created(URI.create("/v1/stores/" + store.id()))
                     .eTag(EntityTag.of(store.version()))
                     .body(wire(store));
@@ -141,7 +153,13 @@ class StoresController implements StoresApi {
                         storeProfile.getChainId(), before.profile().chainId(), false)
                 .orElseThrow(StoresController::chainRequired);
         Editor editor = access.editor(before.profile().chainId());
-        Profile profile = StoreWire.profile(storeProfile, chain.id(), before.profile(), settings.closeOnHolidays());
+        Profile profile = StoreWire.profile(
+                storeProfile,
+                chain.id(),
+                before.profile(),
+                settings.closeOnHolidays(),
+                editor instanceof Editor.Operator);
+        requireOwnPhotos(storeId, storeProfile.getLicences(), storeProfile.getRegistrationPhotoId());
         if (!(editor instanceof Editor.Operator) && profile.licences().isEmpty()) {
             profile =
                     profile.with(Claim.of(profile).withLicences(before.profile().licences()));
@@ -172,11 +190,24 @@ class StoresController implements StoresApi {
     public ResponseEntity<StoreJson> proposeLicences(String ifMatch, UUID storeId, LicenceProposalJson proposal) {
         currentCaller.get().require(Role.STORE, Role.CHAIN);
         Store before = access.editable(storeId);
-        Map<Licence, Profile.HeldLicence> licences = StoreWire.licences(proposal.getLicences());
+        Map<Licence, Profile.HeldLicence> licences = StoreWire.licences(proposal.getLicences(), before.profile());
+        requireOwnPhotos(storeId, proposal.getLicences(), null);
         if (!EntityTag.matches(ifMatch, before.version())) {
             throw stale();
         }
         return response(registerStore.proposeLicences(storeId, before.version(), licences));
+    }
+
+    /// Responds with 403 if the request would publish another user's photo.
+    private void requireOwnPhotos(
+            @Nullable UUID storeId, @Nullable List<HeldLicenceJson> licences, @Nullable UUID registrationPhotoId) {
+        Stream<UUID> ofLicences = Stream.ofNullable(licences)
+                .flatMap(List::stream)
+                .flatMap(licence -> Stream.ofNullable(licence.getPhotoId()));
+        if (!Stream.concat(ofLicences, Stream.ofNullable(registrationPhotoId))
+                .allMatch(photoId -> photos.mayPublish(photoId, storeId))) {
+            throw new ProblemException(Problem.forbidden());
+        }
     }
 
     private ResponseEntity<StoreJson> response(RegisterStore.StoreEdit edit) {

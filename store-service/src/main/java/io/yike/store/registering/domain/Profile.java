@@ -149,7 +149,10 @@ public record Profile(
     /// A licence that an authority issued to the store.
     ///
     /// @param validUntil the last valid day in the store's time zone; null if it does not expire
-    public record HeldLicence(String number, @Nullable LocalDate validUntil) {
+    public record HeldLicence(
+            String number,
+            @Nullable LocalDate validUntil,
+            @Nullable UUID photoId) {
 
         boolean isValidOn(LocalDate day) {
             return validUntil == null || !day.isAfter(validUntil);

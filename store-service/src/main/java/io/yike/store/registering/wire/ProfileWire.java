@@ -48,6 +48,7 @@ public final class ProfileWire {
                 .secondName(seller.names().secondName())
                 .legalName(seller.names().legalName())
                 .registrationNumber(seller.names().registrationNumber())
+                .registrationPhotoId(seller.names().registrationPhotoId())
                 .address(seller.address())
                 .secondAddress(seller.names().secondAddress())
                 .point(Wire.point(profile.point()))
@@ -152,7 +153,8 @@ public final class ProfileWire {
                 .map(entry -> new HeldLicenceJson(
                                 LicenceJson.fromValue(wireValue(entry.getKey())),
                                 entry.getValue().number())
-                        .validUntil(entry.getValue().validUntil()))
+                        .validUntil(entry.getValue().validUntil())
+                        .photoId(entry.getValue().photoId()))
                 .toList();
     }
 }

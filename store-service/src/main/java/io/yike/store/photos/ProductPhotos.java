@@ -1,4 +1,4 @@
-package io.yike.store.assortment;
+package io.yike.store.photos;
 
 import io.yike.contracts.dispatch.client.SharedPhotosApi;
 import io.yike.contracts.dispatch.model.PhotoJson;
@@ -10,6 +10,7 @@ import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 
@@ -20,19 +21,19 @@ public class ProductPhotos {
     private static final String DISPATCH = "dispatch-service";
 
     private final SharedPhotosApi photos;
-    private final ItemDetails details;
+    private final JdbcClient jdbc;
     private final CurrentCaller currentCaller;
 
-    ProductPhotos(ServiceClients clients, ItemDetails details, CurrentCaller currentCaller) {
+    ProductPhotos(ServiceClients clients, JdbcClient jdbc, CurrentCaller currentCaller) {
         this.photos = clients.create(SharedPhotosApi.class, DISPATCH);
-        this.details = details;
+        this.jdbc = jdbc;
         this.currentCaller = currentCaller;
     }
 
     /// Whether the caller may put the photo on an item, which makes it public. Another person's photo is refused,
     /// unless it is a product photo already. An unknown id discloses nothing.
     public boolean mayPublish(UUID photoId) {
-        if (details.isOnAnItem(photoId)) {
+        if (isOnAnItem(photoId)) {
             return true;
         }
         Caller caller = currentCaller.get();
@@ -43,8 +44,15 @@ public class ProductPhotos {
     }
 
     /// Returns an expiring link to the photo.
-    Optional<ProductPhotoJson> link(UUID photoId) {
+    public Optional<ProductPhotoJson> link(UUID photoId) {
         return find(photoId).map(photo -> new ProductPhotoJson(photo.getLink().toString(), photo.getLinkExpiresAt()));
+    }
+
+    private boolean isOnAnItem(UUID photoId) {
+        return jdbc.sql("SELECT EXISTS (SELECT FROM item WHERE photo_id = :photo)")
+                .param("photo", photoId)
+                .query(Boolean.class)
+                .single();
     }
 
     private Optional<PhotoJson> find(UUID photoId) {

@@ -1,0 +1,1 @@
+ALTER TABLE branding ADD COLUMN police_filing_number text;

@@ -1,0 +1,1 @@
+ALTER TABLE store ADD COLUMN registration_photo_id uuid;
