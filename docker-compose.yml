@@ -1,6 +1,6 @@
 # The whole of Yike on one Docker host: PostgreSQL 18, Redis, RabbitMQ 4 and the services.
-#   cp deploy/compose.env.example .env   # set every secret
-#   docker compose up --build --wait
+#   deploy/compose up                       a real city: writes .env and starts it (docs/operate/compose.md)
+#   docker compose -f deploy/demo.yml up    the demo
 # Every secret comes from the environment; nothing starts with a built-in one.
 x-logging: &logging
   driver: json-file
@@ -29,9 +29,9 @@ x-service: &service
 
 x-tokens: &tokens
   YIKE_PORT: "8080"
-  YIKE_ISSUER_URI: ${YIKE_PUBLIC_URL:?the URL under which clients reach the gateway}
+  YIKE_ISSUER_URI: ${YIKE_PUBLIC_URL:?deploy/compose up creates .env}
   YIKE_JWK_SET_URI: http://identity-service:8080/oauth2/jwks
-  YIKE_PUBLIC_URL: ${YIKE_PUBLIC_URL:?}
+  YIKE_PUBLIC_URL: ${YIKE_PUBLIC_URL:?deploy/compose up creates .env}
   YIKE_CITY_NAME: ${YIKE_CITY_NAME:-}
   YIKE_CITY_SECOND_NAME: ${YIKE_CITY_SECOND_NAME:-}
   YIKE_COUNTRY: ${YIKE_COUNTRY:-CN}
@@ -50,10 +50,10 @@ x-bus: &bus
   YIKE_PROFILE: production
   YIKE_AMQP_ADDRESSES: rabbitmq:5672
   YIKE_AMQP_USER: yike
-  YIKE_AMQP_PASSWORD: ${YIKE_AMQP_PASSWORD:?}
+  YIKE_AMQP_PASSWORD: ${YIKE_AMQP_PASSWORD:?deploy/compose up creates .env}
   YIKE_AMQP_QUORUM: "true"
   YIKE_TOKEN_URI: http://identity-service:8080/oauth2/token
-  YIKE_CLIENT_SECRET: ${YIKE_SERVICE_CLIENT_SECRET:?}
+  YIKE_CLIENT_SECRET: ${YIKE_SERVICE_CLIENT_SECRET:?deploy/compose up creates .env}
   YIKE_DB_STATEMENT_TIMEOUT: ${YIKE_DB_STATEMENT_TIMEOUT:-8s}
   YIKE_KEEP_DETAILS_DAYS: ${YIKE_KEEP_DETAILS_DAYS:-0}
 
@@ -104,15 +104,15 @@ services:
     shm_size: 256m
     command: ["postgres", "-c", "max_connections=300", "-c", "shared_buffers=512MB"]
     environment:
-      POSTGRES_PASSWORD: ${YIKE_POSTGRES_PASSWORD:?}
-      IDENTITY_DB_PASSWORD: ${YIKE_IDENTITY_DB_PASSWORD:?}
-      ORDER_DB_PASSWORD: ${YIKE_ORDER_DB_PASSWORD:?}
-      STORE_DB_PASSWORD: ${YIKE_STORE_DB_PASSWORD:?}
-      DISPATCH_DB_PASSWORD: ${YIKE_DISPATCH_DB_PASSWORD:?}
-      WEBHOOK_DB_PASSWORD: ${YIKE_WEBHOOK_DB_PASSWORD:?}
-      RECYCLING_DB_PASSWORD: ${YIKE_RECYCLING_DB_PASSWORD:?}
-      BOOKING_DB_PASSWORD: ${YIKE_BOOKING_DB_PASSWORD:?}
-      CITY_DB_PASSWORD: ${YIKE_CITY_DB_PASSWORD:?}
+      POSTGRES_PASSWORD: ${YIKE_POSTGRES_PASSWORD:?deploy/compose up creates .env}
+      IDENTITY_DB_PASSWORD: ${YIKE_IDENTITY_DB_PASSWORD:?deploy/compose up creates .env}
+      ORDER_DB_PASSWORD: ${YIKE_ORDER_DB_PASSWORD:?deploy/compose up creates .env}
+      STORE_DB_PASSWORD: ${YIKE_STORE_DB_PASSWORD:?deploy/compose up creates .env}
+      DISPATCH_DB_PASSWORD: ${YIKE_DISPATCH_DB_PASSWORD:?deploy/compose up creates .env}
+      WEBHOOK_DB_PASSWORD: ${YIKE_WEBHOOK_DB_PASSWORD:?deploy/compose up creates .env}
+      RECYCLING_DB_PASSWORD: ${YIKE_RECYCLING_DB_PASSWORD:?deploy/compose up creates .env}
+      BOOKING_DB_PASSWORD: ${YIKE_BOOKING_DB_PASSWORD:?deploy/compose up creates .env}
+      CITY_DB_PASSWORD: ${YIKE_CITY_DB_PASSWORD:?deploy/compose up creates .env}
     volumes:
       - postgres:/var/lib/postgresql
       - ./deploy/postgres/10-databases.sh:/docker-entrypoint-initdb.d/10-databases.sh:ro
@@ -151,7 +151,7 @@ services:
     entrypoint: ["/bin/sh", "/yike/with-accounts.sh", "docker-entrypoint.sh"]
     command: ["rabbitmq-server"]
     environment:
-      YIKE_AMQP_PASSWORD: ${YIKE_AMQP_PASSWORD:?}
+      YIKE_AMQP_PASSWORD: ${YIKE_AMQP_PASSWORD:?deploy/compose up creates .env}
       YIKE_AMQP_BRIDGE_PASSWORD: ${YIKE_AMQP_BRIDGE_PASSWORD:-}
       YIKE_MQTT_URL: ${YIKE_MQTT_URL:-}
     ports:
@@ -165,8 +165,8 @@ services:
       - ./deploy/rabbitmq/with-accounts.sh:/yike/with-accounts.sh:ro
     networks: [inside]
     healthcheck:
-      # As root, the check could create an Erlang cookie that the starting broker cannot read.
-      test: ["CMD", "gosu", "rabbitmq", "rabbitmq-diagnostics", "-q", "check_port_connectivity"]
+      # Not rabbitmq-diagnostics: on a busy host, its Erlang VMs outlive the timeout and use up the broker's memory.
+      test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/5672"]
       interval: 10s
       timeout: 10s
       retries: 20
@@ -180,9 +180,9 @@ services:
       <<: [*bus, *messages]
       YIKE_DB_URL: jdbc:postgresql://postgres:5432/identity
       YIKE_DB_USER: identity
-      YIKE_DB_PASSWORD: ${YIKE_IDENTITY_DB_PASSWORD:?}
-      YIKE_BOOTSTRAP_OPERATOR_SECRET: ${YIKE_OPERATOR_SECRET:?}
-      YIKE_SERVICE_CLIENT_SECRET: ${YIKE_SERVICE_CLIENT_SECRET:?}
+      YIKE_DB_PASSWORD: ${YIKE_IDENTITY_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_BOOTSTRAP_OPERATOR_SECRET: ${YIKE_OPERATOR_SECRET:?deploy/compose up creates .env}
+      YIKE_SERVICE_CLIENT_SECRET: ${YIKE_SERVICE_CLIENT_SECRET:?deploy/compose up creates .env}
       YIKE_PAGES_CLIENT_SECRET: ${YIKE_PAGES_CLIENT_SECRET:-}
       YIKE_STORE_SERVICE_URIS: http://store-service:8080
       YIKE_DISPATCH_SERVICE_URIS: http://dispatch-service:8080
@@ -204,7 +204,14 @@ services:
       <<: [*bus, *checkouts]
       YIKE_DB_URL: jdbc:postgresql://postgres:5432/order
       YIKE_DB_USER: order
-      YIKE_DB_PASSWORD: ${YIKE_ORDER_DB_PASSWORD:?}
+      YIKE_DB_PASSWORD: ${YIKE_ORDER_DB_PASSWORD:?deploy/compose up creates .env}
+      # The first tariffs. A name without a value is passed on only if .env sets it.
+      YIKE_ORDER_TERMS_FEE_BASE:
+      YIKE_ORDER_TERMS_FEE_PER_KILOMETRE:
+      YIKE_ORDER_TERMS_FEE_FREE_ABOVE:
+      YIKE_ORDER_TERMS_CANCELLING_AT_MOST:
+      YIKE_ORDER_BASKET_LARGEST_TOTAL:
+      YIKE_ORDER_BASKET_TAKE_BACK_FROM:
       YIKE_STORE_SERVICE_URIS: http://store-service:8080
       YIKE_IDENTITY_SERVICE_URIS: http://identity-service:8080
       YIKE_DISPATCH_SERVICE_URIS: http://dispatch-service:8080
@@ -232,7 +239,7 @@ services:
       <<: *bus
       YIKE_DB_URL: jdbc:postgresql://postgres:5432/store
       YIKE_DB_USER: store
-      YIKE_DB_PASSWORD: ${YIKE_STORE_DB_PASSWORD:?}
+      YIKE_DB_PASSWORD: ${YIKE_STORE_DB_PASSWORD:?deploy/compose up creates .env}
       YIKE_NEEDS_COURIER: ${YIKE_NEEDS_COURIER:-false}
       YIKE_LAST_STORE_WAIT: ${YIKE_LAST_STORE_WAIT:-0}
       YIKE_CLOSE_ON_HOLIDAYS: ${YIKE_CLOSE_ON_HOLIDAYS:-true}
@@ -254,7 +261,10 @@ services:
       <<: *bus
       YIKE_DB_URL: jdbc:postgresql://postgres:5432/dispatch
       YIKE_DB_USER: dispatch
-      YIKE_DB_PASSWORD: ${YIKE_DISPATCH_DB_PASSWORD:?}
+      YIKE_DB_PASSWORD: ${YIKE_DISPATCH_DB_PASSWORD:?deploy/compose up creates .env}
+      # The first tariffs. A name without a value is passed on only if .env sets it.
+      YIKE_DISPATCH_PAY_BASE:
+      YIKE_DISPATCH_PAY_PER_KILOMETRE:
       YIKE_REDIS_URL: redis://redis:6379
       YIKE_ORDER_SERVICE_URIS: http://order-service:8080
       YIKE_BOOKING_SERVICE_URIS: http://booking-service:8080
@@ -289,7 +299,7 @@ services:
       <<: [*bus, *messages]
       YIKE_DB_URL: jdbc:postgresql://postgres:5432/webhook
       YIKE_DB_USER: webhook
-      YIKE_DB_PASSWORD: ${YIKE_WEBHOOK_DB_PASSWORD:?}
+      YIKE_DB_PASSWORD: ${YIKE_WEBHOOK_DB_PASSWORD:?deploy/compose up creates .env}
       YIKE_WEBHOOK_HTTP: ${YIKE_WEBHOOK_HTTP:-false}
       YIKE_WEBHOOK_ALLOWED_NETWORKS: ${YIKE_WEBHOOK_ALLOWED_NETWORKS:-}
       YIKE_IDENTITY_SERVICE_URIS: http://identity-service:8080
@@ -316,8 +326,11 @@ services:
       <<: [*bus, *checkouts]
       YIKE_DB_URL: jdbc:postgresql://postgres:5432/recycling
       YIKE_DB_USER: recycling
-      YIKE_DB_PASSWORD: ${YIKE_RECYCLING_DB_PASSWORD:?}
-      YIKE_RECYCLING_DEVICE_SECRET: ${YIKE_RECYCLING_DEVICE_SECRET:?}
+      YIKE_DB_PASSWORD: ${YIKE_RECYCLING_DB_PASSWORD:?deploy/compose up creates .env}
+      # The first tariffs. A name without a value is passed on only if .env sets it.
+      YIKE_RECYCLING_PICKUPS_CARRY_PER_FLOOR:
+      YIKE_RECYCLING_PICKUPS_ASSISTED:
+      YIKE_RECYCLING_DEVICE_SECRET: ${YIKE_RECYCLING_DEVICE_SECRET:?deploy/compose up creates .env}
       YIKE_RECYCLING_HOUSEHOLDS: ${YIKE_RECYCLING_HOUSEHOLDS:-}
       YIKE_MQTT_URL: ${YIKE_MQTT_URL:-}
       YIKE_ROUTING_ENGINE: ${YIKE_ROUTING_ENGINE:-streets}
@@ -343,11 +356,11 @@ services:
       <<: [*bus, *checkouts]
       YIKE_DB_URL: jdbc:postgresql://postgres:5432/booking
       YIKE_DB_USER: booking
-      YIKE_DB_PASSWORD: ${YIKE_BOOKING_DB_PASSWORD:?}
+      YIKE_DB_PASSWORD: ${YIKE_BOOKING_DB_PASSWORD:?deploy/compose up creates .env}
       YIKE_IDENTITY_SERVICE_URIS: http://identity-service:8080
       YIKE_DISPATCH_SERVICE_URIS: http://dispatch-service:8080
-      YIKE_BOOKING_CODE_KEY: ${YIKE_BOOKING_CODE_KEY:?}
-      YIKE_LOCK_PROVIDER: ${YIKE_LOCK_PROVIDER:?}
+      YIKE_BOOKING_CODE_KEY: ${YIKE_BOOKING_CODE_KEY:?deploy/compose up creates .env}
+      YIKE_LOCK_PROVIDER: ${YIKE_LOCK_PROVIDER:?deploy/compose up creates .env}
       YIKE_LOCK_PROVIDER_URL: ${YIKE_LOCK_PROVIDER_URL:-http://127.0.0.1:8091}
       YIKE_LOCK_PROVIDER_KEY: ${YIKE_LOCK_PROVIDER_KEY:-}
       YIKE_TTLOCK_URL: ${YIKE_TTLOCK_URL:-https://api.sciener.com}
@@ -373,7 +386,7 @@ services:
       <<: *bus
       YIKE_DB_URL: jdbc:postgresql://postgres:5432/city
       YIKE_DB_USER: city
-      YIKE_DB_PASSWORD: ${YIKE_CITY_DB_PASSWORD:?}
+      YIKE_DB_PASSWORD: ${YIKE_CITY_DB_PASSWORD:?deploy/compose up creates .env}
       YIKE_PLACES: ${YIKE_PLACES:-none}
       YIKE_PLACES_URL: ${YIKE_PLACES_URL:-}
       YIKE_PLACES_KEY: ${YIKE_PLACES_KEY:-}
@@ -432,6 +445,45 @@ services:
       booking-service: {condition: service_healthy}
       city-service: {condition: service_healthy}
       redis: {condition: service_healthy}
+
+  # The commands of deploy/compose. `docker compose up` does not start it.
+  cli:
+    profiles: [cli]
+    image: yike/cli
+    build: {context: ., dockerfile: deploy/Dockerfile, target: cli}
+    pull_policy: never
+    entrypoint: [java, -XX:TieredStopAtLevel=1, -cp, /app/lib/*, io.yike.local.cli.ComposeCommands]
+    init: true
+    # It reads and writes files of both the operator and the services' user.
+    user: root
+    working_dir: /project
+    environment:
+      YIKE_HOME: /app
+      YIKE_CITY_NAME: ${YIKE_CITY_NAME:-}
+      YIKE_CURRENCY: ${YIKE_CURRENCY:-CNY}
+      YIKE_TEMPLATES: ${YIKE_TEMPLATES:-}
+      YIKE_OPERATOR_SECRET: ${YIKE_OPERATOR_SECRET:?deploy/compose up creates .env}
+      YIKE_IDENTITY_DB_PASSWORD: ${YIKE_IDENTITY_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_ORDER_DB_PASSWORD: ${YIKE_ORDER_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_STORE_DB_PASSWORD: ${YIKE_STORE_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_DISPATCH_DB_PASSWORD: ${YIKE_DISPATCH_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_WEBHOOK_DB_PASSWORD: ${YIKE_WEBHOOK_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_RECYCLING_DB_PASSWORD: ${YIKE_RECYCLING_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_BOOKING_DB_PASSWORD: ${YIKE_BOOKING_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_CITY_DB_PASSWORD: ${YIKE_CITY_DB_PASSWORD:?deploy/compose up creates .env}
+      YIKE_AMQP_ADDRESSES: rabbitmq:5672
+      YIKE_AMQP_USER: yike
+      YIKE_AMQP_PASSWORD: ${YIKE_AMQP_PASSWORD:?deploy/compose up creates .env}
+      YIKE_REDIS_URL: redis://redis:6379
+      YIKE_PAYMENT_PROVIDER_URL: ${YIKE_PAYMENT_PROVIDER_URL:-}
+      YIKE_PAYMENT_PROVIDER_KEY: ${YIKE_PAYMENT_PROVIDER_KEY:-}
+    volumes:
+      - .:/project
+      - objects:/var/lib/yike/objects
+      - ${YIKE_KEYS:-./deploy/keys}:/var/lib/yike/keys
+      - ${YIKE_CITY_MAP:-./deploy/map}:/var/lib/yike/map
+      - ${YIKE_CITY_LANGUAGES:-./deploy/languages}:/var/lib/yike/languages
+    networks: [inside]
 
 networks:
   inside: {}

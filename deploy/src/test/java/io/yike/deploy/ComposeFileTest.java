@@ -33,7 +33,11 @@ class ComposeFileTest {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(YIKE_[A-Z0-9_]+)");
 
     private final Map<String, Object> compose = yaml(ROOT.resolve("docker-compose.yml"));
-    private final Map<String, Object> services = mapAt(compose, "services");
+
+    /// The parts that `docker compose up` starts.
+    private final Map<String, Object> services = mapAt(compose, "services").entrySet().stream()
+            .filter(part -> !asMap(part.getValue()).containsKey("profiles"))
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
     @Test
     void isValidByTheComposeSpecification() throws IOException {
@@ -93,9 +97,9 @@ class ComposeFileTest {
     }
 
     @Test
-    void checksTheBrokerAsItsOwnUser() {
+    void checksTheBrokerWithoutStartingErlang() {
         assertThat(String.valueOf(mapAt(mapAt(services, "rabbitmq"), "healthcheck")))
-                .contains("gosu, rabbitmq, rabbitmq-diagnostics");
+                .contains("/dev/tcp/127.0.0.1/5672");
     }
 
     @TestFactory
@@ -115,6 +119,21 @@ class ComposeFileTest {
     }
 
     @Test
+    void namesTheSetupCommandWhicheverVariableIsMissing() throws IOException {
+        assertThat(Files.readString(ROOT.resolve("docker-compose.yml")))
+                .doesNotContainPattern(":\\?(?!deploy/compose up)");
+    }
+
+    @Test
+    void publishesTheDemoOnLoopbackOnly() {
+        Map<String, Object> demo = mapAt(mapAt(yaml(ROOT.resolve("deploy/demo.yml")), "services"), "demo");
+
+        assertThat((List<?>) demo.get("ports"))
+                .isNotEmpty()
+                .allMatch(port -> String.valueOf(port).startsWith("127.0.0.1:"));
+    }
+
+    @Test
     void neverEvictsSessions() {
         assertThat(String.valueOf(mapAt(services, "redis").get("command"))).contains("--maxmemory-policy, noeviction");
     }
@@ -122,7 +141,7 @@ class ComposeFileTest {
     @Test
     void holdsNoSecret() {
         List<String> fixed = new ArrayList<>();
-        for (String part : services.keySet()) {
+        for (String part : mapAt(compose, "services").keySet()) {
             environment(part).forEach((name, value) -> {
                 if (name.matches(".*(PASSWORD|SECRET|_KEY|_PASS)$") && !value.matches("\\$\\{[A-Z0-9_]+:(\\?.*|-)}")) {
                     fixed.add(part + ": " + name);
@@ -216,8 +235,10 @@ class ComposeFileTest {
     }
 
     private Map<String, String> environment(String service) {
-        Object environment = mapAt(services, service).getOrDefault("environment", Map.of());
+        Object environment = mapAt(mapAt(compose, "services"), service).getOrDefault("environment", Map.of());
+        // The names without a value are tariffs, which ComposeInitTest checks.
         return asMap(environment).entrySet().stream()
+                .filter(entry -> entry.getValue() != null)
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> String.valueOf(entry.getValue())));
     }
 

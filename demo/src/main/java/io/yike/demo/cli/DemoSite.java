@@ -5,11 +5,11 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.yike.demo.DemoCity;
+import io.yike.demo.ListenAddress;
 import io.yike.demo.Player;
 import io.yike.demo.StackAddresses;
 import io.yike.local.engine.AmqpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The demo's own web server, with the front page, the tours, the login links and the simulated devices. It
-/// listens on loopback only and is not part of the platform.
+/// listens on the [ListenAddress] and is not part of the platform.
 public final class DemoSite implements AutoCloseable {
 
     /// The gateway's variable for this site's URL.
@@ -49,7 +49,7 @@ public final class DemoSite implements AutoCloseable {
     ///
     /// @param port 0 for any free port
     public DemoSite(int port) throws IOException {
-        this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        this.server = HttpServer.create(new InetSocketAddress(ListenAddress.host(), port), 0);
     }
 
     /// The URL of the front page.

@@ -2,9 +2,9 @@ package io.yike.demo.provider;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.yike.demo.ListenAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -28,7 +28,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The sandbox provider's HTTP API on the loopback address.
+/// The sandbox provider's HTTP API on the [ListenAddress].
 ///
 /// `POST /authorizations` {reference, amount, currency, token}, `POST /authorizations/{id}/captures` {amount}, `POST
 /// /authorizations/{id}/void` and `POST /authorizations/{id}/refunds` {amount} each need an `Idempotency-Key`. `GET
@@ -67,7 +67,7 @@ public final class SandboxProvider implements AutoCloseable {
         this.key = key;
         this.slow = slow;
         try {
-            this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+            this.server = HttpServer.create(new InetSocketAddress(ListenAddress.host(), port), 0);
         } catch (IOException busy) {
             authorizations.close();
             throw busy;

@@ -1,5 +1,6 @@
 package io.yike.demo.stack;
 
+import io.yike.demo.ListenAddress;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Secrets;
 import io.yike.local.stack.Service;
@@ -98,6 +99,9 @@ record DemoVariables(
         }
         variables.put("YIKE_CURRENCY", LocalStack.currency(environment));
         variables.replaceAll(environment::getOrDefault);
+        if (service == Service.GATEWAY) {
+            variables.put("SERVER_ADDRESS", ListenAddress.host());
+        }
         for (String name : PASSED_ON) {
             if (environment.containsKey(name)) {
                 variables.put(name, environment.get(name));

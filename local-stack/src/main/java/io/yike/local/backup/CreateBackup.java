@@ -1,5 +1,6 @@
 package io.yike.local.backup;
 
+import io.yike.local.DatabaseAddress;
 import io.yike.local.settings.Settings;
 import io.yike.local.stack.BuildVersion;
 import io.yike.local.stack.DataFolder;
@@ -44,41 +45,51 @@ public record CreateBackup(Path checkout, Map<String, String> environment, Activ
         }
         try (var backup = new BackupWriter(target, activity);
                 var databases = Databases.open(checkout, data, environment, activity.narrator())) {
-            var files = new CityFiles(data);
-            var written = new TreeMap<String, Manifest.Database>();
-            var time = clock.instant();
-            try (var readers = Sessions.open(databases.byService())) {
-                activity.begin("taking one snapshot of all databases");
-                new PointInTime(databases.byService(), activity, files::markAppendOnlyFiles)
-                        .enter(readers, GIVE_UP_AFTER);
-                time = clock.instant();
-                write(readers, backup, written);
-            }
-            // Files are copied after the snapshot, so that every photo that a row refers to has been
-            // written.
-            activity.begin("copying settings, secrets, map and photos");
-            files.write(backup.entry(CityFiles.ENTRY));
             var city = settings.map(Settings::city);
-            var manifest = new Manifest(
-                    Manifest.FORMAT,
-                    BuildVersion.version(),
-                    time.truncatedTo(ChronoUnit.MILLIS),
+            return complete(
+                    backup,
+                    databases.byService(),
+                    new CityFiles(data),
                     city.map(facts -> facts.name())
                             .orElse(FolderKind.of(data) == FolderKind.DEMO ? "demo city" : "unnamed city"),
                     city.map(facts -> facts.currency().getCurrencyCode())
-                            .orElse(FolderKind.currency(data).orElse("CNY")),
-                    written,
-                    backup.entries());
-            backup.finish(manifest);
-            recordSuccess(databases, manifest.time());
-            return manifest;
+                            .orElse(FolderKind.currency(data).orElse("CNY")));
         }
+    }
+
+    /// Adds the databases and the files, and finishes the backup.
+    Manifest complete(
+            BackupWriter backup, Map<String, DatabaseAddress> databases, CityFiles files, String city, String currency)
+            throws IOException, SQLException {
+        var written = new TreeMap<String, Manifest.Database>();
+        var time = clock.instant();
+        try (var readers = Sessions.open(databases)) {
+            activity.begin("taking one snapshot of all databases");
+            new PointInTime(databases, activity, files::markAppendOnlyFiles).enter(readers, GIVE_UP_AFTER);
+            time = clock.instant();
+            write(readers, backup, written);
+        }
+        // Files are copied after the snapshot, so that every photo that a row refers to has been
+        // written.
+        activity.begin("copying settings, secrets, map and photos");
+        files.write(backup.entry(CityFiles.ENTRY));
+        var manifest = new Manifest(
+                Manifest.FORMAT,
+                BuildVersion.version(),
+                time.truncatedTo(ChronoUnit.MILLIS),
+                city,
+                currency,
+                written,
+                backup.entries());
+        backup.finish(manifest);
+        recordSuccess(databases, manifest.time());
+        return manifest;
     }
 
     /// Records the backup's time for the services' last-backup metric. The backup is already complete, so a
     /// failure is only a warning.
-    private void recordSuccess(Databases databases, Instant time) {
-        try (var sessions = Sessions.open(databases.byService())) {
+    private void recordSuccess(Map<String, DatabaseAddress> databases, Instant time) {
+        try (var sessions = Sessions.open(databases)) {
             for (var session : sessions.byService().values()) {
                 if (session.has("database_status")) {
                     session.texts("SELECT 1 FROM record_backup(?)", time.atOffset(ZoneOffset.UTC));
@@ -116,6 +127,10 @@ public record CreateBackup(Path checkout, Map<String, String> environment, Activ
         if (Files.notExists(data.of(CityFiles.SECRETS))) {
             throw new IOException("there is no city in " + data.root() + "; name its folder with --data");
         }
+        checkTarget(data, target, overwrite);
+    }
+
+    static void checkTarget(DataFolder data, Path target, boolean overwrite) throws IOException {
         if (Files.isDirectory(target)) {
             throw new IOException(target + " is a folder; --out needs the name of a file");
         }

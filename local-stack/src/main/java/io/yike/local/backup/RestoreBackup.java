@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Restores a backup into a data folder.
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
 public record RestoreBackup(Path checkout, Map<String, String> environment, Activity activity, Clock clock) {
 
     private static final String STAGING = "restoring";
-    private static final String MARKER = "restore.unfinished";
+    static final String MARKER = "restore.unfinished";
     private static final String POSTGRESQL = "postgresql";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd_HHmmss_SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -71,6 +72,9 @@ public record RestoreBackup(Path checkout, Map<String, String> environment, Acti
                                 new IOException("the city in %s is running; stop it first with: yike down --data %s"
                                         .formatted(data.root(), data.root())))) {
             activity.note("the backup holds " + backup.manifest().summary());
+            if (ComposeBackups.isOfCompose(backup.manifest())) {
+                throw new IOException("this is a backup of a Compose city; restore it with: deploy/compose restore");
+            }
             boolean mayReplace = replace || Files.exists(data.of(MARKER));
             boolean isPrepared = !replace
                     && existingEntries(data).contains(Settings.FILE)
@@ -83,7 +87,7 @@ public record RestoreBackup(Path checkout, Map<String, String> environment, Acti
             var staging = new DataFolder(data.of(STAGING));
             discard(staging);
             try {
-                var replacedName = "replaced_" + STAMP.format(clock.instant());
+                var replacedName = replacedName();
                 activity.begin("unpacking settings, secrets, map and photos");
                 staging.create();
                 CityFiles.extract(backup.read(CityFiles.ENTRY), staging);
@@ -112,26 +116,7 @@ public record RestoreBackup(Path checkout, Map<String, String> environment, Acti
                 var sessions = Sessions.open(databases.byService())) {
             requireUnused(sessions, leftInEngines, mayReplace);
             boolean external = Files.notExists(staging.of(POSTGRESQL));
-            long events = 0;
-            for (var each : sessions.byService().entrySet()) {
-                var service = each.getKey();
-                activity.begin("restoring the database of " + service);
-                var database = new DatabaseLoad(service, each.getValue(), activity);
-                if (database.hasData()) {
-                    database.moveAside(replacedName);
-                    activity.note("its old tables move to the schema " + replacedName);
-                }
-                // A service that is newer than the backup starts with an empty database.
-                var saved = manifest.databases().get(service);
-                if (saved != null) {
-                    events += database.load(saved, scripts.getOrDefault(service, Map.of()), backup);
-                }
-                if (external) {
-                    markUnfinished(data);
-                }
-                each.getValue().commit();
-            }
-            activity.note(events + " events will be published again at the next start; services ignore repeats");
+            loadDatabases(backup, sessions, scripts, replacedName, external ? Optional.of(data) : Optional.empty());
         }
         activity.checkCancelled();
         Leftovers.stop(data)
@@ -140,8 +125,44 @@ public record RestoreBackup(Path checkout, Map<String, String> environment, Acti
         engines.clear(scripts.keySet()).forEach(what -> activity.note("deleted " + what));
     }
 
-    private static void requireKnownMigrations(Manifest manifest, Map<String, Map<String, String>> scripts)
-            throws IOException {
+    /// Loads and commits each database.
+    ///
+    /// @param marked the folder to mark as unfinished before the first commit
+    void loadDatabases(
+            BackupFile backup,
+            Sessions sessions,
+            Map<String, Map<String, String>> scripts,
+            String replacedName,
+            Optional<DataFolder> marked)
+            throws IOException, SQLException {
+        long events = 0;
+        for (var each : sessions.byService().entrySet()) {
+            var service = each.getKey();
+            activity.begin("restoring the database of " + service);
+            var database = new DatabaseLoad(service, each.getValue(), activity);
+            if (database.hasData()) {
+                database.moveAside(replacedName);
+                activity.note("its old tables move to the schema " + replacedName);
+            }
+            // A service that is newer than the backup starts with an empty database.
+            var saved = backup.manifest().databases().get(service);
+            if (saved != null) {
+                events += database.load(saved, scripts.getOrDefault(service, Map.of()), backup);
+            }
+            if (marked.isPresent()) {
+                markUnfinished(marked.get());
+            }
+            each.getValue().commit();
+        }
+        activity.note(events + " events will be published again at the next start; services ignore repeats");
+    }
+
+    /// The name under which old data is moved aside.
+    String replacedName() {
+        return "replaced_" + STAMP.format(clock.instant());
+    }
+
+    static void requireKnownMigrations(Manifest manifest, Map<String, Map<String, String>> scripts) throws IOException {
         for (var database : manifest.databases().entrySet()) {
             var knownMigrations = scripts.getOrDefault(database.getKey(), Map.of());
             for (var migration : database.getValue().migrations()) {
@@ -200,7 +221,7 @@ public record RestoreBackup(Path checkout, Map<String, String> environment, Acti
         CityFiles.sync(data.root());
     }
 
-    private static void markUnfinished(DataFolder data) throws IOException {
+    static void markUnfinished(DataFolder data) throws IOException {
         Folders.writePrivate(data.of(MARKER), "A restore did not finish. Run yike restore again.\n");
         CityFiles.sync(data.root());
     }

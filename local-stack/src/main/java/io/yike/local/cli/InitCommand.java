@@ -10,6 +10,7 @@ import io.yike.local.settings.LocaleEncoding;
 import io.yike.local.settings.Setting;
 import io.yike.local.settings.Settings;
 import io.yike.local.settings.SettingsTemplate;
+import io.yike.local.stack.ComposeProject;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.FolderKind;
 import io.yike.local.stack.Secrets;
@@ -86,6 +87,16 @@ final class InitCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     private final Map<Setting, String> values = new EnumMap<>(Setting.class);
+    private final @Nullable ComposeProject compose;
+
+    InitCommand() {
+        this(null);
+    }
+
+    /// @param compose the project that gets the settings; the data folder is then only a temporary one
+    InitCommand(@Nullable ComposeProject compose) {
+        this.compose = compose;
+    }
 
     @Override
     public Integer call() throws IOException, StartFailed {
@@ -129,6 +140,9 @@ final class InitCommand implements Callable<Integer> {
         write(folder, extract, money);
         if (stored.isPresent()) {
             FolderKind.CITY.record(folder, stored.get());
+        }
+        if (compose != null) {
+            compose.create(folder);
         }
         summarise(out, folder, money);
         return Yike.OK;
@@ -263,8 +277,8 @@ final class InitCommand implements Callable<Integer> {
         out.printf(
                 "Created %s: %s, %s, %s, languages %s.%n",
                 value(Setting.NAME), value(Setting.COUNTRY), money, value(Setting.ZONE), value(Setting.LANGUAGES));
-        out.println("  settings  " + folder.of(Settings.FILE));
-        out.println("  secrets   " + folder.of(Secrets.FILE));
+        out.println("  settings  " + (compose == null ? folder.of(Settings.FILE) : ComposeProject.ENV));
+        out.println("  secrets   " + (compose == null ? folder.of(Secrets.FILE) : ComposeProject.ENV));
         Locale language = Locale.of(value(Setting.LANGUAGES).split(",", -1)[0]);
         if (!TRANSLATIONS.contains(language.getLanguage())) {
             out.printf(
@@ -281,6 +295,11 @@ final class InitCommand implements Callable<Integer> {
                             + " residents use the city.");
             out.println("So is any sample data: its orders count in the ledger and the statistics, and its ratings and"
                     + " projects are public. To open without them, run `yike init` on an empty folder.");
+        }
+        if (compose != null) {
+            out.println("To let residents sign up, fill in the SMTP or Aliyun variables, and run: deploy/compose up");
+            out.flush();
+            return;
         }
         out.println("Next:");
         out.println("  1. To let residents sign up, fill in the section smtp or aliyun in the settings.");

@@ -27,12 +27,12 @@ final class LoginLinkCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, StartFailed {
         PrintWriter out = spec.commandLine().getOut();
-        out.println(request(OperatorApi.of(data.folder())));
+        out.println(request(OperatorApi.of(data.folder()), username));
         out.flush();
         return Yike.OK;
     }
 
-    private String request(GatewayClient api) throws StartFailed {
+    static String request(GatewayClient api, String username) throws StartFailed {
         var link = api.postOnce(
                 "/v1/password-links", username.isBlank() ? Map.of() : Map.of("username", username.strip()));
         if (link.isSuccess()) {

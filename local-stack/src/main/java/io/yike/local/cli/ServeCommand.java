@@ -36,7 +36,7 @@ final class ServeCommand implements Callable<Integer> {
             console.line(settings.city().name() + " starts; data in " + folder.root());
             GatewayClient api = stack.start(separate ? new Layout.Separate(1) : oneProcess(settings));
             describe(settings);
-            inviteFirstOperator(api);
+            inviteFirstOperator(console, api);
             // From here on this process only waits, so it returns the heap that the start needed.
             System.gc();
             console.line("ready in %.0f s".formatted((System.nanoTime() - begin) / 1e9));
@@ -72,7 +72,7 @@ final class ServeCommand implements Callable<Integer> {
 
     /// Prints an invitation link for the first operator. Each start replaces the link until an operator exists.
     /// This also checks the gateway and identity-service.
-    private void inviteFirstOperator(GatewayClient api) throws StartFailed {
+    static void inviteFirstOperator(Console console, GatewayClient api) throws StartFailed {
         var invitation = api.post("/v1/invitations", Map.of("role", "operator", "firstOperator", true));
         if (invitation.status() != 409) {
             String link = invitation.get("link");

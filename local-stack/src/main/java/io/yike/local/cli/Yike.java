@@ -137,7 +137,7 @@ public final class Yike implements Runnable {
         return MISUSED;
     }
 
-    private static int failure(Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
+    static int failure(Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
         PrintWriter err = command.getErr();
         err.println("yike: " + (failure.getMessage() == null ? failure.toString() : failure.getMessage()));
         err.flush();

@@ -13,6 +13,7 @@ import io.yike.local.engine.RedisEngine;
 import io.yike.local.process.PartRecords;
 import io.yike.local.process.Ports;
 import io.yike.local.process.Supervisor;
+import io.yike.local.stack.ComposeProject;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Databases;
 import io.yike.local.stack.Secrets;
@@ -129,6 +130,51 @@ class BackupAndRestoreTest {
         var laterNotes = new Notes();
         backUp(new Activity(laterNotes), city, backup, false);
         backupNotes = laterNotes.all();
+    }
+
+    @Test
+    void restoresAComposeCityOverAnotherOnlyWhenAskedTo(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("compose.zip");
+        write(folder.resolve("old/.env"), "YIKE_ORDER_DB_PASSWORD=old\nYIKE_BOOKING_CODE_KEY=old\n");
+        write(folder.resolve("old/files/objects/a/photo"), "photo");
+        write(folder.resolve("old/files/keys/key.pem"), "old");
+        write(folder.resolve("new/.env"), "YIKE_ORDER_DB_PASSWORD=new\nYIKE_BOOKING_CODE_KEY=new\n");
+        write(folder.resolve("new/files/keys/key.pem"), "new");
+        Map<String, List<String>> saved;
+        try (var databases = open(city)) {
+            compose(folder.resolve("old")).create(databases.byService(), file, false);
+            saved = contents(databases.byService(), RESET);
+        }
+        var target = compose(folder.resolve("new"));
+
+        assertThatThrownBy(() -> target.restoreSettings(backup, true)).hasMessageContaining("yike restore");
+        assertThatThrownBy(() -> target.restoreSettings(file, false)).hasMessageContaining("--replace");
+        assertThat(folder.resolve("new/restore.unfinished")).doesNotExist();
+        target.restoreSettings(file, true);
+        assertThat(folder.resolve("new/restore.unfinished")).exists();
+        try (var databases = open(new DataFolder(folder.resolve("server")))) {
+            target.restoreData(databases.byService(), file, true);
+
+            assertThat(contents(databases.byService(), RESET)).isEqualTo(saved);
+            assertThatThrownBy(() -> target.restoreData(databases.byService(), file, false))
+                    .hasMessageContaining("--replace");
+        }
+        assertThat(folder.resolve("new/.env")).hasContent("YIKE_ORDER_DB_PASSWORD=new\nYIKE_BOOKING_CODE_KEY=old\n");
+        assertThat(folder.resolve("new")).isDirectoryContaining("glob:**/.env.replaced_*");
+        assertThat(folder.resolve("new/files/objects/a/photo")).hasContent("photo");
+        assertThat(folder.resolve("new/files/keys/key.pem")).hasContent("old");
+        assertThat(folder.resolve("new/files/keys")).isDirectoryContaining("glob:**/key.pem.replaced_*");
+        assertThat(folder.resolve("new/restore.unfinished")).doesNotExist();
+    }
+
+    private ComposeBackups compose(Path project) {
+        return new ComposeBackups(
+                release.checkout(),
+                new ComposeProject(project),
+                new DataFolder(project.resolve("files")),
+                Map.of(),
+                new Activity(new Notes()),
+                Clock.systemUTC());
     }
 
     @Test
