@@ -18,6 +18,7 @@ import io.yike.benchmarks.store.PausesBench;
 import io.yike.benchmarks.store.RankingBench;
 import io.yike.benchmarks.store.StoresBench;
 import io.yike.benchmarks.telemetry.IngestionBench;
+import java.util.Locale;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -67,6 +68,8 @@ public final class Benchmarks implements Runnable {
     private Benchmarks() {}
 
     public static void main(String[] arguments) {
+        // Results are compared between machines, so their numbers must read the same everywhere.
+        Locale.setDefault(Locale.ROOT);
         System.exit(commandLine().execute(arguments));
     }
 

@@ -181,16 +181,17 @@ public final class RoutesBench implements Callable<Integer> {
                 "%n%s over %d of %d instances, not feasible %d; %s s each, one thread, seed %d%n",
                 gaps.isEmpty()
                         ? "no best distance is known"
-                        : "mean gap %.2f %%, worst %.2f %%,"
-                                .formatted(
-                                        gaps.stream()
-                                                .mapToDouble(Double::doubleValue)
-                                                .average()
-                                                .orElse(0),
-                                        gaps.stream()
-                                                .mapToDouble(Double::doubleValue)
-                                                .max()
-                                                .orElse(0)),
+                        : String.format(
+                                Locale.ROOT,
+                                "mean gap %.2f %%, worst %.2f %%,",
+                                gaps.stream()
+                                        .mapToDouble(Double::doubleValue)
+                                        .average()
+                                        .orElse(0),
+                                gaps.stream()
+                                        .mapToDouble(Double::doubleValue)
+                                        .max()
+                                        .orElse(0)),
                 gaps.size(),
                 instances.size(),
                 infeasiblePlans,
@@ -210,17 +211,18 @@ public final class RoutesBench implements Callable<Integer> {
         String gap = "";
         if (complete && best.isPresent()) {
             gaps.add(100 * (checkResult.distance() / best.getAsDouble() - 1));
-            gap = "%.2f%%".formatted(gaps.getLast());
+            gap = String.format(Locale.ROOT, "%.2f%%", gaps.getLast());
         }
         infeasiblePlans += complete ? 0 : 1;
         spec.commandLine()
                 .getOut()
                 .printf(
+                        Locale.ROOT,
                         "%-10s %8d %12.1f %12s %8s %,12d %s%n",
                         instance.name(),
                         plan.routes().size(),
                         checkResult.distance(),
-                        best.isPresent() ? "%.1f".formatted(best.getAsDouble()) : "",
+                        best.isPresent() ? String.format(Locale.ROOT, "%.1f", best.getAsDouble()) : "",
                         gap,
                         iterationCount[0],
                         complete ? "" : "NOT FEASIBLE: " + summarise(checkResult.faults()));

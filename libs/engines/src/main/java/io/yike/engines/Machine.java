@@ -6,8 +6,8 @@ import java.util.Locale;
 record Machine(String system, String architecture) {
 
     static Machine here() {
-        var os = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
-        var arch = System.getProperty("os.arch", "");
+        var os = String.valueOf(System.getProperty("os.name")).toLowerCase(Locale.ROOT);
+        var arch = String.valueOf(System.getProperty("os.arch"));
         return new Machine(
                 os.contains("mac") ? "darwin" : os,
                 switch (arch) {

@@ -21,7 +21,7 @@ public sealed interface OrdinaryUser {
     default void takeOwnership(Path folder) throws IOException {}
 
     static OrdinaryUser find() throws IOException {
-        if (!System.getProperty("user.name", "").equals("root")) {
+        if (!"root".equals(System.getProperty("user.name"))) {
             return new CurrentUser();
         }
         for (var method : List.of(new Namespace(), new Nobody())) {

@@ -82,7 +82,7 @@ record DrillReport(
         lines.add("failed requests           %6d  after retries; %d of %d attempts were retried"
                 .formatted(traffic.failedRequests().size(), traffic.retried(), traffic.attempts()));
         traffic.failedRequests().stream().limit(FAILURES_SHOWN).forEach(failure -> lines.add("      " + failure));
-        lines.add("%s: %s (exit code %d)".formatted(name, verdict(), exitCode()));
+        lines.add(name + ": " + verdict() + " (exit code " + exitCode() + ")");
         return lines;
     }
 

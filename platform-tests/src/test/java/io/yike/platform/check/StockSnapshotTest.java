@@ -82,7 +82,7 @@ class StockSnapshotTest {
                     insert into offer (id, order_id, store_id, attempt, state, automatic, lines, travel_seconds,
                         courier_seconds, offered_at, answered_at, promise_at)
                     values (gen_random_uuid(), gen_random_uuid(), '%s', 1, 'completed', false, '[]', 60, 60,
-                        now() + interval '%d s', now() + interval '%d s', now())
+                        now() + interval '%s s', now() + interval '%s s', now())
                     returning store_id, order_id)
                 insert into stock_movement (store_id, sku, at, delta, kind, order_id)
                 select store_id, '%s', now(), -1, 'sold', order_id from accepted;

@@ -515,7 +515,7 @@ class ImportLinesTest {
 
     private List<String> items(String text) throws IOException {
         return settings(text).stream()
-                .map(item -> "%s|%s|%s|%d|%s|%s"
+                .map(item -> "%s|%s|%s|%s|%s|%s"
                         .formatted(
                                 item.sku(),
                                 item.statement().name(),
