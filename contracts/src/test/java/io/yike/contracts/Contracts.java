@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -61,6 +62,7 @@ final class Contracts {
                 SpecificationVersion.DRAFT_2020_12,
                 builder -> builder.schemas(schemas)
                         .schemaRegistryConfig(SchemaRegistryConfig.builder()
+                                .locale(Locale.ROOT)
                                 .formatAssertionsEnabled(true)
                                 .build()));
     }
