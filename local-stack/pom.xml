@@ -74,12 +74,6 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <!-- The version of libs/engines. Without this entry, a test library's older one would reach the package. -->
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-      <version>1.28.0</version>
-    </dependency>
-    <dependency>
       <groupId>io.yike</groupId>
       <artifactId>engines</artifactId>
     </dependency>

@@ -188,6 +188,17 @@
           <artifactId>playwright</artifactId>
           <version>${axe.version}</version>
           <scope>test</scope>
+          <!-- Its older versions would replace those of libs/engines, also in the package. -->
+          <exclusions>
+            <exclusion>
+              <groupId>org.apache.commons</groupId>
+              <artifactId>commons-compress</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>commons-io</groupId>
+              <artifactId>commons-io</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.webjars.npm</groupId>
