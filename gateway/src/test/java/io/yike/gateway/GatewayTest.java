@@ -3,6 +3,8 @@ package io.yike.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +49,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {
-            "yike.gateway.limits.time=500ms",
+            "yike.gateway.limits.time=2s",
             "yike.gateway.breaker.calls=4",
             "yike.gateway.breaker.open=1s",
             "yike.gateway.breaker.trials=1",
@@ -99,7 +103,8 @@ class GatewayTest {
     }
 
     @BeforeEach
-    void prepare() {
+    void prepare(@Autowired CircuitBreakerRegistry breakers) {
+        breakers.getAllCircuitBreakers().forEach(CircuitBreaker::reset);
         anonymous = new GatewayClient(port);
         gateway = anonymous.withToken(ISSUER.token("some-platform", "platform"));
         List.of(ORDERS, STORES, DISPATCH, WEBHOOKS, BOOKINGS, RECYCLING, CITY).forEach(Upstream::reset);
@@ -587,8 +592,9 @@ class GatewayTest {
             await(release);
             Upstream.respond(exchange, 200, "application/json", "{}");
         });
-        for (int attempt = 0; attempt < 4; attempt++) {
-            GatewayClient.Response timedOut = gateway.get("/v1/supply");
+        for (GatewayClient.Response timedOut : Collections.nCopies(4, "/v1/supply").stream()
+                .gather(Gatherers.mapConcurrent(4, gateway::get))
+                .toList()) {
             assertThat(timedOut.status()).isEqualTo(503);
             assertThat(timedOut.code()).isEqualTo("unavailable");
             assertThat(timedOut.header("Retry-After")).isEqualTo("2");
@@ -619,7 +625,7 @@ class GatewayTest {
             exchange.getResponseBody().write("data: first\n\n".getBytes(StandardCharsets.UTF_8));
             exchange.getResponseBody().flush();
             await(firstWasRead);
-            await(Duration.ofMillis(800));
+            await(Duration.ofMillis(2300));
             exchange.getResponseBody().write("data: second\n\n".getBytes(StandardCharsets.UTF_8));
         });
 
