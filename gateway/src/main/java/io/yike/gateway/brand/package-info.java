@@ -1,4 +1,4 @@
-/// The city's name, logo and colour, as an operator has saved them at identity-service.
+/// The city's name, logo, colour and help phone, as an operator has saved them at identity-service.
 @NullMarked
 package io.yike.gateway.brand;
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.yike.facts.CityFacts;
 import io.yike.facts.LanguageFiles;
 import io.yike.gateway.brand.Brand;
+import io.yike.gateway.brand.HelpPhone;
 import io.yike.gateway.brand.SavedBrand;
 import io.yike.gateway.pages.CurrentPages;
 import io.yike.gateway.pages.PageFiles;

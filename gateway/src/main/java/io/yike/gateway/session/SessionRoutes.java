@@ -3,7 +3,7 @@ package io.yike.gateway.session;
 import static org.springframework.web.reactive.function.server.RouterFunctions.route;
 
 import io.yike.facts.CityFacts;
-import io.yike.gateway.city.HelpPhone;
+import io.yike.gateway.brand.HelpPhone;
 import io.yike.gateway.problem.Problem;
 import io.yike.gateway.problem.ProblemException;
 import io.yike.gateway.routing.RateLimit;

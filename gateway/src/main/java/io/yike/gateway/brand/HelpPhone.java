@@ -1,7 +1,6 @@
-package io.yike.gateway.city;
+package io.yike.gateway.brand;
 
 import io.yike.gateway.GatewayProperties;
-import io.yike.gateway.brand.IdentityPoll;
 import io.yike.gateway.request.ServiceConnections;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,7 +38,7 @@ public class HelpPhone {
     }
 
     /// Refreshes the number and returns it. Never fails.
-    Mono<Optional<String>> current() {
+    public Mono<Optional<String>> current() {
         return saved.current().map(this::phoneOf);
     }
 
