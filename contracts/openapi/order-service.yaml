@@ -2067,7 +2067,7 @@ paths:
       summary: Mark the lines of a returned bag that can be sold again
       description: >-
         If the buyer was charged in full for a bag that is back at the store, the store marks the lines that it can sell again. Those lines are refunded, or
-        deducted from the buyer's debt. The delivery fee and the other lines are kept. Possible once per order, and only before any other refund. The stock
+        deducted from the buyer's debt. The delivery fee and the other lines are kept. After other refunds, only what is left of their price is refunded. Possible once per order. The stock
         does not change.
       parameters:
         - {$ref: '#/components/parameters/OrderId'}
@@ -2091,7 +2091,7 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
           description: >-
-            `resale_not_possible`: see `resalePossible` in `getOrderMoney`. `refund_in_progress`: the payment is still being captured; retry later. `idempotency_key_in_progress`.
+            `resale_not_possible`: see `resalePossible` in `getOrderMoney`. `refund_in_progress`: the payment is still being captured, or another refund is not paid yet; retry later. `idempotency_key_in_progress`.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}

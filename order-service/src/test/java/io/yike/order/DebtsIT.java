@@ -102,6 +102,24 @@ class DebtsIT extends MoneyJourney {
         assertThat(fen(money(orderId), "refundDue")).isEqualTo(1080);
     }
 
+    @Test
+    void takesRestockedGoodsOffADebtOfWhichAPartWasForgiven() {
+        UUID orderId = leftUnpaid();
+        Map<String, Object> goodwill = Map.of("reason", "goodwill", "bearer", "store");
+        refundedAsPreviewed(
+                asOperator(), orderId, with(goodwill, "items", List.of(Map.of("itemId", "2", "quantity", 1))));
+
+        expect(200, api.as(clerk).post("/v1/orders/" + orderId + "/resale", Map.of("lines", List.of(2))));
+
+        assertThat(fen(money(orderId), "unpaid")).isEqualTo(1200 + 400);
+        assertThat(shares(orderId)).containsEntry(shop, 1200L).containsEntry(buyerParty, -1600L);
+        assertThat(asOperator()
+                        .post("/v1/orders/" + orderId + "/refund-previews", goodwill)
+                        .json()
+                        .findValuesAsString("itemId"))
+                .containsExactly("1", "delivery_fee");
+    }
+
     @ParameterizedTest
     @CsvSource({"store, -400, 0", "city, 2280, -2680"})
     void forgivesTheDebtByARefund(String bearer, long ofStore, long ofCity) {

@@ -16,8 +16,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -91,6 +94,26 @@ class OrderMoneyIT extends MoneyJourney {
                 .containsEntry(platformParty, 100L)
                 .containsEntry(fleetParty, 400L);
         assertThat(api.as(store).post(path, Map.of("lines", List.of(1))).code()).isEqualTo("resale_not_possible");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delivery_fee, 0", "2, 400", ", 400"})
+    void refundsWhatIsLeftOfResaleableLinesAfterAnotherRefund(@Nullable String item, long kept) {
+        UUID orderId = broughtBack(ready(delivery()), "resident");
+        Map<String, Object> goodwill = Map.of("reason", "goodwill", "bearer", "platform");
+        refundedAsPreviewed(
+                asOperator(),
+                orderId,
+                item == null
+                        ? with(goodwill, "amount", yuan(300))
+                        : with(goodwill, "items", List.of(Map.of("itemId", item, "quantity", 1))));
+        assertThat(money(orderId).path("resalePossible").asBoolean()).isTrue();
+
+        expect(200, api.as(store).post("/v1/orders/" + orderId + "/resale", Map.of("lines", List.of(1, 2))));
+        settled(orderId, "payment.refunded");
+
+        assertThat(fen(money(orderId), "kept")).isEqualTo(kept);
+        assertThat(shares(orderId).getOrDefault("provider", 0L)).isEqualTo(-kept);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.yike.gateway.routing;
 
-
 import io.yike.gateway.GatewayProperties;
 import org.springframework.cloud.gateway.route.Route;
 import org.springframework.cloud.gateway.route.RouteLocator;

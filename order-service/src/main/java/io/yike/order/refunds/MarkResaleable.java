@@ -2,9 +2,9 @@ package io.yike.order.refunds;
 
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.order.ordering.OrderParties;
 import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.PostRefund;
-import io.yike.order.ordering.Refunds;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.Charge;
 import io.yike.order.ordering.domain.Delivery;
@@ -13,13 +13,16 @@ import io.yike.order.ordering.domain.FilledLine;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.Refund;
 import io.yike.order.ordering.domain.RefundReason;
-import io.yike.order.ordering.domain.Subsidies;
 import io.yike.order.payments.Payments;
 import io.yike.order.payments.domain.PaymentMethod;
-import io.yike.order.quoting.domain.PricedBy;
 import io.yike.order.settlement.Resales;
 import io.yike.order.settlement.Resales.Resale;
+import io.yike.order.settlement.SettleOrder;
+import io.yike.order.settlement.Shares;
 import io.yike.payments.Money;
+import io.yike.payments.RefundRefusal;
+import io.yike.payments.refund.RefundChoice;
+import io.yike.payments.refund.RefundProblems;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -31,60 +34,63 @@ import org.springframework.stereotype.Component;
 @Component
 class MarkResaleable {
 
-    private static final int MAX_REFUNDS = 200;
-
     private final Orders orders;
-    private final Refunds refunds;
+    private final RefundHistory.Reader histories;
     private final Resales resales;
     private final Payments payments;
     private final RefundOrder refundOrder;
     private final PostRefund postRefund;
     private final Clock clock;
+    private final SettleOrder settleOrder;
 
     MarkResaleable(
             Orders orders,
-            Refunds refunds,
+            RefundHistory.Reader histories,
             Resales resales,
             Payments payments,
             RefundOrder refundOrder,
             PostRefund postRefund,
-            Clock clock) {
+            Clock clock,
+            SettleOrder settleOrder) {
         this.orders = orders;
-        this.refunds = refunds;
+        this.histories = histories;
         this.resales = resales;
         this.payments = payments;
         this.refundOrder = refundOrder;
         this.postRefund = postRefund;
         this.clock = clock;
+        this.settleOrder = settleOrder;
     }
 
-    /// Whether the buyer is charged in full for a bag that is at the store, and nothing was refunded yet.
-    boolean isPossible(Order order) {
+    /// Whether the buyer is still charged for goods in a bag that is at the store, and that it has not checked yet.
+    boolean isPossible(RefundHistory history) {
+        Order order = history.order();
         boolean hasLeftStore = order.delivery().isInTransit()
                 || (order.delivery() instanceof Delivery.Begun begun && begun.phase() == Delivery.Phase.DELIVERED);
         return order.state().findEnding().isPresent()
                 && Charge.of(order).inFull()
                 && !hasLeftStore
-                && resales.find(order.id()).isEmpty()
-                && refunds.list(order.id(), MAX_REFUNDS).stream()
-                        .allMatch(refund -> refund.status() == Refund.Status.REFUSED);
+                && history.resale() == null
+                && (history.refunds().isEmpty() || history.remaining().goods() > 0 || storeLeft(order) > 0);
     }
 
-    /// Marks the lines as resaleable and refunds or waives their price, in the caller's transaction.
+    /// Marks the lines as resaleable and refunds or waives what is left of their price, in the caller's transaction.
     void mark(UUID orderId, List<Integer> lines, String markedBy) {
         Order order = orders.findLocked(orderId).orElseThrow();
-        if (!isPossible(order)) {
+        RefundHistory history = histories.of(order);
+        if (!isPossible(history)) {
             throw new ProblemException(
                     Problem.conflict("resale_not_possible", "The order has no returned goods to mark"));
         }
         RefundRequests.lines(order, lines);
-        Money amount = sum(order, lines, FilledLine::total);
-        Money subsidy = sum(order, lines, FilledLine::discount)
-                .max(Money.zero(amount.currency()))
-                .min(Subsidies.paid(order));
-        Money storePrice = order.buyer().pricedBy() == PricedBy.STORE
-                ? amount.plus(subsidy)
-                : sum(order, lines, FilledLine::storeTotal);
+        if (history.hasPending()) {
+            throw RefundProblems.of(RefundRefusal.REFUND_IN_PROGRESS);
+        }
+        RemainingCharges charges = history.remaining();
+        RefundChoice.Chosen rest = charges.restOf(lines);
+        Money amount = rest.amount();
+        Money storePrice =
+                new Money(charges.storePrice(rest.items(), amount.amount(), storeLeft(order)), amount.currency());
         List<Integer> marked = lines.stream().distinct().sorted().toList();
         if (amount.isPositive() && isPaid(order)) {
             refund(
@@ -92,12 +98,16 @@ class MarkResaleable {
                     amount,
                     marked,
                     refund -> resales.add(
-                            orderId, new Resale(marked, amount, storePrice, refund.id()), markedBy, clock.instant()));
+                            orderId, new Resale(marked, amount, storePrice, refund.id(), clock.instant()), markedBy));
         } else {
-            Resale resale = new Resale(marked, amount, storePrice, null);
-            resales.add(orderId, resale, markedBy, clock.instant());
+            Resale resale = new Resale(marked, amount, storePrice, null, clock.instant());
+            resales.add(orderId, resale, markedBy);
             postRefund.waive(order, resale, clock.instant());
         }
+    }
+
+    private long storeLeft(Order order) {
+        return Shares.storeLeft(settleOrder.entries(order.id()), OrderParties.store(order));
     }
 
     private boolean isPaid(Order order) {

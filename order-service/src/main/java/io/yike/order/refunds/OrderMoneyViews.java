@@ -130,7 +130,7 @@ class OrderMoneyViews {
                         Wire.money(unpaid),
                         remainingCharges(order, charge, remaining, resale),
                         repayments,
-                        markResaleable.isPossible(order))
+                        markResaleable.isPossible(history))
                 .taxes(taxes(remaining, none.currency()))
                 .feeTaxes(TaxLine.views(taxes.ofBuyersFees(orderId.toString()), TaxLineJson.class))
                 .forgiven(history.forgiven().isZero() ? null : Wire.money(history.forgiven()))

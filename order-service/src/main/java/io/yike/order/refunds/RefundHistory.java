@@ -12,6 +12,7 @@ import io.yike.payments.Money;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -83,19 +84,26 @@ record RefundHistory(
     /// Deducts the refunds in the same sequence as the ledger, including one that is pending.
     RemainingCharges remaining() {
         RemainingCharges charges = new RemainingCharges(order);
-        if (resale != null && resale.refundId() == null) {
-            charges.deduct(resale.amount().amount(), RefundReason.OTHER, resale.lines());
+        Resale waiver = resale != null && resale.refundId() == null ? resale : null;
+        Predicate<Refund> precedesWaiver =
+                refund -> waiver == null || refund.requestedAt().isBefore(waiver.markedAt());
+        refunds.stream().filter(precedesWaiver).forEach(refund -> deduct(refund, charges));
+        if (waiver != null) {
+            charges.deduct(waiver.amount().amount(), RefundReason.OTHER, waiver.lines());
         }
-        for (Refund refund : refunds) {
-            if (refund.status() != Refund.Status.REFUSED) {
-                RefundScope scope = scopes.get(refund.id());
-                if (scope == null) {
-                    charges.deduct(refund.amount().amount(), refund.reason(), linesOf(refund.id()));
-                } else {
-                    charges.deduct(refund.amount().amount(), scope.fee(), scope.items());
-                }
-            }
-        }
+        refunds.stream().filter(precedesWaiver.negate()).forEach(refund -> deduct(refund, charges));
         return charges;
+    }
+
+    private void deduct(Refund refund, RemainingCharges charges) {
+        if (refund.status() == Refund.Status.REFUSED) {
+            return;
+        }
+        RefundScope scope = scopes.get(refund.id());
+        if (scope == null) {
+            charges.deduct(refund.amount().amount(), refund.reason(), linesOf(refund.id()));
+        } else {
+            charges.deduct(refund.amount().amount(), scope.fee(), scope.items());
+        }
     }
 }

@@ -135,6 +135,15 @@ final class RemainingCharges {
                 .toList();
     }
 
+    /// Prices what is left of these lines, up to what is left of all goods.
+    RefundChoice.Chosen restOf(List<Integer> lines) {
+        List<Ticked> ticked = itemsOf(lines, true);
+        return !ticked.isEmpty()
+                        && RefundChoice.of(items(true), money(goods), ticked, null) instanceof RefundChoice.Chosen rest
+                ? rest
+                : new RefundChoice.Chosen(money(0), List.of());
+    }
+
     /// Returns the numbers of the lines that these items belong to.
     List<Integer> linesOf(List<RefundedItem> items) {
         return amountsByPosition(items).keySet().stream()

@@ -17,14 +17,15 @@ public class Resales {
 
     /// The resaleable lines of one order.
     ///
-    /// @param amount what the buyer was charged for them
+    /// @param amount what the buyer was still charged for them
     /// @param storePrice what the store was credited for them
     /// @param refundId null if the buyer had paid nothing, so that `amount` was deducted from the debt
     public record Resale(
             List<Integer> lines,
             Money amount,
             Money storePrice,
-            @Nullable UUID refundId) {}
+            @Nullable UUID refundId,
+            Instant markedAt) {}
 
     private final JdbcClient jdbc;
 
@@ -32,7 +33,7 @@ public class Resales {
         this.jdbc = jdbc;
     }
 
-    public void add(UUID orderId, Resale resale, String markedBy, Instant at) {
+    public void add(UUID orderId, Resale resale, String markedBy) {
         jdbc.sql("""
                 insert into resale (order_id, lines, amount, store_price, currency, refund_id, marked_by, marked_at)
                 values (:orderId, :lines::jsonb, :amount, :storePrice, :currency, :refundId::uuid, :markedBy, :at)
@@ -44,7 +45,7 @@ public class Resales {
                 .param("currency", resale.amount().currency())
                 .param("refundId", resale.refundId())
                 .param("markedBy", markedBy)
-                .param("at", Row.utc(at))
+                .param("at", Row.utc(resale.markedAt()))
                 .update();
     }
 
@@ -55,7 +56,8 @@ public class Resales {
                         List.of(Rows.read(row.text("lines"), Integer[].class)),
                         new Money(row.number("amount"), row.text("currency")),
                         new Money(row.number("store_price"), row.text("currency")),
-                        row.findUuid("refund_id").orElse(null))))
+                        row.findUuid("refund_id").orElse(null),
+                        row.instant("marked_at"))))
                 .optional();
     }
 }
