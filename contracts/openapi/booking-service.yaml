@@ -2110,7 +2110,7 @@ paths:
       operationId: getBookingContact
       summary: Read the resident's phone number and email address
       description: |-
-        For the keeper or an operator, from the request of a booking until `yike.booking.deposit-for` after it has ended. Each read is audit-logged, and appears in the resident's data export. For a visit, a keeper gets 404 unless they can read its address.
+        For the keeper or an operator, from the request of a booking until `yike.booking.deposit-for` after it has ended. Each read is audit-logged, and appears in the resident's data export. For a visit, a keeper gets 404 unless they can read its address. If neither the resident nor an agent with their mandate made the booking, a keeper gets no details, unless another booking at the facility shows them already.
       responses:
         '200':
           description: The verified contact details.

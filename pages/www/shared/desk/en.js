@@ -6,7 +6,7 @@ export default {
   note: 'Reason (the resident can read it)',
   call: 'Contact the resident',
   callMeans: 'Each look-up is logged.',
-  noContact: 'This resident has no phone number or email address.',
+  noContact: 'No contact details can be shown. If staff made this booking, ask an operator.',
   close: 'Done',
   refund: 'Refund or waive',
   refundMeans: 'The fee, or a deposit that was kept.',

@@ -8,7 +8,7 @@ export default {
   note: 'Motivo (o morador pode lê-lo)',
   call: 'Contactar o morador',
   callMeans: 'Cada consulta fica registada.',
-  noContact: 'Este morador não tem telefone nem email.',
+  noContact: 'Não há contactos para mostrar. Se a reserva foi feita pela equipa, peça-os a um operador.',
   close: 'Concluir',
   refund: 'Reembolsar ou dispensar',
   refundMeans: 'O preço, ou uma caução retida.',

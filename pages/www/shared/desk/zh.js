@@ -4,7 +4,7 @@ export default {
   note: '原因（居民可以看到）',
   call: '联系居民',
   callMeans: '每次查看都会留下记录。',
-  noContact: '这位居民没有留手机号或邮箱。',
+  noContact: '没有可显示的联系方式。如果是工作人员代约的，请联系运营人员。',
   close: '完成',
   refund: '退款或减免',
   refundMeans: '退还费用或已扣除的押金。',

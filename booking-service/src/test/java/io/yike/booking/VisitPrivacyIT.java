@@ -21,6 +21,32 @@ class VisitPrivacyIT extends AtHome {
     private EventSender sender;
 
     @Test
+    void showsNoContactDetailsThroughABookingThatAKeeperMade() {
+        reachable(ann, PHONE);
+        paidVisit(4, 6);
+        UUID room = facility.room("Hall");
+        Map<String, Object> request = TestFacility.booking(hours(0), hours(2), room);
+        request.put("residentId", ann);
+        request.put("consent", Map.of("by", "phone", "at", clock.instant().toString()));
+        UUID id = UUID.fromString(ok(keeper.post("/v1/bookings", request)).text("/bookingId"));
+        ok(keeper.post(path(id) + "/confirm", NOTHING));
+
+        assertThat(ok(keeper.get(path(id) + "/contact")).body()).doesNotContain(PHONE);
+        assertThat(api.as(Tokens.operator()).get(path(id) + "/contact").text("/phone"))
+                .isEqualTo(PHONE);
+
+        at(0);
+        handOut(id);
+        ok(keeper.post(path(id) + "/cancel"));
+        UUID continued = UUID.fromString(ok(correct(id, Map.of("action", "undo_return", "end", hours(2).toString())))
+                .text("/bookingId"));
+        assertThat(ok(keeper.get(path(continued) + "/contact")).body()).doesNotContain(PHONE);
+
+        facility.book(ann, hours(8), hours(9), room);
+        assertThat(keeper.get(path(continued) + "/contact").text("/phone")).isEqualTo(PHONE);
+    }
+
+    @Test
     void onlyTheCurrentWorkerReadsTheAddressAndEachReadIsInTheExport() {
         reachable(ann, PHONE);
         UUID id = paidVisit(0, 2);

@@ -1,5 +1,6 @@
 package io.yike.booking.reserving;
 
+import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.facilities.Ranges;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
@@ -136,5 +137,27 @@ public class ResidentUsage {
                 .param("name", group)
                 .query(Row.to(row -> new Taken(Ranges.span(row, "during"), row.integer("quantity"))))
                 .list();
+    }
+
+    /// Whether the resident, or an agent with their mandate, made this booking or another at its facility. The other
+    /// must have been in use after `since`, or be upcoming. It must not be a visit, whose details only its worker sees.
+    public boolean hasOwnBooking(Booking booking, Instant since) {
+        return jdbc.sql("""
+                        select exists (
+                            select from booking
+                            where resident_id = :residentId and facility_id = :facilityId
+                                and (id = :id or not is_visit and state not in ('held', 'expired')
+                                    and (state = 'overdue' or upper(during) > :since))
+                                and (consent is null or booked_by in (
+                                    select holder from mandate where resident_id = :residentId and not ended))
+                                and not exists (
+                                    select from booking_correction where booking_id = booking.id and kind = 'continues'))
+                        """)
+                .param("id", booking.id())
+                .param("residentId", booking.residentId())
+                .param("facilityId", booking.facilityId())
+                .param("since", Row.utc(since))
+                .query(Boolean.class)
+                .single();
     }
 }

@@ -126,6 +126,6 @@ class CorrectionsController implements BookingCorrectionsApi {
                 && attendVisit.findForWorker(booking, caller.subject()).isEmpty()) {
             throw Refusals.notFound();
         }
-        return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(contacts.read(booking, caller.subject()));
+        return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(contacts.read(booking, caller));
     }
 }

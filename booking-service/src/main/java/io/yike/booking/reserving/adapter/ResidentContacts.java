@@ -3,12 +3,15 @@ package io.yike.booking.reserving.adapter;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.yike.booking.BookingSettings;
 import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.ResidentUsage;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.contracts.booking.model.BookingContactJson;
 import io.yike.kit.http.ServiceClients;
 import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.security.Caller;
+import io.yike.kit.security.Role;
 import io.yike.mandates.AgentAuditLog;
 import java.time.Clock;
 import java.util.List;
@@ -44,18 +47,26 @@ class ResidentContacts {
     private final AgentAuditLog auditLog;
     private final BookingSettings settings;
     private final Clock clock;
+    private final ResidentUsage usage;
 
     ResidentContacts(
-            ServiceClients clients, Bookings bookings, AgentAuditLog auditLog, BookingSettings settings, Clock clock) {
+            ServiceClients clients,
+            Bookings bookings,
+            AgentAuditLog auditLog,
+            BookingSettings settings,
+            Clock clock,
+            ResidentUsage usage) {
         this.identity = clients.create(ReachClient.class, IDENTITY);
         this.bookings = bookings;
         this.auditLog = auditLog;
         this.settings = settings;
         this.clock = clock;
+        this.usage = usage;
     }
 
     /// Returns the details, or throws a problem if the booking gives no reason to reach its resident.
-    BookingContactJson read(Booking booking, String reader) {
+    /// A keeper can book in anyone's name, so such a booking alone shows a keeper nothing.
+    BookingContactJson read(Booking booking, Caller reader) {
         if (booking.state() instanceof BookingState.Held || booking.state() instanceof BookingState.Expired) {
             throw BookingProblems.refused(StateRefusal.BOOKING_NOT_CONFIRMED);
         }
@@ -63,8 +74,12 @@ class ResidentContacts {
                 && clock.instant().isAfter(bookings.lastUsedAt(booking.id()).plus(settings.depositFor()))) {
             throw BookingProblems.refused(StateRefusal.BOOKING_ENDED);
         }
+        if (!reader.has(Role.OPERATOR)
+                && !usage.hasOwnBooking(booking, clock.instant().minus(settings.depositFor()))) {
+            return new BookingContactJson();
+        }
         List<Person> people = people(booking.residentId());
-        auditLog.record(reader, List.of(booking.residentId()));
+        auditLog.record(reader.subject(), List.of(booking.residentId()));
         return new BookingContactJson()
                 .phone(people.stream()
                         .flatMap(person -> Stream.ofNullable(person.phone()))
