@@ -2057,7 +2057,7 @@ paths:
       operationId: correctBooking
       summary: Correct what was recorded for a booking
       description: |-
-        The keeper or an operator corrects a step. The first record stays, the correction is stored with its actor and note, and the resident is notified. A completed booking stays completed: `undo_return` then creates a free booking that continues it, and returns that one.
+        The keeper or an operator corrects a step. The first record stays, the correction is stored with its actor and note, and the resident is notified. An undo also restores what the step changed: the quantity and its fee, or the condition of a unit. A completed booking stays completed: `undo_return` then creates a free booking that continues it, and returns that one.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:

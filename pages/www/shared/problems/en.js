@@ -408,7 +408,7 @@ export default {
   unauthenticated: 'Please log in.',
   unit_code_taken: 'Another item has this number.',
   unit_is_out: 'This item is on loan.',
-  unit_needed: 'Upcoming bookings need this item.',
+  unit_needed: 'Another booking needs this item. Move or cancel that booking first.',
   unit_unknown: 'This item is not part of the booking.',
   unknown_event_type: 'Unknown event type.',
   unsupported_media_type: 'This file type is not supported.',

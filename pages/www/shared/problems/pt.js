@@ -409,7 +409,7 @@ export default {
   unauthenticated: 'Não tem sessão iniciada.',
   unit_code_taken: 'Já há uma unidade com este número.',
   unit_is_out: 'Esta unidade está emprestada.',
-  unit_needed: 'É necessária para reservas futuras.',
+  unit_needed: 'Outra reserva precisa deste artigo. Altere-a ou cancele-a primeiro.',
   unit_unknown: 'Esta unidade não pertence à reserva.',
   unknown_event_type: 'Este evento não existe.',
   unsupported_media_type: 'Não é possível ler este tipo de ficheiro.',

@@ -401,7 +401,7 @@ export default {
   unauthenticated: '请先登录。',
   unit_code_taken: '该编号已存在。',
   unit_is_out: '该物品已借出。',
-  unit_needed: '后续预约需要该物品。',
+  unit_needed: '其他预约需要该物品，请先将那个预约改期或取消。',
   unit_unknown: '该物品不属于此预约。',
   unknown_event_type: '事件类型无效。',
   unsupported_media_type: '不支持该文件格式。',

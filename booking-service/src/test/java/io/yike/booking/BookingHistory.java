@@ -271,12 +271,17 @@ final class BookingHistory {
     /// Revives a no-show or lends early. A hand-out that changed nothing else is sometimes undone.
     private void handOutOffPlan(ExpectedBooking booking) {
         boolean isEarly = booking.is("confirmed");
+        JsonNode before =
+                UndoIT.agreement(api.as(facility.keeper).get(booking.path()).json());
         handOut(booking);
         if (isEarly && booking.is("in_use") && random.nextBoolean()) {
             post(booking, Cause.KEEPER, "/corrections", Map.of("action", "undo_hand_out"));
             assertThat(booking.is("confirmed"))
                     .as("%s is confirmed again", booking)
                     .isTrue();
+            assertThat(UndoIT.agreement(
+                            api.as(facility.keeper).get(booking.path()).json()))
+                    .isEqualTo(before);
         }
     }
 

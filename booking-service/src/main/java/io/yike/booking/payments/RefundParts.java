@@ -122,6 +122,23 @@ public class RefundParts {
                 .update();
     }
 
+    /// Deletes the booking's waivers for one reason from this time on, and returns their sum in minor units. A waiver
+    /// has moved no money, and is not in the ledger.
+    public long withdrawWaivers(UUID bookingId, String reason, Instant from) {
+        return jdbc.sql("""
+                        with withdrawn as (
+                            delete from refund_part
+                            where booking_id = :id and way = 'waived' and reason = :reason and at >= :from
+                            returning amount)
+                        select coalesce(sum(amount), 0)::bigint from withdrawn
+                        """)
+                .param("id", bookingId)
+                .param("reason", reason)
+                .param("from", Row.utc(from))
+                .query(Long.class)
+                .single();
+    }
+
     /// Stores the outcome of a part, and returns the part.
     public RefundPart finish(UUID partId, Status outcome) {
         return jdbc.sql("update refund_part set status = :status where id = :id returning *")

@@ -325,15 +325,12 @@ public class Bookings {
                 .update();
     }
 
-    /// Lowers the quantity of a locked booking's line. A line of which nothing is left keeps its quantity.
-    void removeUnits(UUID bookingId, int line, int units) {
-        jdbc.sql("""
-                        update booking_line set quantity = quantity - :units
-                        where booking_id = :id and line = :line and quantity > :units
-                        """)
+    /// Sets the quantity of a locked booking's line.
+    void setQuantity(UUID bookingId, int line, int quantity) {
+        jdbc.sql("update booking_line set quantity = :quantity where booking_id = :id and line = :line")
                 .param("id", bookingId)
                 .param("line", line)
-                .param("units", units)
+                .param("quantity", quantity)
                 .update();
     }
 

@@ -261,6 +261,43 @@ public class Claims {
                 .update();
     }
 
+    /// Records that a unit is on the shelf, in the condition that it had.
+    void putBack(UUID handoverId, Claim claim, Instant now, String actor) {
+        Condition condition = jdbc.sql("select condition from unit where id = :id")
+                .param("id", claim.unitId())
+                .query(Row.to(row -> WireValues.constant(Condition.class, row.text("condition"))))
+                .single();
+        takeBack(handoverId, claim, new Return(claim.unitId(), condition, List.of(), null, null, false), now, actor);
+    }
+
+    /// Gives a returned unit the condition in which it went out, unless it has been lent or marked since.
+    ///
+    /// @param wasLost whether the return may have retired it
+    void restoreCondition(Claim claim, boolean wasLost) {
+        jdbc.sql("""
+                        with last as (
+                            select distinct on (what) what, booking_id, condition from handover
+                            where unit_id = :unitId order by what, at desc, id desc)
+                        update unit set condition = lent.condition,
+                            retired = retired and not (:wasLost and back.condition = 'damaged')
+                        from last lent, last back
+                        where unit.id = :unitId and lent.what = 'out' and lent.booking_id = :bookingId
+                            and back.what = 'back' and back.condition = unit.condition
+                        """)
+                .param("unitId", claim.unitId())
+                .param("bookingId", claim.bookingId())
+                .param("wasLost", wasLost)
+                .update();
+    }
+
+    /// Returns the claims that a return or the end of the booking has released.
+    List<Claim> releasedOf(UUID bookingId) {
+        return jdbc.sql(COLUMNS + "where booking_id = :id and not active order by line, unit_id")
+                .param("id", bookingId)
+                .query(Row.to(Claims::claim))
+                .list();
+    }
+
     /// Whether too few usable units are on the shelf for the booking, because the others are damaged or with
     /// borrowers.
     boolean lacksUnits(UUID bookingId) {

@@ -11,7 +11,6 @@ import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.UnitRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.UnitUnknown;
 import io.yike.booking.reserving.domain.BookingState;
-import io.yike.booking.reserving.domain.Charges;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.booking.reserving.domain.CorrectionKind;
 import io.yike.booking.reserving.domain.Decision;
@@ -30,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -44,7 +42,6 @@ public class CorrectBooking {
 
     private final Bookings bookings;
     private final Claims claims;
-    private final ClaimUnits claimUnits;
     private final Book book;
     private final ChangeBooking changeBooking;
     private final HandOutUnits handOutUnits;
@@ -60,7 +57,6 @@ public class CorrectBooking {
     CorrectBooking(
             Bookings bookings,
             Claims claims,
-            ClaimUnits claimUnits,
             Book book,
             ChangeBooking changeBooking,
             HandOutUnits handOutUnits,
@@ -74,7 +70,6 @@ public class CorrectBooking {
             Visits visits) {
         this.bookings = bookings;
         this.claims = claims;
-        this.claimUnits = claimUnits;
         this.book = book;
         this.changeBooking = changeBooking;
         this.handOutUnits = handOutUnits;
@@ -112,7 +107,7 @@ public class CorrectBooking {
                     .forEach(bookings::findLocked);
         }
         freedTimes.lockForOffers(first.facilityId(), first.resourceId());
-        putBack(out.get(), author);
+        claims.putBack(ids.next(), out.get(), clock.instant(), author.actor());
         Optional<BookingRefusal> refusal = lend(booking, List.of(out.get().withUnit(newUnitId)), author);
         if (refusal.isPresent()) {
             return new Decision.Denied(refusal.get());
@@ -123,39 +118,6 @@ public class CorrectBooking {
         return corrected(booking, CorrectionKind.UNIT_SWAPPED, author);
     }
 
-    /// Confirms a booking again that was handed out or started by mistake. That is possible until a unit is returned
-    /// or money is charged.
-    @Transactional
-    public Decision undoHandOut(UUID bookingId, Author author) {
-        Booking booking = bookings.findLocked(bookingId).orElseThrow();
-        Decision undone = booking.undoHandOut(startBeforeHandOut(booking));
-        if (!(undone instanceof Decision.Changed(Booking confirmed, var event))
-                || counterPayments.isCharged(booking)
-                || !returned(booking).isEmpty()) {
-            return NOTHING_TO_CORRECT;
-        }
-        freedTimes.lockForOffers(booking);
-        List<Claim> own = claims.of(bookingId);
-        own.stream().filter(Claim::out).forEach(claim -> putBack(claim, author));
-        claims.restore(own);
-        claimUnits.releaseUnusedTime(confirmed);
-        Charges charges = confirmed.charges();
-        changeBooking.saveDecision(
-                booking,
-                Cause.OTHER,
-                new Decision.Changed(confirmed.withCharges(charges == null ? null : charges.orNull()), event));
-        consequences.restartNoShowPeriod(confirmed);
-        return corrected(booking, CorrectionKind.HAND_OUT_UNDONE, author);
-    }
-
-    private Instant startBeforeHandOut(Booking booking) {
-        return corrections.of(booking.id()).reversed().stream()
-                .takeWhile(correction -> correction.kind() != CorrectionKind.HAND_OUT_UNDONE)
-                .flatMap(correction -> Stream.ofNullable(correction.formerStart()))
-                .findFirst()
-                .orElse(booking.span().start());
-    }
-
     /// Records that the borrower still has units whose return was recorded. A completed booking stays completed, and
     /// a new one without charges continues it.
     ///
@@ -164,12 +126,13 @@ public class CorrectBooking {
     @Transactional
     public Decision undoReturn(UUID bookingId, @Nullable UUID unitId, @Nullable Instant end, Author author) {
         Booking booking = bookings.findLocked(bookingId).orElseThrow();
-        List<Claim> returned = returned(booking).stream()
+        List<Claim> returned = claims.releasedOf(bookingId).stream()
                 .filter(claim -> unitId == null || claim.unitId().equals(unitId))
                 .toList();
         if (returned.isEmpty()) {
             return NOTHING_TO_CORRECT;
         }
+        restoreConditions(booking, returned);
         if (booking.state() instanceof BookingState.Begun) {
             return lend(booking, returned, author)
                     .<Decision>map(Decision.Denied::new)
@@ -254,23 +217,13 @@ public class CorrectBooking {
                 : NOTHING_TO_CORRECT;
     }
 
-    /// Returns the claims that a return or the end of the booking has released.
-    private List<Claim> returned(Booking booking) {
-        List<Claim> active = claims.of(booking.id());
-        return claims.latestOf(Set.of(booking.id())).getOrDefault(booking.id(), List.of()).stream()
-                .filter(claim -> !active.contains(claim))
-                .toList();
-    }
-
-    /// Records that a unit is on the shelf, in the condition that it had.
-    private void putBack(Claim claim, Author author) {
-        Condition condition = manageUnits.find(claim.unitId()).orElseThrow().condition();
-        claims.takeBack(
-                ids.next(),
-                claim,
-                new Claims.Return(claim.unitId(), condition, List.of(), null, null, false),
-                clock.instant(),
-                author.actor());
+    /// Takes back the wear, damage or loss that was recorded with a return.
+    private void restoreConditions(Booking booking, List<Claim> returned) {
+        boolean wasLost = corrections.of(booking.id()).stream()
+                .anyMatch(correction -> correction.kind() == CorrectionKind.UNIT_LOST);
+        freedTimes.lockForOffers(booking);
+        claims.lockUnits(returned.stream().map(Claim::resourceId).toList());
+        returned.forEach(claim -> claims.restoreCondition(claim, wasLost));
     }
 
     /// Hands out the units of released claims, from now until the booking's end.

@@ -1,10 +1,12 @@
 package io.yike.booking.reserving;
 
+import io.yike.booking.reserving.domain.AsBooked;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.CorrectionKind;
 import io.yike.contracts.event.BookingCorrected;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.json.StoredJson;
 import io.yike.kit.wire.WireValues;
 import java.time.Clock;
 import java.time.Instant;
@@ -13,6 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Stores what staff corrected, and publishes it so that the resident is notified. Publishing raises the booking's
 /// version, so the caller must read the locked booking again before it saves a decision.
@@ -23,12 +26,14 @@ public class Corrections {
     ///
     /// @param otherBookingId the booking that continues this one, or that this one continues
     /// @param formerStart the start before the booking was lent early
+    /// @param asBooked the booking before fewer units were handed out; null in a correction of release 0.5.0
     public record Correction(
             UUID id,
             CorrectionKind kind,
             @Nullable String note,
             @Nullable UUID otherBookingId,
             @Nullable Instant formerStart,
+            @Nullable AsBooked asBooked,
             String actor,
             Instant at) {}
 
@@ -36,12 +41,14 @@ public class Corrections {
     private final BookingNotices notices;
     private final Ids ids;
     private final Clock clock;
+    private final JsonMapper json;
 
-    Corrections(JdbcClient jdbc, BookingNotices notices, Ids ids, Clock clock) {
+    Corrections(JdbcClient jdbc, BookingNotices notices, Ids ids, Clock clock, JsonMapper json) {
         this.jdbc = jdbc;
         this.notices = notices;
         this.ids = ids;
         this.clock = clock;
+        this.json = json;
     }
 
     void add(Booking booking, CorrectionKind kind, String actor) {
@@ -51,8 +58,10 @@ public class Corrections {
     /// @param booking as it was before the correction
     void add(Booking booking, CorrectionKind kind, String actor, @Nullable String note, @Nullable UUID otherBookingId) {
         jdbc.sql("""
-                        insert into booking_correction (id, booking_id, kind, note, other_booking_id, former_start, actor, at)
-                        values (:id, :bookingId, :kind, :note, :otherId::uuid, :formerStart::timestamptz, :actor, :at)
+                        insert into booking_correction (id, booking_id, kind, note, other_booking_id, former_start, as_booked,
+                            actor, at)
+                        values (:id, :bookingId, :kind, :note, :otherId::uuid, :formerStart::timestamptz, :asBooked::jsonb,
+                            :actor, :at)
                         """)
                 .param("id", ids.next())
                 .param("bookingId", booking.id())
@@ -64,6 +73,9 @@ public class Corrections {
                         kind == CorrectionKind.LENT_EARLY
                                 ? Row.utc(booking.span().start())
                                 : null)
+                .param(
+                        "asBooked",
+                        kind == CorrectionKind.FEWER_UNITS ? json.writeValueAsString(AsBooked.of(booking)) : null)
                 .param("actor", actor)
                 .param("at", Row.utc(clock.instant()))
                 .update();
@@ -83,6 +95,9 @@ public class Corrections {
                         row.findText("note").orElse(null),
                         row.findUuid("other_booking_id").orElse(null),
                         row.findInstant("former_start").orElse(null),
+                        row.findText("as_booked")
+                                .map(text -> StoredJson.read(json, text, AsBooked.class))
+                                .orElse(null),
                         row.text("actor"),
                         row.instant("at"))))
                 .list();

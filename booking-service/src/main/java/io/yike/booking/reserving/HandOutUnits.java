@@ -279,21 +279,31 @@ public class HandOutUnits {
             corrections.add(
                     booking, timing == Timing.EARLY ? CorrectionKind.LENT_EARLY : CorrectionKind.REVIVED, actor);
         }
-        if (!dropped.isEmpty()) {
-            Booking before = bookings.find(booking.id()).orElseThrow();
-            dropped.stream()
-                    .collect(Collectors.groupingBy(Claim::line))
-                    .forEach((line, ofLine) -> bookings.removeUnits(booking.id(), line, ofLine.size()));
-            corrections.add(booking, CorrectionKind.FEWER_UNITS, actor);
-            refundBooking.giveBack(
-                    before, priceOf(dropped, refundBooking.afterRefunds(before)), PlanRefund.FEWER_UNITS, actor);
-        }
+        long waived = dropped.isEmpty() ? 0 : drop(bookings.find(booking.id()).orElseThrow(), dropped, actor);
         Booking current = bookings.find(booking.id()).orElseThrow();
         Decision begun = changeBooking.saveDecision(current, Cause.OTHER, begin(current, timing, at));
         if (timing != Timing.ON_TIME) {
             begun.findBooking().ifPresent(consequences::issueCode);
         }
-        return begun;
+        if (waived == 0) {
+            return begun;
+        }
+        // A waiver before the start would release payments that are needed again if the hand-out is undone.
+        refundBooking.giveBack(begun.findBooking().orElseThrow(), waived, PlanRefund.FEWER_UNITS, actor);
+        return new Decision.Ignored(bookings.find(booking.id()).orElseThrow());
+    }
+
+    /// Lowers the booking's quantities, and returns the price of the dropped units. A line of which nothing is left
+    /// keeps its quantity.
+    private long drop(Booking booking, List<Claim> dropped, String actor) {
+        dropped.stream().collect(Collectors.groupingBy(Claim::line)).forEach((line, ofLine) -> {
+            int left = booking.lines().get(line).quantity() - ofLine.size();
+            if (left > 0) {
+                bookings.setQuantity(booking.id(), line, left);
+            }
+        });
+        corrections.add(booking, CorrectionKind.FEWER_UNITS, actor);
+        return priceOf(dropped, refundBooking.afterRefunds(booking));
     }
 
     /// Returns the share of the agreed price that these claims have, in minor units. Lines are weighted by the

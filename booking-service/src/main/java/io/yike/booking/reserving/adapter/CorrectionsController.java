@@ -4,6 +4,7 @@ import io.yike.booking.payments.RefundParts;
 import io.yike.booking.reserving.AttendVisit;
 import io.yike.booking.reserving.CorrectBooking;
 import io.yike.booking.reserving.Corrections;
+import io.yike.booking.reserving.UndoHandOut;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Decision;
 import io.yike.booking.wire.Refusals;
@@ -39,6 +40,7 @@ class CorrectionsController implements BookingCorrectionsApi {
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final AttendVisit attendVisit;
+    private final UndoHandOut undoHandOut;
 
     CorrectionsController(
             CorrectBooking correctBooking,
@@ -49,7 +51,8 @@ class CorrectionsController implements BookingCorrectionsApi {
             BookingWire wire,
             Idempotency idempotency,
             CurrentCaller currentCaller,
-            AttendVisit attendVisit) {
+            AttendVisit attendVisit,
+            UndoHandOut undoHandOut) {
         this.correctBooking = correctBooking;
         this.corrections = corrections;
         this.refunds = refunds;
@@ -59,6 +62,7 @@ class CorrectionsController implements BookingCorrectionsApi {
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.attendVisit = attendVisit;
+        this.undoHandOut = undoHandOut;
     }
 
     @Override
@@ -85,7 +89,7 @@ class CorrectionsController implements BookingCorrectionsApi {
                         required(request.getNewUnitId(), "newUnitId"),
                         Boolean.TRUE.equals(request.getDamaged()),
                         author);
-            case UNDO_HAND_OUT -> correctBooking.undoHandOut(bookingId, author);
+            case UNDO_HAND_OUT -> undoHandOut.undo(bookingId, author);
             case UNDO_RETURN ->
                 correctBooking.undoReturn(
                         bookingId, request.getUnitId(), WireValues.instantOrNull("end", request.getEnd()), author);

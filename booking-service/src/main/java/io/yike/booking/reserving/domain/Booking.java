@@ -275,6 +275,13 @@ public record Booking(
                 : new Decision.Denied(StateRefusal.BOOKING_ENDED);
     }
 
+    /// Makes a booking a no-show again that was revived by mistake.
+    public Decision undoRevival() {
+        return state instanceof InUse
+                ? changed(new NoShow(), BookingEvent.NO_SHOW)
+                : new Decision.Denied(StateRefusal.NOTHING_TO_CORRECT);
+    }
+
     /// Confirms a booking again whose start was recorded by mistake.
     ///
     /// @param start its start before that
