@@ -22,6 +22,21 @@ class EditsIT extends RecyclingTestBase {
     }
 
     @Test
+    void refusesAnEditThatAddsABinAndAcceptsTheBinsAsRead() {
+        String path = "/v1/recycling-points/" + city.bin().pointId();
+        Map<String, Object> place = Map.of("lat", 31.24, "lng", 121.48);
+        var bins = edit(path, version(path), Map.of("name", "Gate", "place", place))
+                .json()
+                .withArrayProperty("streams");
+        Map<String, Object> body = Map.of("name", "South gate", "place", place, "streams", bins);
+        assertThat(edit(path, version(path), body).status()).isEqualTo(200);
+
+        bins.addObject().put("material", "glass").put("volumeLitres", 240);
+
+        assertThat(edit(path, version(path), body).text("/fields/0/field")).isEqualTo("streams");
+    }
+
+    @Test
     void editsAndRetiresAPoint() {
         RecyclingFixture.Bin bin = city.bin();
         city.setPlasticPrice();

@@ -15,6 +15,7 @@ import io.yike.contracts.recycling.model.RecyclingDeviceListJson;
 import io.yike.contracts.recycling.model.RecyclingPointJson;
 import io.yike.contracts.recycling.model.RecyclingPointPageJson;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -49,6 +50,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -138,10 +140,16 @@ class PointsController implements PointsApi {
     public ResponseEntity<RecyclingPointJson> editPoint(String ifMatch, UUID pointId, PointEditJson request) {
         currentCaller.get().require(Role.OPERATOR);
         var before = points.find(pointId).orElseThrow(Access::notFound);
+        var version = Wire.requireVersion(ifMatch, before.version());
+        // A bin's fill level may have changed since the client read it.
+        var bins = Objects.requireNonNull(respond(before).getBody()).getStreams().stream()
+                .map(bin -> Map.of("material", bin.getMaterial(), "volumeLitres", bin.getVolumeLitres()))
+                .toList();
+        FixedFields.requireUnchanged(Map.of("streams", bins), "streams");
         return respond(registerPoint
                 .edit(
                         pointId,
-                        Wire.requireVersion(ifMatch, before.version()),
+                        version,
                         Stripped.text(request.getName(), "name"),
                         Wire.updatedText(request.getSecondName(), before.secondName()),
                         Wire.coordinate(request.getPlace()),

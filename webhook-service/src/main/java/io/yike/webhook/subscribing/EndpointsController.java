@@ -11,6 +11,7 @@ import io.yike.contracts.webhook.model.NewEndpointJson;
 import io.yike.contracts.webhook.model.RotatedSecretJson;
 import io.yike.contracts.webhook.model.RotationJson;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -128,6 +129,7 @@ class EndpointsController implements EndpointsApi {
         if (!EntityTag.matches(ifMatch, before.version())) {
             throw stale();
         }
+        FixedFields.requireUnchanged(toResponse(before).getBody(), "party");
         return toResponse(
                 changeEndpoint.edit(endpointId, before.version(), target).orElseThrow(EndpointsController::stale));
     }

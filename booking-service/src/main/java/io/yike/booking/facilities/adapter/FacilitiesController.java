@@ -27,6 +27,7 @@ import io.yike.contracts.booking.model.ResourceJson;
 import io.yike.contracts.booking.model.ResourceListJson;
 import io.yike.contracts.booking.model.ResourcePhotoJson;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -214,6 +215,7 @@ class FacilitiesController implements FacilitiesApi {
         if (!EntityTag.matches(ifMatch, previous.version())) {
             throw Refusals.stale();
         }
+        FixedFields.requireUnchanged(withETag(previous).getBody(), "kind", "parentId");
         boolean retired = Boolean.TRUE.equals(edit.getRetired());
         Resource edited = withLock(
                 profile.lockId(),

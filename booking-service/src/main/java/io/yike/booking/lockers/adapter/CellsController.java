@@ -35,6 +35,7 @@ import io.yike.contracts.booking.model.GeoPointJson;
 import io.yike.contracts.booking.model.NewCellJson;
 import io.yike.contracts.booking.model.NewParcelJson;
 import io.yike.contracts.booking.model.OutgoingParcelJson;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -151,6 +152,7 @@ class CellsController implements CellsApi {
         caller.require(Role.KEEPER, Role.OPERATOR);
         var previous = cells.find(cellId).orElseThrow(Refusals::notFound);
         Refusals.requireKeeper(caller, previous.facilityId());
+        FixedFields.requireUnchanged(wire(previous), "label", "size");
         Cell edited = withLock(
                 edit.getLockId(),
                 () -> manageCells.edit(previous, edit.getLockId(), edit.getOfflineCode(), edit.getRetired()));

@@ -12,6 +12,7 @@ import io.yike.contracts.booking.model.ConditionJson;
 import io.yike.contracts.booking.model.NewUnitJson;
 import io.yike.contracts.booking.model.UnitEditJson;
 import io.yike.contracts.booking.model.UnitJson;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
@@ -65,6 +66,7 @@ class UnitsController implements UnitsApi {
         caller.require(Role.KEEPER, Role.OPERATOR);
         var unit = manageUnits.find(unitId).orElseThrow(Refusals::notFound);
         Refusals.requireKeeper(caller, unit.facilityId());
+        FixedFields.requireUnchanged(wire(unit), "code");
         manageUnits
                 .edit(
                         unit,

@@ -30,6 +30,7 @@ import io.yike.dispatch.wire.Access;
 import io.yike.dispatch.wire.Wire;
 import io.yike.facts.PhoneNumbers;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -200,6 +201,7 @@ class CouriersController implements CouriersApi {
         if (!EntityTag.matches(ifMatch, before.version())) {
             throw stale();
         }
+        FixedFields.requireUnchanged(toJson(before), "fleetId");
         Courier edited = before.edited(
                 Stripped.text(profile.getName(), "name"),
                 phone(profile.getPhone(), before.phone()),

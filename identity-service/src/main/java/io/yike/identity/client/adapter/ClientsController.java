@@ -26,6 +26,7 @@ import io.yike.identity.organisation.domain.Party;
 import io.yike.identity.organisation.domain.Role;
 import io.yike.identity.secret.SecretSeed;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -127,6 +128,7 @@ class ClientsController implements ClientsApi {
     public ResponseEntity<ClientJson> editClient(String ifMatch, String clientId, ClientEditJson edit) {
         var client = getEditable(clientId);
         Versions.requireMatch(ifMatch, client.version());
+        FixedFields.requireUnchanged(toResponse(client).getBody(), "public", "organisationId", "parties", "roles");
         return switch (editClient.edit(
                 client,
                 edit.getName(),

@@ -18,6 +18,7 @@ import io.yike.identity.organisation.domain.Organisation;
 import io.yike.identity.organisation.domain.OrganisationKind;
 import io.yike.identity.organisation.domain.Party;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -108,6 +109,7 @@ class OrganisationsController implements OrganisationsApi {
         var organisation =
                 organisations.find(organisationId).orElseThrow(() -> new ProblemException(Problem.notFound()));
         Versions.requireMatch(ifMatch, organisation.version());
+        FixedFields.requireUnchanged(toResponse(organisation).getBody(), "kind");
         return toResponse(editOrganisation
                 .edit(
                         organisation,

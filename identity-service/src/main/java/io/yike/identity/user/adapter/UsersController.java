@@ -22,6 +22,7 @@ import io.yike.identity.user.Users;
 import io.yike.identity.user.domain.Registration;
 import io.yike.identity.user.domain.User;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -180,6 +181,7 @@ class UsersController implements UsersApi {
         subjectAccess.requireMayChange(
                 authority, user.organisationId(), user.subject().id());
         Versions.requireMatch(ifMatch, user.version());
+        FixedFields.requireUnchanged(toResponse(user).getBody(), "organisationId");
         try {
             return toResponse(editUser.edit(user, edit.getUsername(), edit.getDisplayName(), edit.getDisabled())
                     .orElseThrow(Versions::stale));

@@ -66,6 +66,7 @@ final class ReadOnlyFields extends RequestBodyAdviceAdapter {
         byte[] sent = message.getBody().readAllBytes();
         try {
             JsonNode tree = json.readTree(sent);
+            FixedFields.remember(tree, json);
             JsonNode writable =
                     writable(tree.deepCopy(), resourceOf(body).orElseThrow(), ResolvableType.forType(request));
             return new Body(message.getHeaders(), writable.equals(tree) ? sent : json.writeValueAsBytes(writable));

@@ -9,6 +9,7 @@ import io.yike.contracts.order.model.CampaignStoreReportJson;
 import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.NewCampaignJson;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.id.Ids;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
@@ -109,6 +110,8 @@ class CampaignsController implements CampaignsApi {
     public ResponseEntity<CampaignJson> editCampaign(String ifMatch, UUID campaignId, CampaignEditJson request) {
         Caller caller = access.organiser();
         Campaign read = access.editable(caller, campaignId);
+        FixedFields.requireUnchanged(
+                view(read), "payer", "amount", "minimum", "from", "until", "validDays", "customersOnly", "festivalId");
         stores.requireKnown(caller, request.getStoreIds(), read.settings().storeIds());
         transactions.executeWithoutResult(_ -> {
             Campaign before = campaigns.lock(campaignId, clock.instant());

@@ -8,6 +8,7 @@ import io.yike.contracts.order.model.RoundPostponementJson;
 import io.yike.contracts.order.model.RoundSheetJson;
 import io.yike.contracts.order.model.RoundStateJson;
 import io.yike.contracts.order.model.TimeWindowJson;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.id.Ids;
 import io.yike.kit.idempotency.Idempotency;
@@ -143,6 +144,14 @@ class RoundsController implements RoundsApi {
     @Override
     public ResponseEntity<RoundJson> postponeRound(UUID roundId, RoundPostponementJson request) {
         Window window = forms.laterWindow(accessibleRound(roundId), request);
+        FixedFields.requireUnchanged(
+                getRound(roundId).getBody(),
+                "programmeId",
+                "secondTitle",
+                "place",
+                "secondPlace",
+                "point",
+                "ordersPerResident");
         OffsetDateTime requestedClose = request.getClosesAt();
         Instant closesAt = requestedClose == null ? null : RoundForms.toStoredPrecision(requestedClose);
         transaction.executeWithoutResult(_ -> {
