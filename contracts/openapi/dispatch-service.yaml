@@ -721,7 +721,7 @@ paths:
       operationId: takeOverDelivery
       summary: Take over a delivery as its store
       description: |-
-        The store becomes the carrier of a `pending` delivery that has `ownDelivery`. From `courierOverdueAt`, any store may, also in place of a courier who has not arrived, unless the bag goes to a locker. An open offer to a courier is withdrawn. The request is idempotent.
+        The store becomes the carrier of a `pending` delivery that has `ownDelivery`, or whose store has turned on its own delivery since. From `courierOverdueAt`, any store may, also in place of a courier who has not arrived, unless the bag goes to a locker. An open offer to a courier is withdrawn. The request is idempotent.
 
         The store then calls the courier's operations for this delivery: `getDeliveryRecipient`, `pickUp`, `arriveAtDropoff`, `handOver`, `failDelivery` and `uploadPhoto`. It reports positions with `reportPositions` and the delivery's `courierId`. `withdrawFromDelivery` passes the delivery to couriers.
       responses:

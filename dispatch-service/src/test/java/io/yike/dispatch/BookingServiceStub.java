@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// A stub of booking-service's API for the codes and opening of locker cells. A test sets the response for each hold.
+/// It also answers the only request to store-service.
 final class BookingServiceStub {
 
     /// The stubbed response for a hold.
@@ -27,7 +28,7 @@ final class BookingServiceStub {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             BookingServiceStub stub = new BookingServiceStub(server);
-            server.createContext("/v1/cell-holds/", stub::answer);
+            server.createContext("/v1/", stub::answer);
             server.start();
             return stub;
         } catch (IOException noPort) {
@@ -44,6 +45,10 @@ final class BookingServiceStub {
     /// @param operation the operation, `code` or `open`
     void on(Object holdId, String operation, int status, String body) {
         replies.put("/v1/cell-holds/" + holdId + "/" + operation, new Reply(status, body));
+    }
+
+    void onStore(Object storeId, String body) {
+        replies.put("/v1/stores/" + storeId, new Reply(200, body));
     }
 
     private void answer(HttpExchange exchange) throws IOException {

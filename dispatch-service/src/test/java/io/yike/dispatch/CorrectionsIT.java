@@ -223,6 +223,19 @@ class CorrectionsIT extends Journey {
     }
 
     @Test
+    void aStoreTakesAWaitingBagAsSoonAsItTurnsOnItsOwnDelivery() {
+        UUID deliveryId = town.accepted();
+        String storeId = town.delivery(deliveryId).text("/storeId");
+        BOOKINGS.onStore(storeId, "{\"ownDelivery\": \"never\"}");
+        assertThat(town.store().post(path(deliveryId, "/take-over")).code()).isEqualTo("delivery_state");
+
+        BOOKINGS.onStore(storeId, "{\"ownDelivery\": \"optional\"}");
+
+        assertThat(town.store().post(path(deliveryId, "/take-over")).text("/handledBy"))
+                .isEqualTo("store");
+    }
+
+    @Test
     void anyStoreTakesOverFromACourierWhoDoesNotCome() {
         courier = town.onShift(1);
         UUID deliveryId = town.accepted();

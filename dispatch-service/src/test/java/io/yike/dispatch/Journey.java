@@ -22,6 +22,7 @@ abstract class Journey {
     @DynamicPropertySource
     static void otherServices(DynamicPropertyRegistry properties) {
         properties.add("YIKE_BOOKING_SERVICE_URIS", BOOKINGS::uri);
+        properties.add("YIKE_STORE_SERVICE_URIS", BOOKINGS::uri);
     }
 
     @Autowired

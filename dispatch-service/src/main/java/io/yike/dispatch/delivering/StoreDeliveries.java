@@ -43,6 +43,11 @@ public class StoreDeliveries {
     ///
     /// @param locked the delivery as it was read under its lock
     public Decision takeOver(Delivery locked, String actor, Instant now) {
+        return takeOver(locked, false, actor, now);
+    }
+
+    /// Assigns the delivery to a store that may have turned on its own delivery since it accepted the order.
+    public Decision takeOver(Delivery locked, boolean deliversNow, String actor, Instant now) {
         boolean isCourierOverdue = locked.order().cell() == null
                 && locked.findCourierOverdueAt(settings.waits().courierWanted())
                         .filter(at -> !now.isBefore(at))
@@ -51,12 +56,16 @@ public class StoreDeliveries {
                         && changeDelivery.change(locked, actor, now, delivery -> delivery.pickupOverdue(now))
                                 instanceof Decision.Changed unassigned
                 ? assign(unassigned.delivery(), true, actor, now)
-                : assign(locked, isCourierOverdue, actor, now);
+                : assign(
+                        locked,
+                        isCourierOverdue || (deliversNow && locked.order().cell() == null),
+                        actor,
+                        now);
     }
 
-    private Decision assign(Delivery locked, boolean isCourierOverdue, String actor, Instant now) {
+    private Decision assign(Delivery locked, boolean isPermitted, String actor, Instant now) {
         DirectTrips.Times times = trips.estimate(locked, locked.order().pickup(), now);
-        Decision decision = locked.takeOver(times.pickupEta(), times.dropoffEta(), isCourierOverdue, now);
+        Decision decision = locked.takeOver(times.pickupEta(), times.dropoffEta(), isPermitted, now);
         if (decision instanceof Decision.Changed) {
             offers.withdrawFor(locked.id(), now);
             placeholders.claimSlot(locked.placeholderId(), locked.order().storeId(), locked.id(), now);

@@ -110,12 +110,12 @@ public record Delivery(
 
     /// Assigns the delivery to its store, unless a courier accepted first.
     ///
-    /// @param isCourierOverdue whether the bag has waited so long that any store may deliver it
-    public Decision takeOver(Instant pickupEta, Instant dropoffEta, boolean isCourierOverdue, Instant now) {
+    /// @param isPermitted whether the store may deliver, whatever its setting was when it accepted the order
+    public Decision takeOver(Instant pickupEta, Instant dropoffEta, boolean isPermitted, Instant now) {
         if (isAssignedTo(placeholderId())) {
             return new Ignored("taken over already");
         }
-        return order.allowsOwnDelivery() || isCourierOverdue
+        return order.allowsOwnDelivery() || isPermitted
                 ? assign(new CourierAssignment(placeholderId(), null, pickupEta, dropoffEta), now)
                 : notPossible();
     }
