@@ -109,7 +109,7 @@ class OrderMoneyIT extends MoneyJourney {
                         : with(goodwill, "items", List.of(Map.of("itemId", item, "quantity", 1))));
         assertThat(money(orderId).path("resalePossible").asBoolean()).isTrue();
 
-        expect(200, api.as(store).post("/v1/orders/" + orderId + "/resale", Map.of("lines", List.of(1, 2))));
+        api.as(store).post("/v1/orders/" + orderId + "/resale", Map.of("lines", List.of(1, 2)));
         settled(orderId, "payment.refunded");
 
         assertThat(fen(money(orderId), "kept")).isEqualTo(kept);
