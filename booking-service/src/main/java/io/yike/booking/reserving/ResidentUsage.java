@@ -1,7 +1,7 @@
 package io.yike.booking.reserving;
 
-import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.facilities.Ranges;
+import io.yike.booking.reserving.domain.Booking;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
 import java.time.Instant;
@@ -140,7 +140,7 @@ public class ResidentUsage {
     }
 
     /// Whether the resident, or an agent with their mandate, made this booking or another at its facility. The other
-    /// must have been in use after `since`, or be upcoming. It must not be a visit, whose details only its worker sees.
+    /// must have been in use after the given time, or be upcoming. Another visit does not count.
     public boolean hasOwnBooking(Booking booking, Instant since) {
         return jdbc.sql("""
                         select exists (
