@@ -1,5 +1,6 @@
 package io.yike.kit.event;
 
+import com.rabbitmq.client.Address;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.yike.kit.attention.AttentionController;
@@ -25,13 +26,16 @@ import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.Declarables;
+import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.rabbitmq.autoconfigure.RabbitConnectionDetails;
 import org.springframework.cloud.function.core.FunctionInvocationHelper;
 import org.springframework.cloud.stream.function.StreamBridge;
 import org.springframework.context.annotation.Bean;
@@ -56,6 +60,14 @@ import tools.jackson.databind.json.JsonMapper;
         })
 @EnableConfigurationProperties(EventProperties.class)
 class EventAutoConfiguration {
+
+    @Bean
+    InitializingBean brokerAcceptsLogin(CachingConnectionFactory broker, RabbitConnectionDetails details) {
+        var addresses = details.getAddresses().stream()
+                .map(address -> new Address(address.host(), address.port()))
+                .toList();
+        return () -> BrokerLogin.check(broker.getRabbitConnectionFactory(), addresses);
+    }
 
     @Bean
     CloudEvents cloudEvents(JsonMapper json) {
