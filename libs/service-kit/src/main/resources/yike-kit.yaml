@@ -27,9 +27,10 @@ spring:
         tcpKeepAlive: true
         socketTimeout: 60
         # If an instance's machine fails, PostgreSQL releases its locks after 11 seconds instead of two hours.
+        # Keepalives cover an idle connection, and the user timeout one with an unacknowledged response.
         # The statement timeout is below the gateway's, so that the client gets the service's 503 instead of a 504.
         options: >-
-          -c tcp_keepalives_idle=5 -c tcp_keepalives_interval=2 -c tcp_keepalives_count=3
+          -c tcp_keepalives_idle=5 -c tcp_keepalives_interval=2 -c tcp_keepalives_count=3 -c tcp_user_timeout=11000
           -c statement_timeout=${yike.statement-timeout}
   validation:
     method:
@@ -62,7 +63,7 @@ spring:
     password: ${YIKE_AMQP_PASSWORD:guest}
     connection-timeout: 2s
     # Two missed heartbeats end a connection to a broker that has vanished.
-    requested-heartbeat: 5s
+    requested-heartbeat: 4s
     # The default waits ten minutes for a missing response.
     channel-rpc-timeout: 5s
     publisher-confirm-type: correlated

@@ -15,6 +15,11 @@ import org.springframework.core.env.MapPropertySource;
 /// Sets properties that are derived from other settings and cannot be expressed in `yike-kit.yaml`.
 public final class KitEnvironment implements EnvironmentPostProcessor {
 
+    /// Shortens the DNS cache before any post-processor runs, because Spring Cloud's looks up the host's name.
+    public KitEnvironment() {
+        shortenDnsCache();
+    }
+
     /// Whether the service consumes at least one event type.
     public static boolean consumesEvents(Environment environment) {
         return !Binder.get(environment)
@@ -25,7 +30,6 @@ public final class KitEnvironment implements EnvironmentPostProcessor {
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        shortenDnsCache();
         Map<String, Object> derived = new HashMap<>();
         if ("ecs".equals(environment.getProperty("yike.log-format"))) {
             derived.put("logging.structured.format.console", "ecs");
