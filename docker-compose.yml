@@ -18,6 +18,9 @@ x-service: &service
   security_opt: ["no-new-privileges:true"]
   mem_limit: 640m
   stop_grace_period: 40s
+  # Docker passes the name of an absent container on to the host's DNS server, which may not respond. By default, the
+  # lookup is repeated only after 5 s, although the container may be back by then.
+  dns_opt: ["timeout:1", "attempts:5"]
   networks: [inside]
   healthcheck: &service-health
     test: ["CMD", "/bin/sh", "/app/healthy.sh"]
@@ -100,6 +103,8 @@ services:
     image: postgres:18
     logging: *logging
     restart: unless-stopped
+    # As process 1, PostgreSQL would adopt a health check that has timed out, and take its end for a crash of its own.
+    init: true
     mem_limit: 2g
     shm_size: 256m
     command: ["postgres", "-c", "max_connections=300", "-c", "shared_buffers=512MB"]

@@ -134,6 +134,11 @@ class ComposeFileTest {
     }
 
     @Test
+    void postgresqlDoesNotAdoptOrphanedProcesses() {
+        assertThat(mapAt(services, "postgres")).containsEntry("init", true);
+    }
+
+    @Test
     void neverEvictsSessions() {
         assertThat(String.valueOf(mapAt(services, "redis").get("command"))).contains("--maxmemory-policy, noeviction");
     }
