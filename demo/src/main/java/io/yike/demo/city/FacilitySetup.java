@@ -23,12 +23,12 @@ import io.yike.contracts.identity.model.NewOrganisationJson;
 import io.yike.contracts.identity.model.OrganisationJson;
 import io.yike.contracts.identity.model.OrganisationKindJson;
 import io.yike.contracts.identity.model.RoleJson;
+import io.yike.contracts.recycling.model.CurrentMaterialPriceJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.MaterialPriceJson;
 import io.yike.contracts.recycling.model.MaterialPriceListJson;
 import io.yike.contracts.recycling.model.MoneyJson;
 import io.yike.contracts.recycling.model.NewDeviceJson;
-import io.yike.contracts.recycling.model.NewMaterialPriceJson;
 import io.yike.contracts.recycling.model.NewPointJson;
 import io.yike.contracts.recycling.model.NewStreamJson;
 import io.yike.contracts.recycling.model.PointEditJson;
@@ -42,7 +42,6 @@ import io.yike.demo.city.district.Name;
 import io.yike.travel.Coordinate;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -65,9 +64,6 @@ final class FacilitySetup {
     private static final String CURRENCY = "CNY";
     private static final int PARALLELISM = 8;
     private static final int BIN_LITRES = 240;
-
-    /// A price must begin in the future. No drop-off happens this soon.
-    private static final Duration PRICES_BEGIN_IN = Duration.ofSeconds(3);
 
     /// The credit in fen per kilogram.
     private static final Map<MaterialJson, Long> PRICES = Map.of(
@@ -310,13 +306,12 @@ final class FacilitySetup {
         var priced = operator.get("/v1/material-prices", MaterialPriceListJson.class).get().getItems().stream()
                 .map(MaterialPriceJson::getMaterial)
                 .collect(Collectors.toSet());
-        var from = clock.instant().plus(PRICES_BEGIN_IN).atOffset(ZoneOffset.UTC);
+
         PRICES.forEach((material, fen) -> {
             if (!priced.contains(material)) {
-                operator.post(
-                                "/v1/material-prices",
-                                "city-" + UUID.randomUUID(),
-                                new NewMaterialPriceJson(material, new MoneyJson(fen, CURRENCY), from),
+                operator.put(
+                                "/v1/material-prices/" + material.getValue(),
+                                new CurrentMaterialPriceJson(new MoneyJson(fen, CURRENCY)),
                                 MaterialPriceJson.class)
                         .get();
             }
