@@ -2,7 +2,7 @@
 # One database and one role per service; no service can open another's.
 set -eu
 make() {
-  psql -v ON_ERROR_STOP=1 -v name="$1" -v secret="$2" --username postgres <<'SQL'
+  psql -v ON_ERROR_STOP=1 -v name="${DATABASE_PREFIX:-}$1" -v secret="$2" --username postgres <<'SQL'
 CREATE ROLE :"name" LOGIN PASSWORD :'secret';
 CREATE DATABASE :"name" OWNER :"name";
 REVOKE ALL ON DATABASE :"name" FROM PUBLIC;

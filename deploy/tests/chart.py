@@ -12,7 +12,9 @@ SERVICES = sorted(path.parts[-5] for path in ROOT.glob('*/src/main/resources/app
 
 
 def parse(text):
-    return [document for document in yaml.load_all(text, getattr(yaml, 'CSafeLoader', yaml.SafeLoader)) if document]
+    """The resources, with the items of a List in its place."""
+    documents = yaml.load_all(text, getattr(yaml, 'CSafeLoader', yaml.SafeLoader))
+    return [resource for document in documents if document for resource in document.get('items', [document])]
 
 
 def render(*arguments, values=None):

@@ -44,7 +44,8 @@ def read_by(service):
 class Values(unittest.TestCase):
 
     def test_the_example_passes_the_linter(self):
-        run('helm', 'lint', '--strict', '--kube-version', '1.34.0', CHART, '-f', VALUES)
+        for values in [VALUES, EXAMPLES / 'trial/values.yaml']:
+            run('helm', 'lint', '--strict', '--kube-version', '1.34.0', CHART, '-f', values)
 
     def test_no_value_of_a_city_has_a_default(self):
         error = attempt(*TEMPLATE).stderr
@@ -181,8 +182,9 @@ class Installation(unittest.TestCase):
 
     @classmethod
     def finish_migrations(cls):
-        """Reports the success of each Job's pod, as a node would."""
-        for pod in cls.api.get('pods', '--selector=job-name', '--field-selector=status.phase=Pending'):
+        """Reports the success of each Job's pod, as a node would, once all of them exist at the same time."""
+        pods = cls.api.get('pods', '--selector=job-name', '--field-selector=status.phase=Pending')
+        for pod in pods if len(pods) == len(SERVICES) - 1 else []:
             cls.migrated.append((pod['spec']['containers'][0]['name'], bool(cls.api.get('deployments'))))
             cls.api.run('kubectl', 'patch', 'pod', pod['metadata']['name'], '--subresource=status',
                         '--patch={"status": {"phase": "Succeeded"}}')

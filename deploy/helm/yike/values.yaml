@@ -9,7 +9,7 @@ image:
   # Names of Secrets with credentials for the registry.
   pullSecrets: []
 
-# Required. The https address that people open, without a path.
+# Required. The https address that people open, without a path. A trial may use http://localhost:PORT.
 publicUrl: ""
 # Required. The networks from which the ingress controller or load balancer connects to the gateway.
 trustedProxies: []

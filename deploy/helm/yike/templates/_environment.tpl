@@ -138,6 +138,10 @@ that a migration needs.
     {{- $_ := unset $env $name }}
   {{- end }}
 {{- end }}
+{{- if .migrate }}
+  {{- /* A migration ends before the optimising compiler pays off. */}}
+  {{- $_ := set $env "JDK_JAVA_OPTIONS" "-XX:TieredStopAtLevel=1" }}
+{{- end }}
 {{- range $name, $value := $options.env }}
   {{- $_ := set $env $name $value }}
 {{- end }}

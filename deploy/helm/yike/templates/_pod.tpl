@@ -7,27 +7,7 @@
 {{- $languages := and (not .migrate) $hasTexts $values.existingLanguagesConfigMap }}
 {{- $photos := and (not .migrate) (eq .service "dispatch-service") $values.photos.existingClaim }}
 {{- $keys := and (not .migrate) (include "yike.takesPayments" .) $values.existingKeysSecret -}}
-# Otherwise a Service named "yike" or "yike-redis" would add variables that look like settings, such as YIKE_PORT.
-enableServiceLinks: false
-automountServiceAccountToken: false
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: {type: RuntimeDefault}
-{{- range $field := list "serviceAccountName" "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
-{{- with get $options $field }}
-{{ $field }}: {{ toJson . }}
-{{- end }}
-{{- end }}
-{{- with $values.image.pullSecrets }}
-imagePullSecrets:
-  {{- range . }}
-  - name: {{ quote . }}
-  {{- end }}
-{{- end }}
+{{ include "yike.podSettings" . }}
 {{- if and $map $values.map.image }}
 initContainers:
   - name: map
@@ -138,5 +118,32 @@ labels:
 {{- with $options.podAnnotations }}
 annotations:
   {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* A pod's security and placement. */}}
+{{- define "yike.podSettings" -}}
+{{- $values := .root.Values }}
+{{- $options := include "yike.options" . | fromYaml -}}
+# Otherwise a Service named "yike" or "yike-redis" would add variables that look like settings, such as YIKE_PORT.
+enableServiceLinks: false
+automountServiceAccountToken: false
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+{{- range $field := list "serviceAccountName" "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
+{{- with get $options $field }}
+{{ $field }}: {{ toJson . }}
+{{- end }}
+{{- end }}
+{{- with $values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
 {{- end }}
 {{- end }}

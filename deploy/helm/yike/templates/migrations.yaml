@@ -1,23 +1,35 @@
-{{- range $service := without (keys .Values.services | sortAlpha) "gateway" }}
-{{- $this := dict "root" $ "service" $service "migrate" true "component" "migration" }}
----
-apiVersion: batch/v1
-kind: Job
+{{- define "yike.migrationHook" -}}
+# Not at a rollback: the previous release runs on the newer schema. A failed Job stays, with its log.
+helm.sh/hook: pre-install,pre-upgrade
+helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+{{- end -}}
+
+# Helm runs hooks one after another. A List is one hook, so its Jobs run at the same time.
+# The Jobs repeat its annotations for tools that split the List.
+apiVersion: v1
+kind: List
 metadata:
-  name: {{ include "yike.name" $this }}-migration
-  namespace: {{ $.Release.Namespace | quote }}
-  labels:
-    {{- include "yike.labels" (dict "root" $ "service" "migration") | nindent 4 }}
+  name: {{ .Release.Name }}-migrations
   annotations:
-    # Not at a rollback: the previous release runs on the newer schema. A failed Job stays, with its log.
-    helm.sh/hook: pre-install,pre-upgrade
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-spec:
-  backoffLimit: 2
-  template:
+    {{- include "yike.migrationHook" . | nindent 4 }}
+items:
+  {{- range $service := without (keys .Values.services | sortAlpha) "gateway" }}
+  {{- $this := dict "root" $ "service" $service "migrate" true "component" "migration" }}
+  - apiVersion: batch/v1
+    kind: Job
     metadata:
-      {{- include "yike.podMetadata" $this | nindent 6 }}
+      name: {{ include "yike.name" $this }}-migration
+      namespace: {{ $.Release.Namespace | quote }}
+      labels:
+        {{- include "yike.labels" (dict "root" $ "service" "migration") | nindent 8 }}
+      annotations:
+        {{- include "yike.migrationHook" . | nindent 8 }}
     spec:
-      restartPolicy: Never
-      {{- include "yike.podSpec" $this | nindent 6 }}
-{{- end }}
+      backoffLimit: 2
+      template:
+        metadata:
+          {{- include "yike.podMetadata" $this | nindent 10 }}
+        spec:
+          restartPolicy: Never
+          {{- include "yike.podSpec" $this | nindent 10 }}
+  {{- end }}
