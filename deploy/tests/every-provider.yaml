@@ -1,4 +1,4 @@
-# On top of the example: a Chinese city with every provider. The test "services" maps providers.test to its own server.
+# On top of the example: a Chinese city with every provider.
 city: {name: 上海, secondName: Shanghai, country: CN, currency: CNY, zone: Asia/Shanghai, languages: [zh, en], datum: gcj02}
 image:
   pullSecrets: [registry]

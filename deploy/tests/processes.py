@@ -7,10 +7,7 @@ import socket
 import subprocess
 import tempfile
 import time
-import urllib.error
-import urllib.request
 from pathlib import Path
-from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parents[2]
 _taken_ports = set()
@@ -21,21 +18,6 @@ def program(name):
     if path is None:
         raise AssertionError(f'{name} is not on the PATH; deploy/README.md says how to install it')
     return path
-
-
-def jdk_program(name):
-    """A program of the JDK 25, which need not be the default one."""
-    for home in [Path(os.environ.get('JAVA_HOME', '')), *sorted(Path('/usr/lib/jvm').glob('*'))]:
-        release = home / 'release'
-        if (home / 'bin/javac').exists() and release.exists() and 'JAVA_VERSION="25' in release.read_text():
-            return home / 'bin' / name
-    raise AssertionError('set JAVA_HOME to a JDK 25')
-
-
-def built_jar(service: str) -> Path:
-    """The executable jar of a service, in the version of this checkout."""
-    version = ElementTree.parse(ROOT / 'pom.xml').findtext('{*}version')
-    return ROOT / service / 'target' / f'{service}-{version}.jar'
 
 
 def attempt(name, *arguments, **options):
@@ -60,24 +42,6 @@ def free_port():
             if port not in _taken_ports:
                 _taken_ports.add(port)
                 return port
-
-
-def is_listening(port):
-    with socket.socket() as probe:
-        return probe.connect_ex(('127.0.0.1', port)) == 0
-
-
-def request(port, path, body=None, headers=None):
-    """Returns the status and the body. The status is 0 if there is no response."""
-    call = urllib.request.Request(f'http://127.0.0.1:{port}{path}', body and body.encode(), headers or {})
-    try:
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(call, timeout=30) as response:
-            return response.status, response.read().decode()
-    except urllib.error.HTTPError as error:
-        with error:
-            return error.code, error.read().decode()
-    except OSError as error:
-        return 0, str(error)
 
 
 class Servers:
@@ -110,12 +74,6 @@ class Servers:
                 raise AssertionError(f'timed out waiting for {description}')
             time.sleep(0.5)
         return value
-
-    def finish(self, name):
-        """Waits for a process to exit by itself, and returns its exit code."""
-        code = self._running[name].wait(600)
-        del self._running[name]
-        return code
 
     def close(self):
         for process in reversed(self._running.values()):

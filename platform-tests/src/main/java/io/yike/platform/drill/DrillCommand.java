@@ -20,6 +20,9 @@ import picocli.CommandLine.Spec;
             RedisFailover.class,
             // Crashes
             ServeCrashes.class,
+            // Containers
+            ComposeFaults.class,
+            KubernetesRollouts.class,
             // Upgrades
             RollingUpgrade.class,
             Rollback.class,

@@ -113,10 +113,16 @@ final class DrillRun {
 
     /// Creates the demo city through the API of a running platform, and begins to record for the final check.
     void attach(StackAddresses platform, Supplier<AmqpAddress> broker) throws IOException, SQLException {
+        attach(platform, broker, data.secrets().get("payment-provider"));
+    }
+
+    /// Attaches to a platform whose simulated payment provider has another key than the drill's folder.
+    void attach(StackAddresses platform, Supplier<AmqpAddress> broker, String providerKey)
+            throws IOException, SQLException {
         addresses = editedAddresses.apply(platform);
         openCity();
         started(clients).stockUp();
-        check = RunCheck.begin(addresses(), data.secrets().get("payment-provider"), clock);
+        check = RunCheck.begin(addresses(), providerKey, clock);
         afterStop(EventDuplicator.recordOnly(broker, history, clock));
     }
 
@@ -132,6 +138,12 @@ final class DrillRun {
         openCity();
         started(clients).stockUp();
         started(check).takeStock(addresses());
+    }
+
+    /// Stops the load, the stores and the couriers. Their orders stay open.
+    void closeCity() {
+        stopLoad();
+        started(clients).close();
     }
 
     private void openCity() {

@@ -30,6 +30,8 @@ class DrillCommandTest {
     void rejectsAnUnknownDrillAndAnInvalidRate() {
         assertThat(run("drill", "earthquake")).isEqualTo(Yike.MISUSED);
         assertThat(run("drill", "broker-node", "--rate", "0")).isEqualTo(Yike.MISUSED);
+        assertThat(run("drill", "compose", "--steps", "flood")).isEqualTo(Yike.MISUSED);
+        assertThat(run("drill", "kubernetes", "--steps", "delete")).isEqualTo(Yike.MISUSED);
         assertThat(run("drill", "serve", "--broker", "kafka")).isEqualTo(Yike.MISUSED);
         assertThat(run("drill", "all", "--only=upgrade --release 1")).isEqualTo(Yike.MISUSED);
     }

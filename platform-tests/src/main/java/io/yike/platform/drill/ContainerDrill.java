@@ -1,0 +1,191 @@
+package io.yike.platform.drill;
+
+import io.yike.demo.StackAddresses;
+import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.api.Connection;
+import io.yike.local.cli.DataOption;
+import io.yike.local.engine.AmqpAddress;
+import io.yike.local.stack.DataFolder;
+import io.yike.local.stack.Service;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+/// A drill on an installation in containers. It consists of steps, which can also run alone on a kept installation.
+abstract class ContainerDrill extends Drill {
+
+    static final List<String> SERVICES =
+            Stream.of(Service.values()).map(service -> service.id).toList();
+    static final Duration STARTS_WITHIN = Duration.ofMinutes(20);
+    static final String UPGRADE = "upgrade";
+    static final String CURRENT_TAG = "latest";
+    static final String PREVIOUS_TAG = "0.5.0";
+
+    private static final int ORDERS_BETWEEN_FAULTS = 3;
+
+    /// Some orders stay open for longer, because a real city waits ten minutes for its last store.
+    private static final Duration DRAINS_WITHIN = Duration.ofMinutes(1);
+
+    @Option(names = "--steps", paramLabel = "NAME", split = ",", description = "Runs only these steps (default: all).")
+    private List<String> selected = new ArrayList<>();
+
+    @Option(
+            names = "--from",
+            paramLabel = "DIR",
+            description = "A built checkout of release " + PREVIOUS_TAG + ", which the step upgrade installs first.")
+    private @Nullable Path from;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "DIR",
+            description = "Leaves the installation running, with its files in this folder. A later run uses it again.")
+    private @Nullable Path kept;
+
+    @Option(
+            names = "--java-options",
+            paramLabel = "TEXT",
+            description = "Further options of the services' JVMs, such as -XX:TieredStopAtLevel=1 on a small machine.")
+    private String javaOptions = "";
+
+    /// The names of all steps, in the order in which they run.
+    abstract List<String> steps();
+
+    @Override
+    void validate() {
+        if (!steps().containsAll(selected)) {
+            throw misuse("--steps must be among " + String.join(", ", steps()));
+        }
+        if (Files.notExists(DataOption.checkout().resolve("docker-compose.yml"))) {
+            throw misuse("this drill runs only in a checkout");
+        }
+        if (from == null
+                ? includes(UPGRADE)
+                : !Files.isDirectory(from.resolve("gateway/target"))
+                        || PreviousRelease.of(from) != PreviousRelease.FIFTH) {
+            throw misuse("the step upgrade needs --from, a built checkout of release " + PREVIOUS_TAG);
+        }
+    }
+
+    /// `drill all` leaves it out, because it needs an engine with Yike's images.
+    @Override
+    final List<String> variants() {
+        return List.of();
+    }
+
+    final boolean includes(String step) {
+        return selected.isEmpty() || selected.contains(step);
+    }
+
+    final Optional<Path> previousRelease() {
+        return Optional.ofNullable(from).map(Path::toAbsolutePath);
+    }
+
+    final String javaOptions() {
+        return javaOptions;
+    }
+
+    final boolean keepsInstallation() {
+        return kept != null;
+    }
+
+    /// The folder of the installation's files.
+    final DataFolder home(DrillRun run) throws IOException {
+        var home = kept == null ? run.data() : new DataFolder(kept.toAbsolutePath());
+        home.create();
+        return home;
+    }
+
+    /// A name for the Compose project or the namespace, which no real city has.
+    static String nameOf(DataFolder home) {
+        return "yike-drill-" + Integer.toHexString(home.root().toString().hashCode());
+    }
+
+    /// Fills the installation with the demo city, and starts the load.
+    final void begin(DrillRun run, StackAddresses addresses, AmqpAddress broker) throws Exception {
+        if (previousRelease().isPresent()) {
+            run.useClientsOf(previousRelease().get());
+            setMaterialPrices(addresses);
+        }
+        run.attach(addresses, () -> broker, home(run).secrets().get("payment-provider"));
+        run.startLoad();
+        awaitRecovery(run);
+    }
+
+    /// Release 0.5.0's demo would schedule missing prices three seconds ahead, which a slow response lets pass.
+    private static void setMaterialPrices(StackAddresses addresses) {
+        try (var connection = new Connection(addresses.gateways(), Clock.systemUTC())) {
+            var operator = new ApiClient(connection, addresses.operator());
+            var price = Map.of("perKilogram", Map.of("amount", 100, "currency", "CNY"));
+            for (String material : List.of("paper", "plastic", "metal", "glass", "textiles")) {
+                operator.put("/v1/material-prices/" + material, price, JsonNode.class)
+                        .get();
+            }
+        }
+    }
+
+    /// Announces a fault, and restarts the load, which sends its bookings, drop-offs and pickups at its start.
+    static void beforeFault(DrillRun run, String fault) {
+        run.stopLoad();
+        run.startLoad();
+        run.note(fault);
+    }
+
+    static void awaitRecovery(DrillRun run) throws Exception {
+        awaitHealth(run, run.addresses().gateway());
+        run.awaitOrders(ORDERS_BETWEEN_FAULTS);
+    }
+
+    static void awaitHealth(DrillRun run, URI gateway) throws Exception {
+        run.await("/health is up", STARTS_WITHIN, () -> {
+            run.sleep(Duration.ofSeconds(2));
+            return get(gateway.resolve("/health")).isPresent();
+        });
+    }
+
+    /// Records the goals of every such drill, and checks the invariants.
+    static void finish(DrillRun run, Instant begun) throws Exception {
+        run.requireDeliverySince(run.now());
+        run.requireNoFailedOrder();
+        run.requireNoFailedRequest();
+        int bookings = confirmedSince(run, "booking-service", "booking", begun);
+        int pickups = confirmedSince(run, "recycling-service", "pickup", begun);
+        run.goal("The load includes bookings and pickups", bookings > 0 && pickups > 0, bookings + " and " + pickups);
+        run.checkInvariants(DRAINS_WITHIN);
+    }
+
+    private static int confirmedSince(DrillRun run, String service, String table, Instant since) throws SQLException {
+        String query = "SELECT ctid FROM %s WHERE state NOT IN ('held', 'expired') AND created_at > '%s'"
+                .formatted(table, since);
+        return ServiceQueries.read(run.addresses().database(service), query).size();
+    }
+
+    /// The body of a successful response.
+    static Optional<String> get(URI uri) throws InterruptedException {
+        try (var http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            var request =
+                    HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(30)).build();
+            return Optional.of(http.send(request, HttpResponse.BodyHandlers.ofString()))
+                    .filter(response -> response.statusCode() == 200)
+                    .map(HttpResponse::body);
+        } catch (IOException unavailable) {
+            return Optional.empty();
+        }
+    }
+}
