@@ -1,5 +1,6 @@
 /// The kinds of records in the register, and how each is read, written and retired.
 import { requestWithRetry, sendRequest } from '../shared/api.js';
+import { changeStore } from '../shared/store-profile.js';
 import { urlState } from '../shared/url-state.js';
 import { city } from '../shared/city.js';
 import { nameOf } from '../shared/names.js';
@@ -79,29 +80,6 @@ const zone = (fieldName, current) => ({
   max: 60,
 });
 
-const STORE_FIELDS = [
-  'name',
-  'chainId',
-  'address',
-  'point',
-  'timeZone',
-  'hours',
-  'capabilities',
-  'reach',
-  'licences',
-  'preparationSeconds',
-  'loadCap',
-  'autoAccept',
-  'safetyStock',
-];
-/**
- * Saves a change to a store. The API replaces the whole profile, so the unchanged fields are sent too.
- * @param {any} store
- * @param {object} change
- * @param {string} match
- */
-export const changeStore = (store, change, match) =>
-  requestWithRetry('PUT', `/v1/stores/${store.id}`, { ...pick(store, STORE_FIELDS), ...change }, { match });
 /**
  * Whether the store or its proposed change awaits review. Saving it would confirm or discard the proposal unseen.
  * @param {import('../types.js').Store} store

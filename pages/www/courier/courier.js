@@ -1,13 +1,14 @@
 /// The courier app: it shows one task and its next step, online or offline.
-import { logIn, logOut } from '../shared/api.js';
-import { redraw, loadingPage, html, icon, nothing, setTitle, showPage, showToast } from '../shared/render.js';
+import { logOut } from '../shared/api.js';
+import { redraw, html, icon, nothing, setTitle, showPage, showToast } from '../shared/render.js';
 import { queueImport, lazyView } from '../shared/lazy.js';
 import { chooseMapApp, mapAppDialog } from '../shared/directions.js';
 import { loadUserOrCached } from '../shared/offline-session.js';
 import { openOutbox } from '../shared/outbox.js';
 import { keepDeviceReady, playRing, isSoundEnabled } from '../shared/sound.js';
+import { showNoAccess, startApp } from '../shared/start-app.js';
 import { onWake } from '../shared/wake.js';
-import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
+import { formatMoney, commonTexts } from '../shared/i18n.js';
 import { handOverPage } from './at-door.js';
 import { returnPage, pickUpPage } from './at-store.js';
 import { watchPosition } from './position.js';
@@ -96,36 +97,13 @@ function page() {
   return html`${bar()}${travelPage(step)}${mapAppDialog()}`;
 }
 
-async function startCourierApp() {
-  const person = await loadUserOrCached('courier');
-  if (!person) {
-    showPage(
-      () =>
-        html`<main>
-          <div class="card empty">
-            ${icon('user')}
-            <p><b>${commonTexts.loggedOut}</b></p>
-            <button class="go" @click=${() => logIn(true)}>${commonTexts.logIn}</button>
-          </div>
-        </main>`,
-    );
-    logIn();
-    return;
-  }
+/** @param {import('../shared/api.js').Person} person */
+async function startCourierApp(person) {
   const id = person.parties
     .find((/** @type {string} */ party) => party.startsWith('courier:'))
     ?.slice('courier:'.length);
   if (!id) {
-    showPage(
-      () =>
-        html`<main>
-          <div class="card empty">
-            ${icon('scooter')}
-            <p><b>${courierTexts.noCourier}</b></p>
-            <button @click=${logOut}>${commonTexts.logOut}</button>
-          </div>
-        </main>`,
-    );
+    showNoAccess('scooter', courierTexts.noCourier);
     return;
   }
   await openOutbox(id);
@@ -161,17 +139,4 @@ onWake(() => {
 });
 keepDeviceReady({ rings: true });
 setTitle(courierTexts.title);
-const loadingTimer = setTimeout(() => showPage(loadingPage), 300);
-startCourierApp()
-  .catch(failure =>
-    showPage(
-      () =>
-        html`<main>
-          <p class="note hot" role="alert">
-            ${icon('warn')}<span>${errorMessage(failure)}</span
-            ><button @click=${() => location.reload()}>${commonTexts.again}</button>
-          </p>
-        </main>`,
-    ),
-  )
-  .finally(() => clearTimeout(loadingTimer));
+startApp([], startCourierApp, { loadOfflineUser: () => loadUserOrCached('courier') });

@@ -1,14 +1,14 @@
 // The crew app: the route on a map, the next stop in large type, then the others in order. It also works offline.
-import { logIn, logOut } from '../shared/api.js';
-import { redraw, loadingPage, html, icon, nothing, setTitle, showPage } from '../shared/render.js';
+import { redraw, html, icon, nothing, setTitle, showPage } from '../shared/render.js';
 import { linePlaceholder, lazyView } from '../shared/lazy.js';
 import { chooseMapApp, mapAppDialog } from '../shared/directions.js';
 import { loadUserOrCached } from '../shared/offline-session.js';
 import { removeActions, blockedActions, openOutbox, outbox, enqueue } from '../shared/outbox.js';
 import { keepDeviceReady } from '../shared/sound.js';
 import { nameOf } from '../shared/names.js';
+import { showNoAccess, startApp } from '../shared/start-app.js';
 import { onWake } from '../shared/wake.js';
-import { formatTime, errorMessage, commonTexts, formatClock } from '../shared/i18n.js';
+import { formatTime, commonTexts, formatClock } from '../shared/i18n.js';
 import {
   loadRoute,
   fullness,
@@ -263,34 +263,11 @@ function page() {
   }${mapAppDialog()}`;
 }
 
-async function startCrewApp() {
-  const person = await loadUserOrCached('crew');
-  if (!person) {
-    showPage(
-      () =>
-        html`<main>
-          <div class="card empty">
-            ${icon('user')}
-            <p><b>${commonTexts.loggedOut}</b></p>
-            <button class="go" @click=${() => logIn(true)}>${commonTexts.logIn}</button>
-          </div>
-        </main>`,
-    );
-    logIn();
-    return;
-  }
+/** @param {import('../shared/api.js').Person} person */
+async function startCrewApp(person) {
   const id = person.parties.find(party => party.startsWith('crew:'))?.slice('crew:'.length);
   if (!id) {
-    showPage(
-      () =>
-        html`<main>
-          <div class="card empty">
-            ${icon('truck')}
-            <p><b>${texts.noCrew}</b></p>
-            <button @click=${logOut}>${commonTexts.logOut}</button>
-          </div>
-        </main>`,
-    );
+    showNoAccess('truck', texts.noCrew);
     return;
   }
   outbox.blocksAll = true;
@@ -311,17 +288,4 @@ onWake(() => {
 });
 keepDeviceReady({ rings: false });
 setTitle(texts.title);
-const loadingTimer = setTimeout(() => showPage(loadingPage), 300);
-startCrewApp()
-  .catch(failure =>
-    showPage(
-      () =>
-        html`<main>
-          <p class="note hot" role="alert">
-            ${icon('warn')}<span>${errorMessage(failure)}</span
-            ><button @click=${() => location.reload()}>${commonTexts.again}</button>
-          </p>
-        </main>`,
-    ),
-  )
-  .finally(() => clearTimeout(loadingTimer));
+startApp([], startCrewApp, { loadOfflineUser: () => loadUserOrCached('crew') });

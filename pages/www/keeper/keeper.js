@@ -1,12 +1,13 @@
 /// The keeper app: the day's and the week's bookings, medicine, lockers, and the rooms and tools.
-import { requestJson, logIn, logOut, loadSession } from '../shared/api.js';
-import { redraw, loadingPage, html, icon, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
+import { requestJson, logOut } from '../shared/api.js';
+import { redraw, html, icon, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
 import { lazyView } from '../shared/lazy.js';
-import { connection, onConnectionChange, watchConnection } from '../shared/connection.js';
+import { connection } from '../shared/connection.js';
 import { addressOf, nameOf } from '../shared/names.js';
 import { sign } from '../shared/signs.js';
+import { startApp } from '../shared/start-app.js';
 import { onWake } from '../shared/wake.js';
-import { formatDay, errorMessage, commonTexts } from '../shared/i18n.js';
+import { formatDay, commonTexts } from '../shared/i18n.js';
 import { approvalDialog, bookingSheet } from './booking.js';
 import { dayPage } from './day.js';
 import { handOutDialog } from './hand-out.js';
@@ -207,22 +208,8 @@ const noFacilityPage = () =>
       </div>
     </main>`;
 
-async function openFacility() {
-  const person = await loadSession();
-  if (!person) {
-    showPage(
-      () =>
-        html`<main>
-          <div class="card empty">
-            ${icon('user')}
-            <p><b>${commonTexts.loggedOut}</b></p>
-            <button class="go" @click=${() => logIn(true)}>${commonTexts.logIn}</button>
-          </div>
-        </main>`,
-    );
-    logIn();
-    return;
-  }
+/** @param {import('../shared/api.js').Person} person */
+async function openFacility(person) {
   const ownFacilityIds = person.parties
     .filter(party => party.startsWith('facility:'))
     .map(party => party.slice('facility:'.length));
@@ -247,8 +234,6 @@ async function openFacility() {
   setInterval(redraw, 30_000);
 }
 
-watchConnection();
-onConnectionChange(redraw);
 addEventListener('hashchange', () => {
   scrollTo(0, 0);
   redraw();
@@ -256,17 +241,4 @@ addEventListener('hashchange', () => {
 onWake(() => {
   if (!document.hidden && facilityState.id && !facilityState.isOperator) refreshBookings().catch(() => {});
 });
-const loadingTimer = setTimeout(() => showPage(loadingPage), 300);
-openFacility()
-  .catch(failure =>
-    showPage(
-      () =>
-        html`<main>
-          <p class="note hot" role="alert">
-            ${icon('warn')}<span>${errorMessage(failure)}</span
-            ><button @click=${() => location.reload()}>${commonTexts.again}</button>
-          </p>
-        </main>`,
-    ),
-  )
-  .finally(() => clearTimeout(loadingTimer));
+startApp([], openFacility);

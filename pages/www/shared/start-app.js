@@ -1,5 +1,5 @@
-/// Starts an app that needs a login with one of certain roles.
-import { logIn, logOut, loadSession } from './api.js';
+/// Starts an app that needs a login.
+import { UnavailableError, logIn, logOut, loadSession } from './api.js';
 import { redraw, loadingPage, html, icon, showPage } from './render.js';
 import { onConnectionChange, watchConnection } from './connection.js';
 import { errorMessage, commonTexts } from './i18n.js';
@@ -25,15 +25,42 @@ const showNotice = (iconName, text, button) =>
   );
 
 /**
- * @param {string[]} roles the user needs one of them
- * @param {(person: Person) => Promise<void> | void} onReady shows the page
+ * Says that this login cannot use the app.
+ * @param {string} iconName
+ * @param {string} text
  */
-export async function startApp(roles, onReady) {
-  watchConnection();
+export const showNoAccess = (iconName, text) =>
+  showNotice(iconName, text, html`<button @click=${logOut}>${commonTexts.logOut}</button>`);
+
+/** @typedef {(person: Person) => Promise<void> | void} OnReady shows the page */
+/**
+ * @typedef {object} Options
+ * @property {() => Promise<Person | null>} [loadOfflineUser] for an app that also starts offline. Its outbox shows the
+ *   state of the connection, so it sends no pings
+ * @property {boolean} [isAlwaysOn] for a tablet that waits for orders. It shows a lost connection within five seconds,
+ *   and retries a failed start by itself, as after a power cut
+ */
+
+/**
+ * @param {string[]} roles the user needs one of them; empty if `onReady` checks the user's parties instead
+ * @param {OnReady} onReady
+ * @param {Options} [options]
+ */
+export function startApp(roles, onReady, options = {}) {
+  if (!options.loadOfflineUser) watchConnection(options.isAlwaysOn ? 2000 : undefined);
   onConnectionChange(redraw);
   const loadingTimer = setTimeout(() => showPage(loadingPage), 300);
+  return openApp(roles, onReady, options).finally(() => clearTimeout(loadingTimer));
+}
+
+/**
+ * @param {string[]} roles
+ * @param {OnReady} onReady
+ * @param {Options} options
+ */
+async function openApp(roles, onReady, options) {
   try {
-    const person = await loadSession();
+    const person = await (options.loadOfflineUser ?? loadSession)();
     if (!person) {
       showNotice(
         'user',
@@ -41,8 +68,8 @@ export async function startApp(roles, onReady) {
         html`<button class="go" @click=${() => logIn(true)}>${commonTexts.logIn}</button>`,
       );
       logIn();
-    } else if (!roles.some(role => person.roles.includes(role))) {
-      showNotice('lock', commonTexts.notForThisLogin, html`<button @click=${logOut}>${commonTexts.logOut}</button>`);
+    } else if (roles.length && !roles.some(role => person.roles.includes(role))) {
+      showNoAccess('lock', commonTexts.notForThisLogin);
     } else {
       await onReady(person);
     }
@@ -56,7 +83,6 @@ export async function startApp(roles, onReady) {
           </p>
         </main>`,
     );
-  } finally {
-    clearTimeout(loadingTimer);
+    if (options.isAlwaysOn && failure instanceof UnavailableError) setTimeout(() => openApp(roles, onReady, options), 5000);
   }
 }

@@ -4,6 +4,7 @@ import { redraw, showToast } from '../shared/render.js';
 import { watchList } from '../shared/long-poll.js';
 import { nameOf } from '../shared/names.js';
 import { playCancelled, playRing } from '../shared/sound.js';
+import { changeStore } from '../shared/store-profile.js';
 import { onWake } from '../shared/wake.js';
 import { weight } from '../shared/weights.js';
 import { setTimeZone, errorMessage, commonTexts } from '../shared/i18n.js';
@@ -123,54 +124,7 @@ export async function changeAvailability(change) {
  * Changes part of the profile. `If-Match` keeps it from overwriting another user's edit.
  * @param {Partial<Store>} change
  */
-export async function editProfile(change) {
-  const {
-    name,
-    chainId,
-    address,
-    phone,
-    point,
-    timeZone,
-    hours,
-    capabilities,
-    reach,
-    licences,
-    preparationSeconds,
-    loadCap,
-    autoAccept,
-    ownDelivery,
-    slotCapacity,
-    sendsParcels,
-    safetyStock,
-    secondName,
-    legalName,
-    registrationNumber,
-  } = { ...storeState.profile, ...change };
-  const profile = {
-    name,
-    chainId,
-    address,
-    phone,
-    point,
-    timeZone,
-    hours,
-    capabilities,
-    reach,
-    licences,
-    preparationSeconds,
-    loadCap,
-    autoAccept,
-    ownDelivery,
-    slotCapacity,
-    sendsParcels,
-    safetyStock,
-    secondName,
-    legalName,
-    registrationNumber,
-    registrationPhotoId: change.registrationPhotoId,
-  };
-  await writeProfile(() => requestWithRetry('PUT', `/v1/stores/${storeState.id}`, profile, { match: storeState.etag }));
-}
+export const editProfile = change => writeProfile(() => changeStore(storeState.profile, change, storeState.etag));
 
 /**
  * Submits all of the store's licences for an operator's review.

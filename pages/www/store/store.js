@@ -1,12 +1,13 @@
 /// The store app's entry point: the order board, stock, opening hours and availability.
-import { UnavailableError, fetchAll, logIn, logOut, loadSession } from '../shared/api.js';
-import { redraw, loadingPage, html, icon, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
+import { fetchAll, logOut } from '../shared/api.js';
+import { redraw, html, icon, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
 import { queueImport, lazyView } from '../shared/lazy.js';
-import { connection, onConnectionChange, watchConnection } from '../shared/connection.js';
+import { connection } from '../shared/connection.js';
 import { addressOf, nameOf } from '../shared/names.js';
 import { onScan } from '../shared/scanner.js';
 import { keepDeviceReady } from '../shared/sound.js';
-import { errorMessage, commonTexts } from '../shared/i18n.js';
+import { startApp } from '../shared/start-app.js';
+import { commonTexts } from '../shared/i18n.js';
 import { ringIfNeeded, ringingOffers, openTaskCount, strandedOffers } from './offers.js';
 import { printAccepted } from './printing.js';
 import { loadStore, storeState } from './store-state.js';
@@ -167,22 +168,8 @@ const noStorePage = () =>
       </div>
     </main>`;
 
-async function openStore() {
-  const person = await loadSession();
-  if (!person) {
-    showPage(
-      () =>
-        html`<main>
-          <div class="card empty">
-            ${icon('user')}
-            <p><b>${commonTexts.loggedOut}</b></p>
-            <button class="go" @click=${() => logIn(true)}>${commonTexts.logIn}</button>
-          </div>
-        </main>`,
-    );
-    logIn();
-    return;
-  }
+/** @param {import('../shared/api.js').Person} person */
+async function openStore(person) {
   const requestedStoreId = new URLSearchParams(location.search).get('store');
   const ownStoreIds = person.parties
     .filter(party => party.startsWith('store:'))
@@ -219,27 +206,6 @@ async function openStore() {
   }, 500);
 }
 
-async function start() {
-  try {
-    await openStore();
-  } catch (failure) {
-    showPage(
-      () =>
-        html`<main>
-          <p class="note hot" role="alert">
-            ${icon('warn')}<span>${errorMessage(failure)}</span
-            ><button @click=${() => location.reload()}>${commonTexts.again}</button>
-          </p>
-        </main>`,
-    );
-    // Retries by itself, because the tablet may be unattended, as after a power cut.
-    if (failure instanceof UnavailableError) setTimeout(start, 5000);
-  }
-}
-
-// The short timeout lets a clerk see a lost connection within five seconds.
-watchConnection(2000);
-onConnectionChange(redraw);
 addEventListener('hashchange', () => {
   scrollTo(0, 0);
   redraw();
@@ -280,5 +246,4 @@ onScan(code => {
 keepDeviceReady({ rings: true });
 // The board loads while the login is checked.
 if (currentHash() === '#/') orders();
-const loadingTimer = setTimeout(() => showPage(loadingPage), 300);
-start().finally(() => clearTimeout(loadingTimer));
+startApp([], openStore, { isAlwaysOn: true });

@@ -5,7 +5,8 @@ import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
 import { html, nothing } from '../../shared/render.js';
 import { termsCards } from '../../store/terms/cards.js';
 import { licencePart, rowsOf } from '../../store/terms/licences.js';
-import { awaitsDecision, changeStore } from '../kinds.js';
+import { changeStore } from '../../shared/store-profile.js';
+import { awaitsDecision } from '../kinds.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Store} Store */
