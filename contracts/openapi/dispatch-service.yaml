@@ -974,7 +974,7 @@ paths:
       description: |-
         The bag goes back to the store (`returning`), and `fault` names the responsible party. For the courier or their fleet. The request is idempotent for the same caller.
 
-        Whatever the reason, the recipient is responsible only if all of these conditions hold. The courier has arrived (`at_dropoff`) and has reported a position within 150 m of the door. The courier has waited for 5 minutes, and until 5 minutes after the start of the buyer's delivery window; the delivery's `unreachableFrom` gives the time. The courier provides a photo or a call made since the arrival.
+        Whatever the reason, the recipient is responsible only if all of these conditions hold. The courier has arrived (`at_dropoff`) and has reported a position within 150 m of the door. The courier has waited for 5 minutes, and until 5 minutes after the start of the buyer's delivery window; the delivery's `unreachableFrom` gives the time. `recipient_refused` needs no wait once the delivery window has begun. The courier provides a photo or a call made since the arrival.
 
         `recipient_unreachable` is rejected if the buyer chose to have the bag left at the door and that is possible. For a locker cell, no party is responsible, and the courier only has to be there. If the reported positions are elsewhere, for example because the address pin is wrong or the phone has no reception, the request fails with `not_seen_at_door` and an operator decides through an incident. With `ownFault`, the courier gives up immediately and accepts responsibility. These conditions do not apply to an operator.
       requestBody:

@@ -104,9 +104,9 @@ class AtTheDoorIT extends Journey {
         assertThat(fault("delivery.returning.v1", deliveryId)).isEqualTo("resident");
     }
 
-    /// The courier must wait whichever reason they give, and a photo from before the arrival does not count.
+    /// A photo from before the arrival does not count.
     @Test
-    void everyReasonNeedsTheWaitAndEvidenceFromTheDoor() {
+    void everyReasonNeedsEvidenceFromTheDoorAndOnlyARefusalNeedsNoWait() {
         UUID courierId = town.onShift();
         UUID deliveryId = town.accepted();
         town.pickedUp(deliveryId, courierId);
@@ -120,11 +120,17 @@ class AtTheDoorIT extends Journey {
             assertThat(fail(courierId, deliveryId, Map.of("reason", reason, "photoId", fromTheShop))
                             .code())
                     .isEqualTo("photo_or_call_required");
+        }
+        for (String reason : new String[] {"wrong_address", "cannot_pay"}) {
             assertThat(fail(courierId, deliveryId, Map.of("reason", reason, "calledAt", now))
                             .code())
                     .isEqualTo("too_early");
         }
         assertThat(town.state(deliveryId)).isEqualTo("at_dropoff");
+
+        ApiResponse refused = fail(courierId, deliveryId, Map.of("reason", "recipient_refused", "calledAt", now));
+        assertThat(refused.text("/state")).isEqualTo("returning");
+        assertThat(refused.text("/fault")).isEqualTo("resident");
     }
 
     /// The buyer chose to have the bag left at the door, but the courier never leaves the store's street.

@@ -29,6 +29,10 @@ class StopDeliveryIT extends Journey {
                         .status())
                 .isIn(404, 409);
         assertThat(town.state(deliveryId)).isEqualTo("cancelled");
+        assertThat(events.await("delivery.cancelled.v1", deliveryId)
+                        .at("/data/fault")
+                        .asString())
+                .isEqualTo("resident");
     }
 
     @Test

@@ -161,12 +161,13 @@ final class DeliveryEventMapper {
                                                 ? collected(delivered.collected())
                                                 : null)
                                 .handledBy(byStore ? DeliveryCorrected.HandledBy.STORE : null));
-            case DeliveryEvent.Cancelled(var why) ->
+            case DeliveryEvent.Cancelled(var why, var atFault) ->
                 outgoing(
                         DeliveryCancelled.TYPE,
                         id,
                         sequence,
-                        new DeliveryCancelled(id, orderId, at, WireValues.wireValue(why)));
+                        new DeliveryCancelled(id, orderId, at, WireValues.wireValue(why))
+                                .fault(atFault == null ? null : fault(atFault)));
             case DeliveryEvent.CourierWanted _ ->
                 outgoing(DeliveryCourierWanted.TYPE, id, sequence, new DeliveryCourierWanted(id, orderId, at));
             case DeliveryEvent.NoCourier _ ->
@@ -203,7 +204,7 @@ final class DeliveryEventMapper {
                 corrected.from() == DeliveryStatus.DELIVERED
                         ? "payment_corrected"
                         : WireValues.wireValue(corrected.from()) + "_undone";
-            case DeliveryEvent.Cancelled(var why) -> WireValues.wireValue(why);
+            case DeliveryEvent.Cancelled(var why, var _) -> WireValues.wireValue(why);
             case DeliveryEvent.CourierWanted _ -> "courier_wanted";
             case DeliveryEvent.NoCourier _ -> "no_courier";
             case DeliveryEvent.IncidentRaised raised -> "incident_raised_" + WireValues.wireValue(raised.reason());

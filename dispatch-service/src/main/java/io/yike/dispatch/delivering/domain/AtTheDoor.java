@@ -216,6 +216,12 @@ public record AtTheDoor(Delivery delivery) {
                 && !isSinceArrival(atDropoff.at(), failure.calledAt(), now)) {
             return Optional.of(refused(DeliveryRefusal.PHOTO_OR_CALL_REQUIRED));
         }
+        if (failure.reason() == ReturnReason.RECIPIENT_REFUSED) {
+            // The recipient has answered, so waiting changes nothing. But they need not take a bag that comes early.
+            return delivery.order().isBeforeWindow(now)
+                    ? Optional.of(NotPossible.before(delivery.order().recipientExpectedFrom(now), delivery))
+                    : Optional.empty();
+        }
         Instant from = atDropoff.unreachableFrom();
         if (from == null && evidence.isThere()) {
             // This is the courier's first position at the door, so the wait for the recipient starts now.

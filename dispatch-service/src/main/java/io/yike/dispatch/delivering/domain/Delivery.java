@@ -310,10 +310,14 @@ public record Delivery(
     /// Cancels the delivery of a cancelled or returned order. A bag in transit continues; to recall it,
     /// use [ReturnTrip#recall].
     public Decision cancel(CancelReason reason, Instant now) {
+        return cancel(reason, null, now);
+    }
+
+    Decision cancel(CancelReason reason, @Nullable Fault fault, Instant now) {
         return switch (state) {
             case Fetching _ when reason == CancelReason.CHANGED_TO_PICKUP -> new Ignored("a carrier was found");
             case Pending _, Fetching _ ->
-                new Changed(with(new Cancelled(now, reason)), List.of(new DeliveryEvent.Cancelled(reason)));
+                new Changed(with(new Cancelled(now, reason)), List.of(new DeliveryEvent.Cancelled(reason, fault)));
             case Bringing _, Returning _ -> new Ignored("the courier has the bag");
             // No delivery may follow any more. Consumers already know that this one has ended.
             case Cancelled cancelled

@@ -44,7 +44,7 @@ public sealed interface DeliveryEvent {
             boolean byOperator,
             @Nullable String note) implements DeliveryEvent {}
 
-    record Cancelled(CancelReason reason) implements DeliveryEvent {}
+    record Cancelled(CancelReason reason, @Nullable Fault fault) implements DeliveryEvent {}
 
     /// An alert that a ready bag still has no courier.
     record CourierWanted() implements DeliveryEvent {}

@@ -70,7 +70,7 @@ public record ReturnTrip(Delivery delivery) {
                         now);
             case Returning(var assignment, var at, var failure, boolean resumable)
             when resumable -> new Changed(delivery.with(new Returning(assignment, at, failure, false)), List.of());
-            case Pending _, Fetching _, Returning _, Ended _ -> delivery.cancel(reason, now);
+            case Pending _, Fetching _, Returning _, Ended _ -> delivery.cancel(reason, fault, now);
         };
     }
 

@@ -139,14 +139,26 @@ class DeliveryTest {
             assertThat(refused(giveUp(delivery, calledBefore, true, LATER)).refusal())
                     .isEqualTo(DeliveryRefusal.PHOTO_OR_CALL_REQUIRED);
             assertThat(refused(photographedBefore).refusal()).isEqualTo(DeliveryRefusal.PHOTO_OR_CALL_REQUIRED);
-            assertThat(refused(giveUp(delivery, withPhoto, true, LATER.minusMillis(1)))
-                            .refusal())
-                    .isEqualTo(DeliveryRefusal.TOO_EARLY);
+            Decision beforeTheWaitEnds = giveUp(delivery, withPhoto, true, LATER.minusMillis(1));
+            if (reason == ReturnReason.RECIPIENT_REFUSED) {
+                assertThat(failureOf(beforeTheWaitEnds)).isEqualTo(withPhoto);
+            } else {
+                assertThat(refused(beforeTheWaitEnds).refusal()).isEqualTo(DeliveryRefusal.TOO_EARLY);
+            }
             assertThat(refused(giveUp(delivery, withPhoto, false, LATER)).refusal())
                     .isEqualTo(DeliveryRefusal.NOT_SEEN_AT_DOOR);
             assertThat(failureOf(giveUp(delivery, withPhoto, true, LATER))).isEqualTo(withPhoto);
             assertThat(failureOf(giveUp(delivery, called, true, LATER))).isEqualTo(called);
         }
+    }
+
+    @Test
+    void aRecipientMayRefuseABagThatComesBeforeItsWindow() {
+        Delivery delivery = inState(DeliveryStatus.AT_DROPOFF, order(null, Unreachable.RETURN, LATER));
+        DeliveryFailure refusal = new DeliveryFailure(ReturnReason.RECIPIENT_REFUSED, Fault.RESIDENT, null, NOW);
+
+        assertThat(refused(giveUp(delivery, refusal, true, NOW)).refusal()).isEqualTo(DeliveryRefusal.TOO_EARLY);
+        assertThat(failureOf(giveUp(delivery, refusal, true, LATER))).isEqualTo(refusal);
     }
 
     @Test
