@@ -19,7 +19,7 @@ import {
   outboxStatus,
   closeStepDialog,
 } from './step.js';
-import { corrections } from './at-store.js';
+import { notThereButton, tripCorrections } from './corrections.js';
 import { trip } from './trip-state.js';
 import { texts as courierTexts } from './texts.js';
 
@@ -34,7 +34,7 @@ const FAILURE_REASONS = /** @type {const} */ ([
   'vehicle_broken',
 ]);
 /**
- * The failure reasons that blame the recipient. They need a photo or a call, and the countdown must have ended.
+ * The failure reasons that blame the recipient. They need a photo or a call, and all but a refusal need the wait.
  * @type {readonly string[]}
  */
 const REASONS_NEEDING_PROOF = ['recipient_unreachable', 'recipient_refused', 'wrong_address', 'cannot_pay'];
@@ -246,6 +246,7 @@ export function handOverPage(step, refreshTrip, more) {
         step,
         commonTexts.codes.delivery,
         handOver,
+        notThereButton(step),
         mayLeaveAtDoor(step) && !isLate ? leaveAtDoor(step, 'plain') : undefined,
       )}
     </main>
@@ -255,6 +256,9 @@ export function handOverPage(step, refreshTrip, more) {
 /** @param {Step} step */
 function reasonsSheet(step) {
   const isCell = Boolean(step.delivery?.cell);
+  // The recipient can be at fault only once the courier is at the door.
+  const isOnTheWay = step.state === 'picked_up';
+  const reasons = FAILURE_REASONS.filter(code => !(isOnTheWay && REASONS_NEEDING_PROOF.includes(code)));
   /**
    * @param {string} reasonCode
    * @param {string} label
@@ -272,41 +276,45 @@ function reasonsSheet(step) {
     </button>`;
   return modal(
     courierTexts.whyCannot,
-    html`<div class="pair">
-        ${FAILURE_REASONS.map(reasonCode =>
+    html`${isOnTheWay ? html`<p class="soft">${courierTexts.failMeans}</p>` : nothing}
+      <div class="pair">
+        ${reasons.map(reasonCode =>
           reasonCode === 'recipient_unreachable' && mayLeaveAtDoor(step) && !isCell
             ? leaveAtDoor(step)
             : choice(reasonCode, courierTexts.fails[reasonCode]),
         )}
-        ${step.delivery?.ageRestricted ? choice('recipient_refused', courierTexts.underAge) : nothing}
+        ${step.delivery?.ageRestricted && !isOnTheWay ? choice('recipient_refused', courierTexts.underAge) : nothing}
       </div>
-      ${corrections(m => m.tripCorrections())}`,
+      ${tripCorrections()}`,
     closeStepDialog,
   );
 }
 
 /** @param {Step} step */
-function failSheet(step) {
+export function failSheet(step) {
   if (form.openDialog !== 'fail') return nothing;
   if (!form.pendingFailureReason) return reasonsSheet(step);
   const phone = trip.recipients[step.id]?.details?.phone;
   const body = { reason: form.pendingFailureReason };
+  const isRefusal = body.reason === 'recipient_refused';
   return modal(
-    courierTexts.proveIt,
+    isRefusal ? courierTexts.proveRefusal : courierTexts.proveIt,
     html` ${
       phone
-        ? html`<a class="button go" href="tel:${phone}" @click=${() => recordCall(step)}
+        ? html`<a class="button ${isRefusal ? '' : 'go'}" href="tel:${phone}" @click=${() => recordCall(step)}
             >${icon('call')}${courierTexts.call}</a
           >`
         : nothing
     }
     ${
-      secondsLeft(step)
+      secondsLeft(step) && !isRefusal
         ? html`${countdown(step)}
             <p class="soft">${courierTexts.reportLater}</p>`
         : html`<div class="pair">
-            ${cameraButton(courierTexts.takePhoto, picture =>
-              recordWithPhoto(step, picture, 'fail', courierTexts.goesBack, body),
+            ${cameraButton(
+              courierTexts.takePhoto,
+              picture => recordWithPhoto(step, picture, 'fail', courierTexts.goesBack, body),
+              isRefusal ? 'go' : '',
             )}
             <button
               ?disabled=${!calledAt(step)}

@@ -1,29 +1,14 @@
 /// At the store: picking a bag up, giving the delivery up, or returning a bag.
-import { html, icon, nothing, modal, showToast } from '../shared/render.js';
-import { lazyView } from '../shared/lazy.js';
+import { html, icon, nothing, modal, redraw, showToast } from '../shared/render.js';
+import { blockedActions, removeActions } from '../shared/outbox.js';
 import { weight } from '../shared/weights.js';
 import { formatTime, commonTexts } from '../shared/i18n.js';
 import { lineNameOf } from '../shared/names.js';
-import {
-  openStepDialog,
-  callButton,
-  codePad,
-  recordStep,
-  form,
-  numberOf,
-  outboxStatus,
-  closeStepDialog,
-  storeOf,
-  directionsTo,
-} from './step.js';
+import { notThereButton, tripCorrections } from './corrections.js';
+import { openStepDialog, codePad, recordStep, form, numberOf, outboxStatus, closeStepDialog, storeOf } from './step.js';
 import { texts as courierTexts } from './texts.js';
 
 /** @typedef {import('./trip-state.js').Step} Step */
-
-export const corrections = lazyView(
-  () => import('./corrections.js'),
-  () => /** @type {unknown} */ (nothing),
-);
 
 const WITHDRAW_REASONS = /** @type {const} */ ([
   'store_takes_too_long',
@@ -33,8 +18,9 @@ const WITHDRAW_REASONS = /** @type {const} */ ([
   'other',
 ]);
 
-export const problemButton = () =>
-  html`<button class="plain" @click=${() => openStepDialog('withdraw')}>${courierTexts.cannot}</button>`;
+/** @param {'withdraw' | 'fail'} sheet */
+export const problemButton = sheet =>
+  html`<button class="plain" @click=${() => openStepDialog(sheet)}>${courierTexts.cannot}</button>`;
 
 /**
  * @param {Step} step
@@ -56,7 +42,7 @@ export function problemSheet(step) {
               ? html`<a class="button go" href="tel:${phone}">${icon('call')}${courierTexts.callStore}</a>`
               : nothing
           }
-          ${step.state === 'at_pickup' ? corrections(m => m.tripCorrections()) : nothing}
+          ${tripCorrections()}
           <p class="soft">${courierTexts.withdrawMeans}</p>
           <div class="pair">
             ${WITHDRAW_REASONS.map(
@@ -97,7 +83,7 @@ export const pickUpPage = step =>
   html`<header class="bar">
       ${outboxStatus(false, [step])}
       <h1>${storeOf(step.stop.storeId).name}</h1>
-      ${problemButton()}
+      ${problemButton('withdraw')}
     </header>
     <main class="snug">
       ${bagCard(
@@ -107,11 +93,21 @@ export const pickUpPage = step =>
           : courierTexts.readyAt(formatTime(step.delivery?.readyAt ?? step.stop.arrivalEta)),
       )}
       <h2>${commonTexts.codes.bag}<small>${courierTexts.whereBagCode}</small></h2>
-      ${codePad(step, commonTexts.codes.bag, bagCode =>
-        recordStep(step, 'pick-up', courierTexts.pickedUp, { bagCode }),
+      ${codePad(
+        step,
+        commonTexts.codes.bag,
+        bagCode => recordStep(step, 'pick-up', courierTexts.pickedUp, { bagCode }),
+        notThereButton(step),
       )}
     </main>
     ${problemSheet(step)}`;
+
+/** @param {Step} step */
+function leaveReturnPage({ id }) {
+  Object.assign(form, { returningId: '', digits: '' });
+  removeActions(blockedActions(id).filter(action => action.name === 'return'));
+  redraw();
+}
 
 /** @param {Step} step */
 export const returnPage = step =>
@@ -120,10 +116,11 @@ export const returnPage = step =>
       <h1>${courierTexts.bringBack} ${numberOf(step)}<small>${storeOf(step.delivery?.storeId).name}</small></h1>
     </header>
     <main class="snug">
-      <div class="pair">${directionsTo(step)}${callButton(storeOf(step.delivery?.storeId).phone)}</div>
-      <div class="pair fixes">${corrections(m => m.correctionsOf(step.delivery))}</div>
       <h2>${commonTexts.codes.return}<small>${courierTexts.whereReturnCode}</small></h2>
-      ${codePad(step, commonTexts.codes.return, bagCode =>
-        recordStep(step, 'return', courierTexts.broughtBack, { bagCode }),
+      ${codePad(
+        step,
+        commonTexts.codes.return,
+        bagCode => recordStep(step, 'return', courierTexts.broughtBack, { bagCode }),
+        html`<button class="plain" @click=${() => leaveReturnPage(step)}>${courierTexts.undoStep.at_pickup}</button>`,
       )}
     </main>`;

@@ -4,7 +4,7 @@ import { redraw, html, icon, nothing, setTitle, showPage, showToast } from '../s
 import { queueImport, lazyView } from '../shared/lazy.js';
 import { chooseMapApp, mapAppDialog } from '../shared/directions.js';
 import { loadUserOrCached } from '../shared/offline-session.js';
-import { openOutbox } from '../shared/outbox.js';
+import { blockedActions, openOutbox } from '../shared/outbox.js';
 import { keepDeviceReady, playRing, isSoundEnabled } from '../shared/sound.js';
 import { showNoAccess, startApp } from '../shared/start-app.js';
 import { onWake } from '../shared/wake.js';
@@ -71,8 +71,18 @@ const settingsPage = () =>
 
 const earnings = lazyView(() => import('./earnings/earnings.js'));
 
+const changes = lazyView(
+  () => import('./changes/changes.js'),
+  () => /** @type {unknown} */ (nothing),
+);
+
+/** An offer needs the whole screen and an answer within seconds, so notices wait for it. */
 function page() {
-  if (trip.offer && offerSecondsLeft() > 0) return offerPage(trip.offer);
+  const notices = changes(module => module.noticesView());
+  return trip.offer && offerSecondsLeft() > 0 ? offerPage(trip.offer) : html`${notices}${view()}`;
+}
+
+function view() {
   if (location.hash === '#/waiting') return html`${bar()}${outboxPage()}`;
   if (location.hash.startsWith('#/earnings')) return earnings(({ earningsPage }) => earningsPage());
   if (location.hash === '#/me') {
@@ -91,7 +101,11 @@ function page() {
   if (!step) return html`${bar()}${idlePage()}${mapAppDialog()}`;
   const late = remaining.find(each => each.id === form.lateId && each.state === 'returning');
   if (late) return handOverPage(late, refreshTrip);
-  if (step.stop.kind === 'bring_back') return html`${returnPage(step)}${mapAppDialog()}`;
+  if (
+    step.stop.kind === 'bring_back' &&
+    (form.returningId === step.id || blockedActions(step.id)[0]?.name === 'return')
+  )
+    return returnPage(step);
   if (step.state === 'at_pickup') return pickUpPage(step);
   if (step.state === 'at_dropoff') return handOverPage(step, refreshTrip);
   return html`${bar()}${travelPage(step)}${mapAppDialog()}`;

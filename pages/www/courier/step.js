@@ -21,6 +21,8 @@ export const form = {
   retryingId: '',
   /** The returning delivery whose customer has come after all. */
   lateId: '',
+  /** The returning delivery with which the courier has reached the store. */
+  returningId: '',
   isBusy: false,
 };
 
@@ -60,7 +62,7 @@ export function recordStep(step, name, title, body = {}, more = {}, undoMs = 0) 
   navigator.vibrate?.(50);
   // A step cannot be undone if other queued steps depend on it.
   const undoable = blockedActions(step.id).length ? 0 : undoMs;
-  // A toast would cover the recipient's name, so pages with a keypad offer Undo on the keypad.
+  // A toast would cover the recipient's name, so pages with a keypad have their own button for it.
   if (undoable && step.stop.kind === 'dropoff' && step.delivery?.cell)
     showToast(title, () => undoAction(step.id, name));
   return enqueue(
@@ -159,9 +161,10 @@ addEventListener('paste', ({ clipboardData }) => {
  * @param {Step} step
  * @param {string} name the name of the code to enter
  * @param {(code: string) => void} onComplete
+ * @param {unknown} link shown between the digits and the keys. Its row keeps its height, so that no key moves
  * @param {unknown} [corner]
  */
-export function codePad(step, name, onComplete, corner = html`<span></span>`) {
+export function codePad(step, name, onComplete, link, corner = html`<span></span>`) {
   const { digits } = form;
   enter = next => {
     form.digits = next.slice(0, 6);
@@ -169,19 +172,16 @@ export function codePad(step, name, onComplete, corner = html`<span></span>`) {
     if (form.digits.length === 6) onComplete(form.digits);
   };
   const press = (/** @type {string} */ digit) => enter(form.digits + digit);
-  const undoable = outbox.actions.find(action => action.about === step.id && action.due > Date.now());
-  const undoButton =
-    undoable &&
-    html`<button class="plain" @click=${() => undoAction(step.id, undoable.name)}>${commonTexts.undo}</button>`;
   return html` <p class="boxes" role="status" aria-label=${courierTexts.entered(digits.length)}>
       ${[0, 1, 2, 3, 4, 5].map(at => html`<b class=${at === digits.length ? 'here' : ''}>${digits[at] ?? ''}</b>`)}
     </p>
     ${digits ? nothing : rejectionNote(step, name)}
+    <p class="before-pad">${link}</p>
     <div class="pad end">
       ${['1', '2', '3', '4', '5', '6', '7', '8', '9'].map(
         digit => html`<button @click=${() => press(digit)}>${digit}</button>`,
       )}
-      ${undoButton ?? corner}<button @click=${() => press('0')}>0</button
+      ${corner}<button @click=${() => press('0')}>0</button
       ><button class="plain" aria-label=${courierTexts.erase} @click=${() => enter(form.digits.slice(0, -1))}>
         ${icon('erase')}
       </button>

@@ -1,12 +1,14 @@
 /// The pages for an offer, for the ride to the next stop, and for a courier without a task.
 import { requestWithRetry, now } from '../shared/api.js';
 import { distance } from '../shared/distance.js';
-import { ICONS, TOAST_MS, countdownDial, html, icon, nothing, modal } from '../shared/render.js';
+import { ICONS, TOAST_MS, countdownDial, html, icon, nothing, modal, redraw } from '../shared/render.js';
 import { lazyView } from '../shared/lazy.js';
 import { directionsButton } from '../shared/directions.js';
 import { allowSound, isSoundEnabled } from '../shared/sound.js';
 import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
-import { corrections, problemButton, problemSheet } from './at-store.js';
+import { failSheet } from './at-door.js';
+import { problemButton, problemSheet } from './at-store.js';
+import { correctionsOf, correctionsPart } from './corrections.js';
 import { arriveAt, isPositionUnknown, ownPoint, watchPosition } from './position.js';
 import {
   addressOf,
@@ -16,6 +18,7 @@ import {
   recordStep,
   form,
   numberOf,
+  rejectionNote,
   runStepAction,
   closeStepDialog,
   storeOf,
@@ -74,8 +77,7 @@ export function offerPage(offer) {
                     href="${ICONS}#arc"
                     stroke-dasharray="${(offerSecondsLeft() / totalSeconds) * 100} 200"
                   ></use></svg
-                ><b class="mid">${isLong ? Math.round(offerSecondsLeft() / 60) : offerSecondsLeft()}</b>
-                ${isLong ? commonTexts.minutes : commonTexts.seconds}
+                >${courierTexts.answerIn(isLong ? `${Math.round(offerSecondsLeft() / 60)} ${commonTexts.minutes}` : `${offerSecondsLeft()} ${commonTexts.seconds}`)}
               </p>`
         }
         <h1 id="pay" class="digits">${offer.pay ? formatMoney(offer.pay) : courierTexts.newTask}</h1>
@@ -92,8 +94,8 @@ export function offerPage(offer) {
       <ol class="list">
         <li>
           ${icon('shop')}<span class="grow"
-            ><b>${store.name}</b
-            ><small class="line">${store.address} · ${courierTexts.readyAt(formatTime(offer.readyAt))}</small></span
+            ><b>${store.name}</b><small class="line">${store.address}</small
+            ><small class="line">${courierTexts.readyAt(formatTime(offer.readyAt))}</small></span
           ><b>${distanceToStore}</b>
         </li>
         <li>
@@ -166,14 +168,13 @@ function ownMarker() {
   return at ? [{ at, icon: 'way', colour: 'now' }] : [];
 }
 
-/**
- * @param {Step} step
- * @param {string} name
- * @param {string} title
- */
-function arrive(step, name, title) {
+/** @param {Step} step */
+function arrive(step) {
   arriveAt(step.stop.point);
-  return recordStep(step, name, title, {}, {}, TOAST_MS);
+  if (step.stop.kind === 'pickup') return recordStep(step, 'arrive-at-pickup', courierTexts.atStore, {}, {}, TOAST_MS);
+  if (step.stop.kind === 'dropoff') return recordStep(step, 'arrive-at-dropoff', courierTexts.atDoor, {}, {}, TOAST_MS);
+  Object.assign(form, { returningId: step.id, digits: '' });
+  return redraw();
 }
 
 /**
@@ -182,7 +183,9 @@ function arrive(step, name, title) {
  */
 export function travelPage(step) {
   const isStore = step.stop.kind !== 'dropoff';
-  const store = storeOf(step.stop.storeId);
+  const isReturn = step.stop.kind === 'bring_back';
+  const fault = isReturn && step.delivery?.fault;
+  const store = storeOf(step.stop.storeId ?? step.delivery?.storeId);
   const recipient = trip.recipients[step.id]?.details;
   const minutes = Math.round(
     (Date.parse(
@@ -195,18 +198,16 @@ export function travelPage(step) {
   return html`<main>
       ${tripMap([...ownMarker(), { at: step.stop.point, icon: isStore ? 'shop' : 'home', colour: 'go' }])}
       ${noPositionNote()}
-      <section class="card now">
-        <header class="head">
+      <section class="card ${isReturn ? 'warn' : 'now'}">
+        <header class=${isReturn ? '' : 'head'}>
           <p>
-            <b>${numberOf(step)}</b> ${isStore ? courierTexts.fetchFrom : courierTexts.bringTo(recipient?.name ?? '')}
+            <b>${numberOf(step)}</b>
+            ${isReturn ? courierTexts.bringBack : isStore ? courierTexts.fetchFrom : courierTexts.bringTo(recipient?.name ?? '')}
           </p>
-          <h1 class="say">
-            ${isStore ? store.name : addressOf(step)}${
-              isStore ? html`<span class="line">${store.address}</span>` : nothing
-            }
-          </h1>
-          ${countdownDial(minutes / 15, Math.abs(minutes), minutes < 0 ? commonTexts.minutesLate : commonTexts.minutes)}
+          <h1>${isStore ? html`${store.name}<small>${store.address}</small>` : addressOf(step)}</h1>
+          ${isReturn ? nothing : countdownDial(minutes / 15, Math.abs(minutes), minutes < 0 ? commonTexts.minutesLate : commonTexts.minutes)}
         </header>
+        ${fault ? html`<p>${fault === 'courier' ? courierTexts.tripUnpaid : courierTexts.tripPaid}</p>` : nothing}${rejectionNote(step)}
         ${
           !isStore && recipient?.note
             ? html`<p class="note">${icon('bell')}<span>${recipient.note}</span></p>`
@@ -220,23 +221,17 @@ export function travelPage(step) {
         }
         <div class="pair">${directionsTo(step)}${callButton(isStore ? store.phone : recipient?.phone)}</div>
       </section>
-      ${mutedNote()}${isStore ? problemButton() : nothing}${corrections(m => m.correctionsPart())}
+      ${mutedNote()}${isReturn ? [step.delivery, ...trip.handedOver].flatMap(correctionsOf) : problemButton(isStore ? 'withdraw' : 'fail')}
       ${
         laterSteps.length
           ? html`<p class="soft">${courierTexts.nextStops(laterSteps.map(titleOf).join(commonTexts.comma))}</p>`
           : nothing
       }
-      <button
-        class="go big end"
-        @click=${() =>
-          isStore
-            ? arrive(step, 'arrive-at-pickup', courierTexts.atStore)
-            : arrive(step, 'arrive-at-dropoff', courierTexts.atDoor)}
-      >
+      <button class="go big end" @click=${() => arrive(step)}>
         ${isStore ? courierTexts.atStore : courierTexts.atDoor}
       </button>
     </main>
-    ${isStore ? problemSheet(step) : nothing}`;
+    ${isReturn ? nothing : isStore ? problemSheet(step) : failSheet(step)}`;
 }
 
 const stations = lazyView(
@@ -252,7 +247,7 @@ const openDeliveries = lazyView(
 /** The view without a task. It may suggest a better place to wait. */
 export const idlePage = () =>
   html`<main>
-    ${noPositionNote()}${mutedNote()}${corrections(m => m.correctionsPart())}
+    ${noPositionNote()}${mutedNote()}${correctionsPart()}
     ${trip.courier?.onShift ? openDeliveries(({ openDeliveriesPart }) => openDeliveriesPart()) : nothing}
     ${
       trip.courier?.onShift && trip.open.length

@@ -40,6 +40,13 @@ export const trip = {
    * @type {(delivery: Delivery) => Promise<unknown> | void}
    */
   onCorrected: () => {},
+  /** Called when the server has ended or changed a delivery of the trip. */
+  onChanged: () => {},
+  /**
+   * The order numbers of the latest deliveries, because a courier cannot read one that was cancelled or reassigned.
+   * @type {Record<string, number | undefined>}
+   */
+  numbers: {},
   /** @type {Record<string, DeliveryRecipient>} by delivery ID */
   recipients: {},
   /** @type {Record<string, Place>} */

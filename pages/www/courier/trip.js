@@ -89,11 +89,12 @@ function saveTrip() {
   // Stores nothing after a logout.
   if (!localStorage.getItem('courier')) return;
   const { courier, stops, deliveries, recipients, stores, earned } = trip;
+  const numbers = Object.fromEntries(Object.entries(trip.numbers).slice(-20));
   // The door is left out, because the delivery has ended.
   const handedOver = trip.handedOver.map(delivery => ({ ...delivery, dropoff: undefined }));
   localStorage.setItem(
     `trip ${trip.id}`,
-    JSON.stringify({ courier, stops, deliveries, handedOver, recipients, stores, earned }),
+    JSON.stringify({ courier, stops, deliveries, handedOver, recipients, stores, earned, numbers }),
   );
 }
 
@@ -122,12 +123,15 @@ export async function refreshTrip(waitSeconds = 0) {
   const openIds = new Set(trip.stops.flatMap(stop => stop.deliveries.map(each => each.deliveryId)));
   for (const { deliveryId, orderId } of Object.values(trip.deliveries))
     if (!openIds.has(deliveryId)) withPay(pay => pay.expectPay(orderId));
+  const before = Object.values(trip.deliveries);
   trip.deliveries = pickByIds(openIds, trip.deliveries);
   trip.recipients = pickByIds(openIds, trip.recipients);
   for (const id of openIds) {
     trip.deliveries[id] = await requestJson('GET', `/v1/deliveries/${id}`);
+    trip.numbers[id] = trip.deliveries[id]?.number;
     await loadRecipient(id);
   }
+  if (before.some(({ deliveryId, state }) => trip.deliveries[deliveryId]?.state !== state)) trip.onChanged();
   for (const { storeId, point } of [
     ...Object.values(trip.deliveries).map(each => ({ storeId: each.storeId, point: each.pickup })),
     ...(trip.offer ? [{ storeId: trip.offer.storeId, point: trip.offer.pickup }] : []),

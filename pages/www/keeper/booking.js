@@ -16,7 +16,7 @@ import {
   refuse,
   settleDeposit,
 } from './actions.js';
-import { bookingOf, isAttended, goToDayList, bookingLabel } from './facility.js';
+import { bookingOf, isToolBooking, goToDayList, bookingLabel } from './facility.js';
 import { shortDay, relativeTime } from './times.js';
 import { texts } from './texts.js';
 
@@ -332,7 +332,9 @@ export function bookingSheet(id) {
       }
       ${
         booking.state === 'confirmed' && next?.path === 'booking'
-          ? html`<a class="button" href="#/out/${id}">${isAttended(booking) ? texts.letInByKey : texts.handOutNow}</a>`
+          ? html`<a class="button" href="#/out/${id}"
+              >${isToolBooking(booking) ? texts.handOutNow : texts.letInByKey}</a
+            >`
           : nothing
       }
       ${

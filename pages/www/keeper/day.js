@@ -5,15 +5,7 @@ import { linePlaceholder, lazyView } from '../shared/lazy.js';
 import { scanButton } from '../shared/camera-scan.js';
 import { formatTime, localDate, formatDay, addDays, startOfDay, formatMoney, commonTexts } from '../shared/i18n.js';
 import { heldDepositOf, isRunning } from './actions.js';
-import {
-  bookingsByUnit,
-  facilityState,
-  isAttended,
-  isToolBooking,
-  today,
-  selectDay,
-  bookingLabel,
-} from './facility.js';
+import { bookingsByUnit, facilityState, isToolBooking, today, selectDay, bookingLabel } from './facility.js';
 import { shortDay, relativeTime } from './times.js';
 import { texts } from './texts.js';
 
@@ -79,7 +71,7 @@ export function nextActionOf(booking) {
     return { path: 'out', text: texts.revive, isDue: false };
   if (booking.state === 'confirmed')
     return Date.parse(booking.start) - now() < HOUR
-      ? { path: 'out', text: isTool ? texts.handOut : isAttended(booking) ? texts.came : texts.letIn, isDue: true }
+      ? { path: 'out', text: isTool ? texts.handOut : texts.letInByKey, isDue: true }
       : { path: 'booking', text: texts.look, isDue: false };
   return null;
 }

@@ -1,6 +1,7 @@
 /// The fields with which a keeper describes a room or tool to residents.
 import { city } from '../shared/city.js';
 import { html, nothing } from '../shared/render.js';
+import { folded } from './resource-forms.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Resource} Resource */
@@ -28,36 +29,42 @@ const textArea = (label, name, value = '') =>
   </label>`;
 
 /** @param {Resource} resource */
-export const descriptionFields = resource =>
+export const descriptionField = resource => textArea(texts.details, 'details', resource.details);
+
+/** @param {Resource} resource */
+export const moreDescriptionFields = resource =>
   html` ${
     isBilingual
-      ? html`<label class="field"
-          >${texts.secondName}<input
-            name="secondName"
-            maxlength="120"
-            autocomplete="off"
-            .value=${resource.secondName ?? ''}
-        /></label>`
+      ? folded(
+          texts.secondLanguage,
+          html`<label class="field"
+              >${texts.secondName}<input
+                name="secondName"
+                maxlength="120"
+                autocomplete="off"
+                .value=${resource.secondName ?? ''} /></label
+            >${textArea(texts.secondDetails, 'secondDetails', resource.secondDetails)}`,
+        )
       : nothing
-  }
-  ${textArea(texts.details, 'details', resource.details)}${
-    isBilingual ? textArea(texts.secondDetails, 'secondDetails', resource.secondDetails) : nothing
   }
   ${
     resource.kind === 'room'
-      ? html`<div class="row wrap">
-          ${FEATURES.map(
-            feature =>
-              html`<label class="tick"
-                ><input
-                  type="checkbox"
-                  name=${feature}
-                  value="1"
-                  .checked=${resource.features.includes(feature)}
-                /><span>${texts.features[feature]}</span></label
-              >`,
-          )}
-        </div>`
+      ? folded(
+          texts.equipment,
+          html`<div class="row wrap">
+            ${FEATURES.map(
+              feature =>
+                html`<label class="tick"
+                  ><input
+                    type="checkbox"
+                    name=${feature}
+                    value="1"
+                    .checked=${resource.features.includes(feature)}
+                  /><span>${texts.features[feature]}</span></label
+                >`,
+            )}
+          </div>`,
+        )
       : nothing
   }`;
 

@@ -30,6 +30,8 @@ export const facilityState = {
   hasOthers: false,
   /** The keeper's own name, which a resident sees when the keeper leaves for a visit. */
   keeperName: '',
+  /** The subject of the keeper's login, by which a booking's history names them. */
+  keeperSubject: '',
   /** @type {Facility | null} */
   profile: null,
   /** The profile's ETag, for edits. */

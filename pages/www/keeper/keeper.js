@@ -60,7 +60,9 @@ function bar(name) {
           : name === 'hours' || name === 'market' || name === 'care'
             ? texts[name]
             : texts.tabs[/** @type {'cells'} */ (tab.slice(2))]
-      }<small>${facilityName()}</small>
+      }<small
+        >${facilityState.hasOthers ? html`<a class="facility-switch" href="/keeper/">${facilityName()}<span class="sr">${texts.whichHouse}</span>${icon('down')}</a>` : facilityName()}</small
+      >
     </h1>
     <nav class="tabs" aria-label=${commonTexts.pages}>
       ${TABS.filter(([hash, , each]) => hash === tab || !(facilityState.isOperator || emptyParts()[each])).map(
@@ -100,6 +102,10 @@ const membersLink = lazyView(
       return module;
     }),
   () => /** @type {import('../shared/render.js').Template} */ (nothing),
+);
+const changes = lazyView(
+  () => import('./changes/changes.js'),
+  () => /** @type {unknown} */ (nothing),
 );
 const remedies = lazyView(() => import('./remedies.js'));
 const visits = lazyView(() => import('./visits/card.js'));
@@ -172,7 +178,7 @@ function view(name, id) {
 function page() {
   const [, name = '', id = ''] = currentHash().split('/');
   if (!name || name === 'day' || name === 'paper' || (TAB_OF[name] && name !== 'week')) facilityState.week = '';
-  return html`${bar(name)}${offlineNote(connection, commonTexts.lineLost)}${view(name, id)}`;
+  return html`${bar(name)}${offlineNote(connection, commonTexts.lineLost)}${facilityState.isOperator ? nothing : changes(module => module.noticesView())}${view(name, id)}`;
 }
 
 /** @param {import('./facility.js').Facility[]} facilities */
@@ -217,6 +223,7 @@ async function openFacility(person) {
   facilityState.isOperator = !ownFacilityIds.includes(facilityId ?? '') && person.roles.includes('operator');
   facilityState.hasOthers = ownFacilityIds.length > 1;
   facilityState.keeperName = person.name ?? '';
+  facilityState.keeperSubject = person.subject;
   if (!facilityId || !(ownFacilityIds.includes(facilityId) || facilityState.isOperator)) {
     showPage(noFacilityPage);
     return;

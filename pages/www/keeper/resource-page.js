@@ -232,16 +232,24 @@ export function resourcePage(resource) {
           }
           <button @click=${() => openAddForm('days')}>${icon('plus')}${texts.addDays}</button>
         </section>
-        ${photosCard(resource)} ${isHomeService(resource) ? nothing : lockCard(resource, edit)}
-        ${facilityState.isOperator ? nothing : calendarCard(resource.resourceId)}
-        <section class="card">
-          <h2>${resource.retired ? texts.isRetired : texts.retire}<small>${texts.bookingsStay}</small></h2>
-          <button
-            @click=${() => runAction(resource.resourceId, () => saveOrAsk(cancelsAtMost => edit(resource, { retired: !resource.retired }, cancelsAtMost), ruleTexts.unlist), fail)}
-          >
-            ${resource.retired ? texts.lendAgain : texts.lendNoMore}
-          </button>
-        </section>
+        ${photosCard(resource)}
+        <details
+          ?open=${resource.retired || facilityState.unsent.some(code => code.resourceId === resource.resourceId)}
+        >
+          <summary>${texts.moreSettings}</summary>
+          <div class="stack">
+            ${isHomeService(resource) ? nothing : lockCard(resource, edit)}
+            ${facilityState.isOperator ? nothing : calendarCard(resource.resourceId)}
+            <section class="card">
+              <h2>${resource.retired ? texts.isRetired : texts.retire}<small>${texts.bookingsStay}</small></h2>
+              <button
+                @click=${() => runAction(resource.resourceId, () => saveOrAsk(cancelsAtMost => edit(resource, { retired: !resource.retired }, cancelsAtMost), ruleTexts.unlist), fail)}
+              >
+                ${resource.retired ? texts.lendAgain : texts.lendNoMore}
+              </button>
+            </section>
+          </div>
+        </details>
       </section>
     </main>
     ${

@@ -7,9 +7,9 @@ import { html, icon, nothing, repeat } from '../shared/render.js';
 import { isHomeService, isStall } from '../shared/features.js';
 import { commonTexts } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
-import { descriptionFields, descriptionOf } from './description.js';
+import { descriptionField, descriptionOf, moreDescriptionFields } from './description.js';
 import { facilityState } from './facility.js';
-import { checkbox, edit, editing, fail, field, fieldReader } from './resource-forms.js';
+import { checkbox, edit, editing, fail, field, fieldReader, folded } from './resource-forms.js';
 import { moreRulesFields, moreRulesOf, refundTiersOf, usedGroups } from './rules/resource.js';
 import { texts as ruleTexts } from './rules/texts.js';
 import { texts } from './texts.js';
@@ -90,39 +90,44 @@ export function rulesForm(resource) {
   const isVisit = isHomeService(resource);
   return html`<form class="card" @submit=${(/** @type {SubmitEvent} */ event) => save(event, resource)}>
     <p><a class="button plain" href="#/things">${icon('back')}${texts.allThings}</a></p>
-    ${field(commonTexts.name, 'name', resource.name, { type: 'text', isNeeded: true })} ${descriptionFields(resource)}
+    ${field(commonTexts.name, 'name', resource.name, { type: 'text', isNeeded: true })} ${descriptionField(resource)}
     ${isRoom ? field(texts.holds, 'people', rules.capacity === NO_LIMIT ? '' : rules.capacity, { step: '1' }) : nothing}
-    <div class="pair">
-      ${field(texts.shortest, 'min', rules.minMinutes, { step: '5', min: 5, isNeeded: true })}${field(
-        texts.longest,
-        'max',
-        rules.maxMinutes / 60,
-        { isNeeded: true },
-      )}
-    </div>
-    <div class="pair">
-      ${field(texts.atLeastBefore, 'lead', (rules.leadMinutes ?? 0) / 60)}${field(
-        texts.atMostAhead,
-        'ahead',
-        rules.horizonDays ?? 60,
-        { step: '1', min: 1, isNeeded: true },
-      )}
-    </div>
     <div class="pair">${priceFields(resource).map(formField)}</div>
     ${isVisit ? field(visitTexts.radius, 'radius', (rules.visitMetres ?? 0) / 1000, { min: 0.1, max: 50, isNeeded: true }) : nothing}
-    ${field(careTexts.perWeek, 'perWeek', rules.perWeek, { step: '1', min: 1 })}
-    ${resource.kind === 'items' ? field(isStall(resource) ? texts.stallsPerResident : isVisit ? visitTexts.perResident : texts.unitsPerResident, 'perResident', rules.perResident, { step: '1', min: 1 }) : nothing}
-    <fieldset>
-      <legend>${careTexts.whoMay}</legend>
-      ${repeat(groupFields(rules.groups ?? [], usedGroups()), each => `${resource.resourceId} ${each.name} ${each.value}`, formField)}
-      ${repeat(
-        [rules.groups?.join()],
-        key => key,
-        () => formField({ name: 'newGroup', label: ruleTexts.newGroup, max: 40, isOptional: true }),
+    <div>
+      ${moreDescriptionFields(resource)}${folded(
+        texts.bookingRules,
+        html`<div class="pair">
+            ${field(texts.shortest, 'min', rules.minMinutes, { step: '5', min: 5, isNeeded: true })}${field(
+              texts.longest,
+              'max',
+              rules.maxMinutes / 60,
+              { isNeeded: true },
+            )}
+          </div>
+          <div class="pair">
+            ${field(texts.atLeastBefore, 'lead', (rules.leadMinutes ?? 0) / 60)}${field(
+              texts.atMostAhead,
+              'ahead',
+              rules.horizonDays ?? 60,
+              { step: '1', min: 1, isNeeded: true },
+            )}
+          </div>
+          ${field(careTexts.perWeek, 'perWeek', rules.perWeek, { step: '1', min: 1 })}
+          ${resource.kind === 'items' ? field(isStall(resource) ? texts.stallsPerResident : isVisit ? visitTexts.perResident : texts.unitsPerResident, 'perResident', rules.perResident, { step: '1', min: 1 }) : nothing}
+          <fieldset>
+            <legend>${careTexts.whoMay}</legend>
+            ${repeat(groupFields(rules.groups ?? [], usedGroups()), each => `${resource.resourceId} ${each.name} ${each.value}`, formField)}
+            ${repeat(
+              [rules.groups?.join()],
+              key => key,
+              () => formField({ name: 'newGroup', label: ruleTexts.newGroup, max: 40, isOptional: true }),
+            )}
+          </fieldset>
+          ${checkbox(texts.asksMe, 'asks', !!rules.approvalHours)}${isVisit ? nothing : checkbox(texts.overnight, 'overnight', !!rules.overnight)}`,
       )}
-    </fieldset>
-    ${checkbox(texts.asksMe, 'asks', !!rules.approvalHours)}${isVisit ? nothing : checkbox(texts.overnight, 'overnight', !!rules.overnight)}
-    ${moreRulesFields(resource)}
+      ${moreRulesFields(resource)}
+    </div>
     <p class="wrong" role="alert">${editing.adding ? '' : editing.error}</p>
     <button class="go" ?disabled=${isRunning(resource.resourceId)}>
       ${isRunning(resource.resourceId) ? commonTexts.sending : commonTexts.save}

@@ -109,9 +109,7 @@ export function resourcesPage(id) {
       </section>
       <section class="stack">
         ${linkCard('#/hours', 'clock', texts.hours, texts.hoursToo)}${section('room')}${hasServices ? nothing : servicesCard()}
-        ${linkCard('#/care', 'people', texts.care, careTexts.slotsWhy)}${isMarket ? nothing : market}${hiddenParts()}${
-          facilityState.hasOthers ? linkCard('/keeper/', 'home', texts.whichHouse) : nothing
-        }
+        ${linkCard('#/care', 'people', texts.care, careTexts.slotsWhy)}${isMarket ? nothing : market}${hiddenParts()}
       </section>
     </main>
     ${

@@ -19,6 +19,8 @@ const emptyForm = () => ({
   id: '',
   /** @type {Map<string, Condition | 'lost' | 'later'>} by unit; `later`: it has not come back yet */
   conditions: new Map(),
+  /** Whether the fields for damage are shown. */
+  hasProblem: false,
   missing: '',
   note: '',
   /** @type {Blob | null} */
@@ -39,11 +41,10 @@ let form = emptyForm();
 const keptAmount = currency => toMinor(form.keeps.trim() || '0', currency);
 
 /**
- * The keeper's choice for a unit. One that was marked as damaged during the loan stays so by default.
+ * The keeper's choice for a unit. By default it keeps its condition.
  * @param {string} unitId
  */
-const conditionOf = unitId =>
-  form.conditions.get(unitId) ?? (facilityState.units.get(unitId)?.condition === 'damaged' ? 'damaged' : 'good');
+const conditionOf = unitId => form.conditions.get(unitId) ?? facilityState.units.get(unitId)?.condition ?? 'good';
 
 /** @param {Booking} booking */
 const unitsOut = booking => booking.lines.flatMap(line => line.units.filter(unit => unit.out));
@@ -120,6 +121,7 @@ function unitCard({ unitId }, isOne) {
             .checked=${condition === each}
             @change=${() => {
               form.conditions.set(unitId, each);
+              form.hasProblem = true;
               redraw();
             }}
           /><span>${texts.conditions[each]}</span></label
@@ -162,7 +164,9 @@ export function takeBackPage(id) {
   const deposit = heldDepositOf(booking);
   const isBusy = isRunning(id);
   const isTool = isToolBooking(booking);
-  const isEarly = booking.state === 'in_use';
+  // A completed booking is opened only to deduct from its deposit.
+  const hasProblem =
+    form.hasProblem || booking.state === 'completed' || units.some(({ unitId }) => conditionOf(unitId) === 'damaged');
   const amountToKeep = keptAmount(deposit?.currency);
   const error = !deposit
     ? ''
@@ -178,27 +182,46 @@ export function takeBackPage(id) {
           >${residentLabel(booking)}${commonTexts.comma}${texts.dueBack(relativeTime(booking.end))}</small
         >
       </h2>
-      ${units.map(unit => unitCard(unit, units.length === 1))}
-      ${isEarly ? html`<p class="soft">${texts.freeAtOnce}</p>` : nothing}
-      <a class="button" href="#/fix/${id}">${texts.wentWrong}</a>
-    </section>
-    <section class="card" aria-labelledby="wrong">
-      <h2 id="wrong">${texts.somethingWrong}<small>${texts.onlyIf}</small></h2>
-      ${isTool ? field(texts.whatIsMissing, 'missing', texts.missingExample) : nothing} ${field(texts.note, 'note')}
-      <div class="row wrap">
-        ${cameraButton(form.photo ? texts.anotherPhoto : texts.takePhoto, picture => {
-          form.photo = picture;
-          form.photoId = '';
-          redraw();
-        })}${form.photo ? html`<span class="chip">${icon('check')}${texts.hasPhoto}</span>` : nothing}
-      </div>
       ${
-        deposit
-          ? html`${field(texts.keepOfDeposit(formatMoney(deposit)), 'keeps', '0')}
-              <p class="soft">${amountToKeep ? texts.restGoesBack : texts.allGoesBack}</p>`
-          : nothing
+        hasProblem
+          ? nothing
+          : html`<p>
+                ${texts.allIsWell}${deposit ? html`<small>${texts.allGoesBack} · ${formatMoney(deposit)}</small>` : nothing}
+              </p>
+              <button
+                @click=${() => {
+                  form.hasProblem = true;
+                  redraw();
+                }}
+              >
+                ${texts.somethingWrong}
+              </button>`
       }
+      <a class="button plain" href="#/fix/${id}">${texts.wentWrong}</a>
     </section>
+    ${
+      hasProblem
+        ? html`<section class="card" aria-labelledby="wrong">
+            <h2 id="wrong">${texts.somethingWrong}</h2>
+            ${units.map(unit => unitCard(unit, units.length === 1))}
+            ${isTool ? field(texts.whatIsMissing, 'missing', texts.missingExample) : nothing}
+            ${field(texts.note, 'note')}
+            <div class="row wrap">
+              ${cameraButton(form.photo ? texts.anotherPhoto : texts.takePhoto, picture => {
+                form.photo = picture;
+                form.photoId = '';
+                redraw();
+              })}${form.photo ? html`<span class="chip">${icon('check')}${texts.hasPhoto}</span>` : nothing}
+            </div>
+            ${
+              deposit
+                ? html`${field(texts.keepOfDeposit(formatMoney(deposit)), 'keeps', '0')}
+                    <p class="soft">${amountToKeep ? texts.restGoesBack : texts.allGoesBack}</p>`
+                : nothing
+            }
+          </section>`
+        : nothing
+    }
     <p class="wrong" role="alert">${error || form.error}</p>
     <button
       class="go big end"

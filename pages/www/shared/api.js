@@ -61,6 +61,9 @@ export const sleep = ms => new Promise(done => setTimeout(done, ms));
 /** i18n.js sets `load`. An error can occur before the page has loaded its error messages. */
 export const errorMessages = { load: async () => {} };
 
+/** `onSuccess` gets the path of each successful write. */
+export const writes = { onSuccess: /** @type {(path: string) => void} */ (() => {}) };
+
 const RETRYABLE_STATUSES = new Set([429, 502, 503, 504]);
 
 /**
@@ -107,6 +110,7 @@ export async function sendRequest(method, path, options = {}) {
     clearTimeout(timer);
   }
   updateClockOffset(response);
+  if (response.ok && ['POST', 'PUT'].includes(method)) writes.onSuccess(path);
   if (response.ok || response.status === 304) return response;
   // A reverse proxy may send `Retry-After` as a date, which counts as one second; callers add their own backoff.
   if (RETRYABLE_STATUSES.has(response.status))

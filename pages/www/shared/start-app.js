@@ -83,6 +83,7 @@ async function openApp(roles, onReady, options) {
           </p>
         </main>`,
     );
-    if (options.isAlwaysOn && failure instanceof UnavailableError) setTimeout(() => openApp(roles, onReady, options), 5000);
+    if (options.isAlwaysOn && failure instanceof UnavailableError)
+      setTimeout(() => openApp(roles, onReady, options), 5000);
   }
 }

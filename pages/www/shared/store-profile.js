@@ -2,7 +2,21 @@
 import { requestWithRetry } from './api.js';
 
 /** The fields that the API requires, or resets if they are absent. It keeps all others. */
-const REPLACED_FIELDS = ['name','chainId','address','point','timeZone','hours','capabilities','reach','licences','preparationSeconds','loadCap','autoAccept','safetyStock'];
+const REPLACED_FIELDS = [
+  'name',
+  'chainId',
+  'address',
+  'point',
+  'timeZone',
+  'hours',
+  'capabilities',
+  'reach',
+  'licences',
+  'preparationSeconds',
+  'loadCap',
+  'autoAccept',
+  'safetyStock',
+];
 
 /**
  * @param {any} store
@@ -10,4 +24,9 @@ const REPLACED_FIELDS = ['name','chainId','address','point','timeZone','hours','
  * @param {string} match the ETag of `store`
  */
 export const changeStore = (store, change, match) =>
-  requestWithRetry('PUT', `/v1/stores/${store.id}`, { ...Object.fromEntries(REPLACED_FIELDS.map(name => [name, store[name]])), ...change }, { match });
+  requestWithRetry(
+    'PUT',
+    `/v1/stores/${store.id}`,
+    { ...Object.fromEntries(REPLACED_FIELDS.map(name => [name, store[name]])), ...change },
+    { match },
+  );

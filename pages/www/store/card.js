@@ -1,7 +1,7 @@
 /// The parts that the board's cards share.
 import { requestJson } from '../shared/api.js';
 import { isRunning, runAction } from '../shared/forms.js';
-import { redraw, html, nothing, showToast } from '../shared/render.js';
+import { redraw, html, icon, nothing, showToast } from '../shared/render.js';
 import { lazyView, queueImport } from '../shared/lazy.js';
 import { formatCode, errorMessage, commonTexts } from '../shared/i18n.js';
 import { scheduledText } from './offers.js';
@@ -146,7 +146,43 @@ export const orderButtons = offer =>
     : nothing;
 
 /** @param {Offer} offer */
-export const printButton = offer =>
+const printButton = offer =>
   html`<button class="plain" ?disabled=${isRunning(`print ${offer.id}`)} @click=${() => printTicket(offer)}>
     ${texts.printTicket}
   </button>`;
+
+/** The offer whose card shows its rare actions. */
+let expandedId = '';
+
+/** @param {string} id */
+function expand(id) {
+  expandedId = id;
+  redraw();
+}
+
+/**
+ * The end of an accepted order's card: its next step, and the other actions under More.
+ * @param {Offer} offer
+ * @param {unknown} nextStep
+ */
+export function cardActions(offer, nextStep) {
+  const isExpanded = expandedId === offer.id;
+  const delivery = storeState.deliveries.get(offer.orderId);
+  return html`<div class="row wrap next-step">
+      ${nextStep}<button
+        class="plain push"
+        aria-expanded=${isExpanded}
+        @click=${() => expand(isExpanded ? '' : offer.id)}
+      >
+        ${texts.more}${icon('down')}
+      </button>
+    </div>
+    ${
+      isExpanded
+        ? html`<div class="rare-actions" @click=${() => expand('')}>
+            ${offer.state === 'accepted' ? html`<a class="button plain" href="#/part/${offer.id}">${texts.somethingMissing}</a>` : nothing}
+            ${printButton(offer)}${delivery?.handledBy && storeState.isStaff ? ownDelivery(module => module.callCourierButton(delivery)) : nothing}${orderButtons(offer)}
+          </div>`
+        : nothing
+    }`;
+}

@@ -4,16 +4,7 @@ import { countdownDial, redraw, html, icon, nothing, repeat, modal, showToast } 
 import { itemPicture } from '../shared/goods.js';
 import { allowSound, isSoundEnabled } from '../shared/sound.js';
 import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
-import {
-  bagCodeView,
-  orderButtons,
-  orderDialog,
-  courierState,
-  offerBadges,
-  printButton,
-  sheets,
-  withSheets,
-} from './card.js';
+import { bagCodeView, cardActions, orderDialog, courierState, offerBadges, sheets, withSheets } from './card.js';
 import { respondToOffer, dueText, inState, isSending, pieces, titleOf } from './offers.js';
 import { amountOf, lineName, secondsTo, storeState } from './store-state.js';
 import { lookUpItem } from './item-search.js';
@@ -252,11 +243,8 @@ function packingCard(offer) {
     <ul class="list items">
       ${toPack(offer).map(packingRow)}
     </ul>
-    <div class="pair">
-      <a class="button" href="#/part/${offer.id}">${texts.somethingMissing}</a>
-      <button class="go" ?disabled=${isSending(offer)} @click=${() => markReady(offer)}>${texts.ready}</button>
-    </div>
-    <div class="row wrap">${bagCodeView(offer, 'say')}${printButton(offer)}${orderButtons(offer)}</div>
+    <div class="row wrap">${bagCodeView(offer, 'say')}</div>
+    ${cardActions(offer, html`<button class="go" ?disabled=${isSending(offer)} @click=${() => markReady(offer)}>${texts.ready}</button>`)}
   </article>`;
 }
 
@@ -329,12 +317,9 @@ export const orders = () =>
       <div class="board">
         ${column('open', inState('open'), ringingCard, {
           above: missedNotices(),
-          below: html`${
-              storeState.isStaff
-                ? html`<a class="button" href="#/counter">${icon('till')}${texts.counter.title}</a>`
-                : nothing
-            }<a class="button" href="#/coming">${icon('clock')}${texts.views.coming}</a
-            ><a class="button" href="#/history">${icon('search')}${texts.views.history}</a>`,
+          below: storeState.isStaff
+            ? html`<a class="button" href="#/counter">${icon('till')}${texts.counter.title}</a>`
+            : nothing,
         })}
         ${column('accepted', unfolded(inState('accepted')), packingCard)}
         ${column('ready', unfolded(waitingOffers()), waitingCard, { above: html`${codeForm()}${notices()}`, below: withCouriers() })}

@@ -19,7 +19,7 @@ const TABS = /** @type {const} */ ([
   ['orders', 'bell', ['', 'coming', 'history']],
   ['stock', 'shelf', ['stock']],
   ['sales', 'till', ['sales', 'rounds', 'coupons', 'ratings']],
-  ['settings', 'user', ['settings', 'hours', 'store', 'link']],
+  ['settings', 'user', ['settings', 'handling', 'hours', 'store', 'link']],
 ]);
 
 const board = lazyView(() => import('./orders.js'));
@@ -46,6 +46,10 @@ const holidays = lazyView(
   () => html``,
 );
 const settings = lazyView(() => import('./settings.js'));
+const changes = lazyView(
+  () => import('./changes/changes.js'),
+  () => /** @type {unknown} */ (nothing),
+);
 
 const orders = () => board(module => module.orders());
 
@@ -64,6 +68,7 @@ const VIEWS = {
   settings: () => settings(module => module.settingsPage()),
   hours: () => hours(module => module.hoursPage()),
   store: () => terms(module => module.termsPage()),
+  handling: () => terms(module => module.handlingPage()),
   link: () => poster(module => module.posterPage()),
   state: statePage,
   counter: () => (storeState.isStaff ? counter(module => module.counterPage()) : orders()),
@@ -81,7 +86,9 @@ const tabOf = view => TABS.find(([, , views]) => views.some(each => each === vie
  */
 function viewTabs(view) {
   const tab = tabOf(view);
-  const siblings = /** @type {readonly (keyof typeof texts.views)[]} */ (tab?.[2] ?? []);
+  const siblings = /** @type {readonly (keyof typeof texts.views)[]} */ (tab?.[2] ?? []).filter(
+    each => each !== 'handling' || !storeState.profile?.unattended,
+  );
   return tab && siblings.length > 1
     ? html`<nav class="views" aria-label=${texts.tabs[tab[0]]}>
         ${siblings.map(each => html`<a href="#/${each}" aria-current=${each === view ? 'page' : nothing}>${texts.views[each]}</a>`)}
@@ -110,7 +117,7 @@ function bar(view, notes) {
       </nav>
       <a class="button state ${isOpen() ? '' : 'hot'}" href="#/state">${stateName()}${icon('down')}</a>
     </header>
-    ${notes} ${view && view !== 'history' ? viewTabs(view) : nothing}`;
+    ${notes} ${view !== 'history' ? viewTabs(view) : nothing}`;
 }
 
 /**
@@ -141,14 +148,15 @@ function page() {
     name && ringsFor
       ? html`<a class="note now-rings" href="#/">${icon('bell')}<span>${ringsFor}</span>${icon('go')}</a>`
       : nothing;
+  const notices = storeState.isStaff ? changes(module => module.noticesView()) : nothing;
   if (name === 'deliver' && storeState.isStaff)
-    return html`${newOrderLink}${deliver(module => module.deliverPage(id))}${statusNotes}`;
+    return html`${newOrderLink}${notices}${deliver(module => module.deliverPage(id))}${statusNotes}`;
   const delivers = storeState.isStaff && [...storeState.deliveries.values()].some(each => each.handledBy);
   const ownHours = storeState.profile?.hours;
   const closure = !name && ownHours?.holidays?.length ? holidays(module => module.holidayNote(ownHours)) : nothing;
   return html`${bar(
     name,
-    html`${statusNotes}${newOrderLink}${delivers ? deliver(module => module.tripLink()) : nothing}${reviewNote(name)}${closure}${
+    html`${statusNotes}${newOrderLink}${notices}${delivers ? deliver(module => module.tripLink()) : nothing}${reviewNote(name)}${closure}${
       storeState.profile?.unattended ? html`<p class="note">${texts.machine}</p>` : nothing
     }`,
   )}${(VIEWS[name] ?? orders)()}`;

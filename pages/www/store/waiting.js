@@ -1,9 +1,9 @@
 /// The board's third column: packed orders, bags that come back, and orders that were cancelled.
 import { isRunning, runAction } from '../shared/forms.js';
 import { html, nothing, redraw, showToast } from '../shared/render.js';
-import { queueImport } from '../shared/lazy.js';
+import { lazyView, queueImport } from '../shared/lazy.js';
 import { errorMessage, commonTexts } from '../shared/i18n.js';
-import { bagCodeView, orderButtons, courierState, offerBadges, printButton, withSheets } from './card.js';
+import { bagCodeView, cardActions, orderButtons, courierState, offerBadges, withSheets } from './card.js';
 import { awaited, dueText, inState, pieces, titleOf } from './offers.js';
 import {
   dismissCancelled,
@@ -90,12 +90,7 @@ export function waitingCard(offer) {
           </button>`
         : nothing
     }
-    ${
-      isPickup && storeState.isStaff
-        ? html`<button @click=${() => withHandOver(module => module.openFor(offer))}>${texts.handOver}</button>`
-        : nothing
-    }
-    <div class="row wrap">${printButton(offer)}${orderButtons(offer)}</div>
+    ${cardActions(offer, isPickup && storeState.isStaff ? html`<button class="go" @click=${() => withHandOver(module => module.openFor(offer))}>${texts.handOver}</button>` : nothing)}
   </article>`;
 }
 
@@ -128,21 +123,27 @@ const notice = (title, text, more) =>
     ${more}
   </article>`;
 
+const endings = lazyView(
+  () => import('./changes/endings.js'),
+  () => /** @type {unknown} */ (nothing),
+);
+
 /** @param {Offer} offer */
 const contents = offer =>
-  html`<p class="soft">
-    ${(offer.acceptedLines ?? offer.lines)
-      .filter(line => line.quantity)
-      .map(lineName)
-      .join(commonTexts.comma)}
-  </p>`;
+  html`${offer.number ? endings(module => module.endingLines(offer)) : nothing}
+    <p class="soft">
+      ${(offer.acceptedLines ?? offer.lines)
+        .filter(line => line.quantity)
+        .map(lineName)
+        .join(commonTexts.comma)}
+    </p>`;
 
 /** @param {Delivery} delivery */
 const returningCard = delivery =>
   notice(
     delivery.number ? `#${delivery.number}` : texts.tabs.orders,
     texts.comesBack,
-    html`${bagCodeView({ orderId: delivery.orderId, fulfilment: 'delivery' }, 'mid')}
+    html`${endings(module => module.reasonLine(delivery.reason))}${bagCodeView({ orderId: delivery.orderId, fulfilment: 'delivery' }, 'mid')}
       ${
         delivery.canSendAgain
           ? html`<button

@@ -3,7 +3,7 @@ import { groupFields } from '../../shared/care/groups.js';
 import { formField } from '../../shared/forms.js';
 import { html, nothing, repeat } from '../../shared/render.js';
 import { facilityState } from '../facility.js';
-import { checkbox, field } from '../resource-forms.js';
+import { checkbox, field, folded } from '../resource-forms.js';
 import { texts as visitTexts } from '../visits/texts.js';
 import { texts } from './texts.js';
 
@@ -52,10 +52,9 @@ export function moreRulesFields({ resourceId, rules, pricing }) {
   const groups = groupFields([], usedGroups()).map(
     ({ name, label }) => /** @type {const} */ ([name.slice('group '.length), label]),
   );
-  return html`<details>
-    <summary>${isVisit ? visitTexts.moreRules : texts.more}</summary>
-    <div class="stack">
-      ${isVisit ? nothing : checkbox(texts.selfService, 'selfService', Boolean(rules.selfService))}
+  return folded(
+    isVisit ? visitTexts.moreRules : texts.more,
+    html` ${isVisit ? nothing : checkbox(texts.selfService, 'selfService', Boolean(rules.selfService))}
       <div class="pair">
         ${field(isVisit ? visitTexts.waits : texts.noShow, 'noShow', rules.noShowMinutes, { ...whole, min: 5, max: 1440 })}${field(texts.step, 'step', rules.stepMinutes, { ...whole, min: 5, max: 1440, isNeeded: true })}
       </div>
@@ -78,7 +77,6 @@ export function moreRulesFields({ resourceId, rules, pricing }) {
       ${formField({ name: 'shareGroup', label: texts.share, kind: 'choice', value: rules.kept?.group, options: [['', texts.noGroup], ...groups], isOptional: true })}
       <div class="pair">
         ${field(texts.sharePercent, 'sharePercent', rules.kept?.percent ?? 25, { ...whole, min: 1, max: 100, isNeeded: true })}${field(texts.shareHours, 'shareHours', rules.kept?.untilHoursBefore ?? 24, { ...whole, min: 1, max: 720, isNeeded: true })}
-      </div>
-    </div>
-  </details>`;
+      </div>`,
+  );
 }

@@ -41,7 +41,7 @@ export default {
   description: 'What is damaged?',
   undoHandOut: 'Undo the check-out',
   undoHandOutMeans: 'It was recorded by mistake. The booking goes back to confirmed.',
-  undoReturn: 'Undo the return',
+  undoReturn: 'Undo the check-in',
   undoReturnMeans: 'The resident still has it. The loan goes on at no extra charge.',
   which: 'Which one?',
   all: 'All',
@@ -58,6 +58,11 @@ export default {
   cancelMeans: 'The resident pays nothing, and is notified.',
   releaseDeposit: 'Refund the deposit',
   releaseDepositMeans: 'The whole deposit goes back now.',
+  room: {
+    undoHandOut: 'Undo the arrival',
+    undoReturn: 'Undo the finish',
+    undoReturnMeans: 'The resident is still there. The booking goes on at no extra charge.',
+  },
   visit: {
     undoHandOut: 'Undo the arrival',
     undoHandOutMeans: 'It was recorded by mistake. The visit goes back to confirmed.',

@@ -43,7 +43,7 @@ export default {
   description: 'O que está danificado?',
   undoHandOut: 'Anular a entrega',
   undoHandOutMeans: 'Foi registada por engano. A reserva volta a aguardar o morador.',
-  undoReturn: 'Anular a devolução',
+  undoReturn: 'Anular a receção',
   undoReturnMeans: 'O morador ainda o tem. O empréstimo continua sem custo adicional.',
   which: 'Qual?',
   all: 'Todas',
@@ -60,6 +60,11 @@ export default {
   cancelMeans: 'O morador não paga nada e é notificado.',
   releaseDeposit: 'Devolver a caução',
   releaseDepositMeans: 'A caução é devolvida já, na totalidade.',
+  room: {
+    undoHandOut: 'Anular a chegada',
+    undoReturn: 'Anular o fim',
+    undoReturnMeans: 'O morador ainda lá está. A reserva continua sem custo adicional.',
+  },
   visit: {
     undoHandOut: 'Anular a chegada',
     undoHandOutMeans: 'Foi registada por engano. A visita volta a ficar confirmada.',

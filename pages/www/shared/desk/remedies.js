@@ -2,6 +2,7 @@
 import { WallClock } from '../../resident/borrow/times.js';
 import { now, requestJson, requestWithRetry } from '../api.js';
 import { historyCard } from '../booking-history/history.js';
+import { isStall } from '../features.js';
 import { isRunning, openFormDialog, runAction } from '../forms.js';
 import { commonTexts, formatMoney } from '../i18n.js';
 import { formatPhone } from '../phone.js';
@@ -33,6 +34,15 @@ const VISIT_UNDO_MS = 2 * 3_600_000;
  * @param {Booking} booking
  */
 export const textsFor = ({ visit }) => (visit ? { ...texts, ...texts.visit } : texts);
+
+/**
+ * An undo has the verb of its step: a tool is checked out and in, but a resident arrives at a room or stall.
+ * @param {Desk} desk
+ */
+const correctionTexts = ({ booking, resources }) =>
+  booking.visit || resources.some(resource => resource.kind === 'items' && !isStall(resource))
+    ? textsFor(booking)
+    : { ...texts, ...texts.room };
 
 /** @param {Booking} booking */
 const refundReasons = ({ visit }) =>
@@ -81,8 +91,8 @@ export const remedy = (desk, label, means, send, fields = []) => ({
 const correction = (desk, name, request, fields = []) =>
   remedy(
     desk,
-    textsFor(desk.booking)[name],
-    textsFor(desk.booking)[`${name}Means`],
+    correctionTexts(desk)[name],
+    correctionTexts(desk)[`${name}Means`],
     values =>
       requestWithRetry('POST', `/v1/bookings/${desk.booking.bookingId}/corrections`, {
         ...request(values),

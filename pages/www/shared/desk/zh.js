@@ -37,9 +37,9 @@ export default {
   damage: '登记损坏',
   damageMeans: '要停借这一件，请同时在“场地和工具”里修改它的状况。',
   description: '哪里损坏了？',
-  undoHandOut: '撤销借出或到场',
+  undoHandOut: '撤销借出',
   undoHandOutMeans: '登记有误时使用，预约恢复为等待居民到场。',
-  undoReturn: '撤销归还或结束',
+  undoReturn: '撤销归还',
   undoReturnMeans: '居民其实还在使用，借用继续，不另收费。',
   which: '哪一件？',
   all: '全部',
@@ -56,6 +56,11 @@ export default {
   cancelMeans: '居民无需付款，并会收到通知。',
   releaseDeposit: '退还押金',
   releaseDepositMeans: '立即全额退还押金。',
+  room: {
+    undoHandOut: '撤销到场',
+    undoReturn: '撤销结束',
+    undoReturnMeans: '居民其实还在使用，预约继续，不另收费。',
+  },
   visit: {
     undoHandOut: '撤销上门',
     undoHandOutMeans: '登记有误时使用，预约恢复为等待上门。',

@@ -4,7 +4,7 @@ import { requestJson, requestWithRetry, sleep } from '../api.js';
 import { convertFormValues } from '../form-values.js';
 import { openFormDialog } from '../forms.js';
 import { currencySign, errorMessage, formatMoney, toMajor, UserError } from '../i18n.js';
-import { inLanguage } from '../names.js';
+import { nameOf } from '../names.js';
 import { html, icon, live, nothing, redraw } from '../render.js';
 import { roleName, shareLabel } from './parties.js';
 import { texts } from './texts.js';
@@ -109,7 +109,7 @@ export async function openRefund(options) {
   /** @param {Item} item */
   function itemRow(item) {
     const names = /** @type {Record<string, string>} */ ({ ...texts.itemNames, ...options.itemNames });
-    const name = inLanguage(item.name, item.secondName) || (names[item.itemId] ?? item.itemId);
+    const name = nameOf({ name: item.name ?? '', secondName: item.secondName }) || (names[item.itemId] ?? item.itemId);
     const count = choice.pieces.get(item.itemId) ?? 0;
     /** @type {(label: string, iconName: string, by: number, isDisabled: boolean) => unknown} */
     const step = (label, iconName, by, isDisabled) =>

@@ -55,12 +55,22 @@ export function buttons(delivery) {
   if (delivery.state === 'pending' || isOverdue(delivery))
     return html`<button ?disabled=${isBusy} @click=${() => takeOver(delivery)}>${texts.takeOver}</button>`;
   if (!delivery.handledBy || !IN_STORE_STATES.includes(delivery.state)) return html``;
-  return html`${
-      isPacked(delivery)
-        ? html`<button class="go" ?disabled=${isBusy} @click=${() => leave([delivery])}>${texts.leave}</button>`
-        : chip()
-    }<button class="plain" ?disabled=${isBusy} @click=${() => callCourier(delivery)}>${texts.callCourier}</button>`;
+  return isPacked(delivery)
+    ? html`<button class="go" ?disabled=${isBusy} @click=${() => leave([delivery])}>${texts.leave}</button>`
+    : chip();
 }
+
+/** @param {Delivery} delivery one that the store carries itself */
+export const callCourierButton = delivery =>
+  IN_STORE_STATES.includes(delivery.state)
+    ? html`<button
+        class="plain"
+        ?disabled=${isRunning(delivery.deliveryId) || isRunning('leave')}
+        @click=${() => callCourier(delivery)}
+      >
+        ${texts.callCourier}
+      </button>`
+    : html``;
 
 /** The board's link to the trip. */
 export function tripLink() {
@@ -133,7 +143,16 @@ function card(step) {
       ${isReturning ? nothing : html`<span class="chip">${commonTexts.deliverBy(formatTime(promiseAt))}</span>`}
     </header>
     ${isReturning ? nothing : details}${rejectionNote(step)}${actions(step)}
-    <div class="row wrap">${correctionsOf(step.delivery)}${isReturning ? nothing : cancelButton(step)}</div>
+    ${
+      isReturning
+        ? correctionsOf(step.delivery)
+        : html`<details class="more-actions">
+            <summary>${storeTexts.more}</summary>
+            <div class="stack">
+              ${correctionsOf(step.delivery)}${step.delivery && callCourierButton(step.delivery)}${cancelButton(step)}
+            </div>
+          </details>`
+    }
   </article>`;
 }
 

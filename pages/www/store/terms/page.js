@@ -1,4 +1,4 @@
-/// The store's own tab: licences, services, order handling and delivery area.
+/// Two pages of the store's settings: order handling, and licences with services and the delivery area.
 import { dialogView } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { editProfile, mustDecideFirst, proposeLicences, storeState } from '../store-state.js';
@@ -6,7 +6,8 @@ import { termsCards } from './cards.js';
 import { handlingCard } from './handling.js';
 import { texts } from './texts.js';
 
-export function termsPage() {
+/** @param {(editor: import('./cards.js').Editor) => unknown[]} columns */
+function editorPage(columns) {
   if (!storeState.profile) return nothing;
   const isLocked = mustDecideFirst();
   const editor = {
@@ -15,7 +16,6 @@ export function termsPage() {
     edit: editProfile,
     propose: storeState.isOperator ? undefined : proposeLicences,
   };
-  const { licences, area } = termsCards(editor);
   return html`<main class="split">
       ${
         isLocked
@@ -25,8 +25,15 @@ export function termsPage() {
             </p>`
           : nothing
       }
-      <section class="stack">${licences}</section>
-      <section class="stack">${handlingCard(editor)}${area}</section>
+      ${columns(editor).map(cards => html`<section class="stack">${cards}</section>`)}
     </main>
     ${dialogView()}`;
 }
+
+export const handlingPage = () => editorPage(editor => [handlingCard(editor)]);
+
+export const termsPage = () =>
+  editorPage(editor => {
+    const { licences, area } = termsCards(editor);
+    return [licences, area];
+  });

@@ -27,6 +27,7 @@ export const AUDIENCES = {
     'web/shared/campaigns',
     'web/shared/hours',
     'web/shared/import',
+    'web/shared/notices',
     'web/shared/refund',
     'web/shared/statement',
     'web/shared/table',

@@ -36,6 +36,7 @@ class CorrectionsPageTest extends PageTest {
         });
         Page page = openStoreOnAPhone();
 
+        press(page, "更多");
         press(page, "取消订单");
         page.locator("dialog").getByText("商品售罄").click();
         assertThat(page.locator("dialog")).containsText("顾客无需付款");
@@ -63,6 +64,7 @@ class CorrectionsPageTest extends PageTest {
         api.stub("GET " + path + "/pickup-code", "{'code': '482913'}");
         Page page = openStoreOnAPhone();
 
+        press(page, "更多");
         assertThat(page.getByText("取消订单")).isVisible();
         screenshot(page, "counter-order-card");
         press(page, "修改");
@@ -73,6 +75,7 @@ class CorrectionsPageTest extends PageTest {
         assertThat(api.received("PUT " + path + "/hand-over"))
                 .isEqualTo(FakeRecycling.json(handOver.replace("1 号", "11 号")));
 
+        press(page, "更多");
         press(page, "修改");
         page.getByLabel("要修改什么？").selectOption("pickup");
         press(page, "继续");
@@ -149,7 +152,7 @@ class CorrectionsPageTest extends PageTest {
         platform.courier.assignDelivery("returning");
         Page page = openCourierApp();
 
-        press(page, "#12 顾客又来取了");
+        press(page, "#12 继续配送");
         press(page, "改为刷卡或扫码");
         page.getByRole(AriaRole.CHECKBOX).check();
         assertThat(Browsers.obstacles(page)).isEmpty();
@@ -169,7 +172,8 @@ class CorrectionsPageTest extends PageTest {
         platform.courier.assignDelivery("returning");
         Page page = openCourierApp();
 
-        assertThat(page.getByText("#12 继续配送")).isVisible();
+        assertThat(page.locator("main button:has-text('#12')")).hasText("#12 继续配送");
+        assertThat(page.locator(".map")).isVisible();
         assertThat(Browsers.obstacles(page)).isEmpty();
         press(page, "#12 继续配送");
 

@@ -37,6 +37,7 @@ class CourierPageTest extends PageTest {
         platform.courier.offer();
         assertThat(page.locator(".quarter")).containsText("¥8.50");
         assertThat(page.locator(".quarter")).containsText("2.6 公斤 · 需冷藏");
+        assertThat(page.getByRole(AriaRole.TIMER)).containsText("秒内接单");
         press(page, "接单");
         assertThat(page.getByText("电话")).hasAttribute("href", "tel:" + platform.store.phone);
         press(page, "我已到店");
@@ -168,6 +169,7 @@ class CourierPageTest extends PageTest {
         page.evaluate("addEventListener('click', event => { if (event.target.closest('a')) event.preventDefault(); })");
         page.getByText("联系顾客", new Page.GetByTextOptions().setExact(true)).click();
         press(page, "已致电，退回门店");
+        press(page, "我已到店");
         assertThat(page.locator("main h2")).containsText("退回码");
         assertActionsSent("fail");
         // An action that is still stored would be sent again after the reload, and fail the next delivery.
@@ -221,6 +223,49 @@ class CourierPageTest extends PageTest {
                 "unreachableFrom", Instant.now().minusSeconds(60).toString());
 
         assertThat(page.getByLabel("拍照并退回")).hasCount(1);
+    }
+
+    @Test
+    void reportsARefusalWithoutWaiting() {
+        platform.courier.fields.put(
+                "unreachableFrom", Instant.now().plusSeconds(3600).toString());
+        platform.courier.assignDelivery("at_dropoff");
+        Page page = openCourierApp();
+        press(page, "遇到问题");
+        press(page, "顾客拒收");
+        page.getByLabel("拍照并退回")
+                .setInputFiles(new FilePayload(
+                        "door.png", "image/png", Base64.getDecoder().decode(PIXEL_PNG)));
+
+        assertActionsSent("photos", "fail");
+    }
+
+    @Test
+    void reportsABreakdownOnTheWayAndReturnsTheBag() {
+        platform.courier.assignDelivery("picked_up");
+        Page page = openCourierApp();
+        press(page, "遇到问题");
+        assertThat(page.locator("dialog .pair button")).hasText(new String[] {"商品损坏", "车辆故障"});
+        assertThat(page.locator("dialog")).containsText("没有配送费");
+        press(page, "车辆故障");
+        press(page, "我已到店");
+        press(page, "还没到店");
+        press(page, "我已到店");
+        type(page, FakeCourier.BAG_CODE);
+
+        assertActionsSent("fail", "return");
+    }
+
+    @Test
+    void takesAnArrivalBackWithAButtonThatIsNotAKey() {
+        platform.courier.fields.put(
+                "correctableUntil", Instant.now().plusSeconds(3600).toString());
+        platform.courier.assignDelivery("at_pickup");
+        Page page = openCourierApp();
+        assertThat(page.locator(".pad button")).hasCount(11);
+        press(page, "还没到店");
+
+        assertActionsSent("undo");
     }
 
     @Test

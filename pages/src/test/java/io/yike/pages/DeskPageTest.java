@@ -55,7 +55,7 @@ class DeskPageTest extends PageTest {
         api.stub(
                 "GET /v1/bookings/kitchen-b/corrections",
                 "{'items': [{'kind': 'continues', 'otherBookingId': 'drill-b'}]}");
-        press(page, "Undo the return");
+        press(page, "Undo the check-in");
         page.getByLabel("End time").fill("15:00");
         submit(page, "undo-return");
         assertThat(api.received(CORRECT).path("end").asString()).isEqualTo(FakeFacility.DAY + "T15:00:00.000Z");
@@ -63,6 +63,53 @@ class DeskPageTest extends PageTest {
         check(page, "history");
         page.getByText("Open the other booking").click();
         assertThat(page.getByText("The resident still has it.")).isVisible();
+    }
+
+    @Test
+    void aGoodReturnHasNoFieldsAndKeepsTheUnitsCondition() {
+        api.lists("/v1/facilities/f/resources", FakeFacility.DRILL.replace("'D-01'", "'D-01', 'condition': 'worn'"));
+        api.stub(
+                "GET /v1/bookings/drill-b",
+                FakeFacility.booking("drill", "in_use", 10, 12, "").replace("'u'}", "'u', 'out': true}"));
+        api.stub("POST /v1/bookings/drill-b/take-back", FakeFacility.booking("drill", "completed", 10, 12, ""));
+        Page page = open("/keeper/#/back/drill-b", 390);
+        assertThat(page.getByText("Report damage or loss")).isVisible();
+        assertThat(page.locator("main input")).hasCount(0);
+
+        press(page, "Check in");
+
+        assertThat(api.received("POST /v1/bookings/drill-b/take-back").path("units"))
+                .isEqualTo(json("[{'unitId': 'u', 'condition': 'worn'}]"));
+    }
+
+    @Test
+    void aToolShowsFiveFieldsAndUnfoldsAnInvalidRule() {
+        Page page = open("/keeper/#/things/drill", 390);
+        assertThat(page.locator("main form :is(input, textarea, select):visible"))
+                .hasCount(5);
+        page.getByText("Booking rules").click();
+        page.getByLabel("Minimum").fill("");
+        page.getByText("Booking rules").click();
+
+        press(page, "Save");
+
+        assertThat(page.getByLabel("Minimum")).isFocused();
+    }
+
+    @Test
+    void theHeaderSwitchesTheFacilityAndARoomsUndoNamesTheArrival() {
+        api.stub("GET /session", "{'subject': 'k', 'roles': ['keeper'], 'parties': ['facility:f', 'facility:g']}");
+        api.stub("GET /v1/facilities/g", "{'facilityId': 'g', 'name': 'Cleaners', 'zone': 'UTC'}");
+        api.lists("/v1/facilities/g/resources");
+        api.stub("GET /v1/bookings/kitchen-b", FakeFacility.booking("kitchen", "in_use", 11, 13, ""));
+        Page page = open("/keeper/?house=f#/fix/kitchen-b", 390);
+        assertThat(page.getByText("Undo the arrival")).isVisible();
+        check(page, "switch");
+
+        page.locator("header").getByText("Yunqi Centre").click();
+        page.getByText("Cleaners").click();
+
+        assertThat(page.locator("h1")).containsText("Cleaners");
     }
 
     @Test
@@ -105,6 +152,7 @@ class DeskPageTest extends PageTest {
         page.getByText("Arrival, cleaning and cancellation").click();
         page.getByLabel("Used without staff").check();
         page.getByLabel("Cleaning after").fill("30");
+        page.getByText("Booking rules").click();
         page.getByLabel("Another group").fill("Inducted");
         page.locator("[name=hours1]").fill("0");
         page.locator("[name=percent1]").fill("50");
@@ -120,6 +168,7 @@ class DeskPageTest extends PageTest {
         api.lists("/v1/calendars", link);
         api.stub("POST /v1/calendars", link);
         api.stub("POST /v1/calendars/c/revoke", link);
+        page.getByText("More:").click();
         page.getByText("Show in a calendar app").click();
         assertThat(page.getByText("Turn off")).isEnabled();
         press(page, "Create a link");

@@ -21,7 +21,7 @@ final class FakeCourier {
     static final String BAG_CODE = "481936";
     static final String RECIPIENT_CODE = "704215";
 
-    private static final String DELIVERY = "01937f3c-6f4e-7a10-8f6b-0f0f3d1c2d01";
+    static final String DELIVERY = "01937f3c-6f4e-7a10-8f6b-0f0f3d1c2d01";
     private static final Pattern ACTION = Pattern.compile("/v1/deliveries/[^/]+/([a-z-]+)");
     private static final Map<String, Object> STORE = Map.of("lat", 31.2304, "lng", 121.4737, "datum", "wgs84");
     private static final Map<String, Object> HOME = Map.of("lat", 31.2321, "lng", 121.4781, "datum", "wgs84");

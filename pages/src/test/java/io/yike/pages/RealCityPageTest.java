@@ -166,12 +166,12 @@ class RealCityPageTest extends PageTest {
         });
         Page desk = open("/keeper/#/out/b");
         assertThat(desk.getByText("Not paid yet. Collect €24.50 first.")).isVisible();
-        assertThat(desk.getByText("Mark as arrived")).isHidden();
+        assertThat(desk.getByText("Arrived")).isHidden();
         checkAppearance(desk, "collect-cash");
 
         press(desk, "Received €24.50 in cash");
 
-        assertThat(desk.getByText("Mark as arrived")).isVisible();
+        assertThat(desk.getByText("Arrived")).isVisible();
         assertThat(sent).containsExactly(Map.of("payment", Map.of("method", "cash")));
     }
 
@@ -195,6 +195,7 @@ class RealCityPageTest extends PageTest {
         get("/v1/facilities/f/unsent-codes", Map.of("items", List.of(full, full)));
         Page desk = open("/keeper/#/things/k");
 
+        desk.getByText("More:").click();
         desk.getByLabel("Lock ID").fill("24451");
         desk.getByLabel("New backup code").fill("90412277");
         press(desk, "Save lock");

@@ -28,6 +28,7 @@ class StoreDeliveryPageTest extends PageTest {
         Page page = openOnAPhone();
 
         press(page, "自己配送");
+        press(page, "更多");
         press(page, "呼叫骑手");
         press(page, "自己配送");
         assertThat(page.getByText("取货出发")).isVisible();

@@ -215,6 +215,7 @@ class StorePageTest extends PageTest {
                                 "line", 1, "quantity", 1, "substitute", Map.of("sku", "soy-1l", "quantity", 1)))));
 
         // More goes missing during packing; the earlier substitute stays.
+        press(page, "更多");
         page.getByText("缺货").click();
         assertThat(page.locator(".sum")).hasText("¥62.10");
         press(page, "减少乌龙茶 500 毫升");

@@ -59,7 +59,7 @@ class StoreTermsPageTest extends PageTest {
 
     @Test
     void aStoreTurnsOnAutomaticAcceptanceAndItsOwnDelivery() throws InterruptedException {
-        Page page = shop("#/store");
+        Page page = shop("#/handling");
 
         page.getByText("Accept orders automatically").click();
         page.getByLabel("Who delivers").selectOption("always");

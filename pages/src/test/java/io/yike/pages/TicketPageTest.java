@@ -54,6 +54,7 @@ class TicketPageTest extends PageTest {
         assertThat(page.locator(".digits")).hasText("481 936");
         assertThat(page.evaluate("prints")).isEqualTo(0);
 
+        press(page, "More");
         press(page, "Print ticket");
 
         assertThat(printed(page, 58, 48)).contains("#12");

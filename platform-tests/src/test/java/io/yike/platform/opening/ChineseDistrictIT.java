@@ -118,7 +118,7 @@ class ChineseDistrictIT {
         assertThat(clerk.field("清爽啤酒")).isChecked();
         clerk.button("导入 3 种").scrollIntoViewIfNeeded();
         look(clerk, "doubts").press("导入 3 种").sees("3 种商品已更新");
-        look(clerk, "items").open("/store/#/store").field("由谁配送").selectOption("optional");
+        look(clerk, "items").open("/store/#/handling").field("由谁配送").selectOption("optional");
         clerk.press("保存接单方式").sees("已保存").open("/store/#/");
     }
 

@@ -126,6 +126,8 @@ class HomeServiceIT {
                 .fill("Shortest visit", "120");
         look(keeper, "add");
         keeper.press("Add").sees("Each number is one worker");
+        keeper.page().locator("summary").getByText("Second language").click();
+        keeper.page().getByText("Booking rules").click();
         keeper.fill("Name in a second language", "Home cleaning")
                 .fill("Notice", "0")
                 .press("Save")

@@ -135,7 +135,7 @@ final class QuietDistrict {
     }
 
     private void letTheStoreDeliver() {
-        clerk.open("/store/#/store").field("Who delivers").selectOption("optional");
+        clerk.open("/store/#/handling").field("Who delivers").selectOption("optional");
         clerk.press("Save order handling").sees("Saved").follow("Orders");
     }
 
@@ -156,7 +156,7 @@ final class QuietDistrict {
     private void deliverAsTheStore() {
         clerk.page().reload();
         clerk.sees(STORE_DELIVERS).press("Accept").press("Ready");
-        clerk.sees("Leave with the bag").sees("We deliver").sees("Call a courier");
+        clerk.sees("Leave with the bag").sees("We deliver").press("More").sees("Call a courier");
         assertThat(clerk.button("Deliver it ourselves")).isHidden();
         resident.sees("Corner shop delivers it");
         clerk.standAt(city.lat() + 0.0003, city.lng());

@@ -24,6 +24,8 @@ class ClerkJourneyIT {
 
         press(storePage, "Accept");
         storePage.evaluate("() => { window.print = () => {}; }");
+        ShoppingJourneyIT.button(storePage.locator("[aria-labelledby=column-accepted]"), "More")
+                .click();
         press(storePage, "Print ticket");
         assertThat(storePage.locator(".ticket h1")).hasText(NUMBER);
         assertThat(storePage.locator(".ticket")).containsText(BAG_CODE);

@@ -52,6 +52,7 @@ class DeskJourneyIT {
         assertThat(desk.locator(".toast")).containsText("checked out");
 
         find(code);
+        press(desk, "Report damage or loss");
         desk.getByText("Damaged", new Page.GetByTextOptions().setExact(true)).click();
         press(desk, "Check in");
         assertThat(desk.locator(".toast")).containsText("checked in");
@@ -83,6 +84,8 @@ class DeskJourneyIT {
         assertThat(line.at("/net/amount").asLong()).isEqualTo(415);
         assertThat(line("city", city, id).at("/net/amount").asLong()).isEqualTo(-100);
         openDesk("takings");
+        assertThat(desk.locator(".notices")).containsText("The city bears ¥1.00");
+        assertThat(desk.locator(".notices")).not().containsText("¥8.35");
         assertThat(desk.locator(".entries summary").first()).containsText("¥4.15");
         go(resident, "/resident/borrow/#/booking/" + id);
         assertThat(resident.getByText("¥8.35")).isVisible();

@@ -32,6 +32,7 @@ class KeeperJourneyIT {
         assertThat(Browsers.obstacles(desk)).isEmpty();
 
         find(desk, code);
+        press(desk, "Report damage or loss");
         desk.getByText("Worn", new Page.GetByTextOptions().setExact(true)).click();
         press(desk, "Check in");
         assertThat(desk.locator(".toast")).containsText("checked in");

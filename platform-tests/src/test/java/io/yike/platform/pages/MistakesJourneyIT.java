@@ -53,12 +53,16 @@ class MistakesJourneyIT {
     }
 
     private void cancels(String orderId) {
+        ShoppingJourneyIT.button(courier, "Accept").click(new Locator.ClickOptions().setTimeout(90_000));
+        assertThat(courier.getByText("Arrived at store")).isVisible();
+        ShoppingJourneyIT.button(card(), "More").click();
         ShoppingJourneyIT.button(card(), "Cancel order").click();
         dialog(store).getByText("Sold out").click();
         assertThat(dialog(store)).containsText("The customer pays nothing, and neither do you");
         ShoppingJourneyIT.button(dialog(store), "Cancel order").click();
 
         await(orderId, "cancelled");
+        assertThat(courier.locator(".notices")).containsText("The store cannot serve the order");
         assertThat(Api.get(buyer, "/v1/orders/" + orderId + "/money")
                         .at("/kept/amount")
                         .asLong(-1))
@@ -116,6 +120,9 @@ class MistakesJourneyIT {
         store.reload();
         assertThat(store.locator(".past-order .bill .sum")).containsText(yuan(goods));
         assertThat(store.locator(".past-order")).containsText(REASON);
+        assertThat(store.locator(".notices")).containsText(REASON);
+        assertThat(store.locator(".notices")).not().containsText("got a refund");
+        assertThat(courier.locator(".notices .card")).containsText("This trip is not paid");
         assertThat(line(store, orderId).at("/net/amount").asLong()).isEqualTo(goods);
         assertThat(line(city, "city", orderId).at("/net/amount").asLong()).isEqualTo(-goods);
         assertThat(line(courier, orderId).at("/net/amount").asLong(0)).isZero();

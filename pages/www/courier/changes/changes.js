@@ -1,0 +1,89 @@
+/// Explains to a courier what a store, a buyer, an operator or a deadline has changed.
+import { formatMoney } from '../../shared/i18n.js';
+import { findDetails, isOwn, watchNotices } from '../../shared/notices/notices.js';
+import {
+  actorOf,
+  adjustmentNotice,
+  compensationNotice,
+  correctionNotice,
+  orderName,
+  reasonText,
+} from '../../shared/notices/orders.js';
+import { texts as noticeTexts } from '../../shared/notices/texts.js';
+import { texts as courierTexts } from '../texts.js';
+import { trip } from '../trip-state.js';
+import { texts } from './texts.js';
+
+export { noticesView } from '../../shared/notices/notices.js';
+
+/** The feed has an event a moment after the trip shows its effect. */
+const FEED_DELAYS_MS = [0, 1500, 4000];
+
+/** @param {{deliveryId: string}} data */
+const nameOf = async ({ deliveryId }) =>
+  orderName(trip.numbers[deliveryId] ?? (await findDetails(`/v1/deliveries/${deliveryId}`))?.number);
+
+/** @param {{reason: string, fault?: string}} data */
+function whyOf({ reason, fault }) {
+  const isCancellation = reason === 'order_cancelled' || reason === 'called_back';
+  if (isCancellation && fault === 'store') return texts.byStore;
+  return reasonText(reason === 'order_cancelled' && fault === 'resident' ? 'changed_mind' : reason);
+}
+
+/** @param {{courierPay?: import('../../types.js').Money}} data */
+const payOf = ({ courierPay }) => (courierPay ? texts.paid(formatMoney(courierPay)) : courierTexts.tripUnpaid);
+
+/** @param {import('../../shared/notices/ledger.js').Posting} posting */
+const refundNotice = ({ line, money }) => ({
+  what: noticeTexts.refunded(orderName(line.orderNumber)),
+  why: texts.refundIsYours,
+  money,
+});
+
+/**
+ * Explains a step unless the courier took it.
+ * @param {(order: string, data: any) => import('../../shared/notices/notices.js').Notice} explain
+ */
+const ifByOthers = explain => async (/** @type {import('../../shared/notices/notices.js').FeedEvent} */ event) =>
+  (await actorOf(event)) === 'courier' ? undefined : explain(await nameOf(event.data), event.data);
+
+const readFeed = watchNotices({
+  party: `courier:${trip.id}`,
+  account: `/v1/accounts/courier:${trip.id}`,
+  ownWrites: /\/withdraw$/,
+  postings: { adjustment: adjustmentNotice, compensation: compensationNotice, delivery_refund: refundNotice },
+  events: {
+    'delivery.cancelled.v1': async ({ data }) => ({
+      what: texts.cancelled(await nameOf(data)),
+      why: whyOf(data),
+      money: texts.notPickedUp,
+    }),
+    'delivery.unassigned.v1': async ({ data }) =>
+      isOwn(data.deliveryId, data.at)
+        ? undefined
+        : { what: texts.reassigned(await nameOf(data)), why: whyOf(data), money: texts.notPickedUp },
+    'delivery.corrected.v1': async ({ data }) =>
+      data.actor === 'operator' ? correctionNotice(await nameOf(data), data) : undefined,
+    'delivery.returning.v1': ifByOthers((order, data) => ({
+      what: texts.goesBack(order),
+      why: whyOf(data),
+      money: data.fault === 'courier' ? courierTexts.tripUnpaid : courierTexts.tripPaid,
+    })),
+    'delivery.returned.v1': ifByOthers((order, data) =>
+      data.reason === 'bag_lost'
+        ? { what: texts.isLost(order), why: whyOf(data), money: payOf(data) }
+        : {
+            what: texts.isBack(order),
+            why: data.secondTrip ? texts.sentAgain : texts.returnConfirmed,
+            money: payOf(data),
+          },
+    ),
+    'delivery.delivered.v1': ifByOthers((order, data) => ({
+      what: noticeTexts.delivered(order),
+      why: noticeTexts.recordedForYou,
+      money: `${payOf(data)} ${data.collected?.method === 'cash' ? texts.holdsCash(formatMoney(data.collected.amount)) : ''}`,
+    })),
+  },
+});
+
+trip.onChanged = () => FEED_DELAYS_MS.forEach(delay => setTimeout(readFeed, delay));

@@ -1,0 +1,25 @@
+/// European Portuguese texts. The keys match those of zh.js.
+export const isComplete = true;
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  cancelled: booking => `Cancelada: ${booking}`,
+  moved: booking => `Novo horário: ${booking}`,
+  corrected: booking => `Corrigida: ${booking}`,
+  refunded: booking => `Reembolso ou dispensa: ${booking}`,
+  reasons: {
+    withdrawn: 'O morador cancelou-a.',
+    cancelled_by_keeper: 'Um operador ou um colega cancelou-a.',
+    changed_by_keeper: 'Um operador ou um colega alterou o horário.',
+    closed: 'O horário foi fechado ou bloqueado.',
+    unavailable: 'O artigo não foi devolvido a tempo.',
+    worker_absent: 'Nenhum profissional chegou a tempo.',
+  },
+  movedByResident: 'O morador alterou o horário.',
+  keeps: sum => `O espaço fica com ${sum}.`,
+  noFee: 'Não é cobrada nenhuma taxa.',
+  fee: sum => `A taxa é de ${sum}.`,
+  facilityBears: sum => `O espaço suporta ${sum}.`,
+  cityBears: sum => `A cidade suporta ${sum}.`,
+  payCash: 'Devolva-o em dinheiro e registe-o nas receitas.',
+};
