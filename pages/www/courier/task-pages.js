@@ -221,7 +221,8 @@ export function travelPage(step) {
         }
         <div class="pair">${directionsTo(step)}${callButton(isStore ? store.phone : recipient?.phone)}</div>
       </section>
-      ${mutedNote()}${isReturn ? [step.delivery, ...trip.handedOver].flatMap(correctionsOf) : problemButton(isStore ? 'withdraw' : 'fail')}
+      ${isReturn ? [step.delivery, ...trip.handedOver].flatMap(correctionsOf) : problemButton(isStore ? 'withdraw' : 'fail')}
+      ${mutedNote()}
       ${
         laterSteps.length
           ? html`<p class="soft">${courierTexts.nextStops(laterSteps.map(titleOf).join(commonTexts.comma))}</p>`

@@ -20,10 +20,11 @@ export function endingLines({ orderId }) {
   /** @type {import('../../types.js').Order | undefined} */
   const order = cachedResource(`/v1/orders/${orderId}`);
   if (!order?.endedAt) return nothing;
+  const party = `store:${storeState.id}`;
   const day = localDate(order.endedAt);
   /** @type {import('../../shared/statement/types.js').Statement | undefined} */
   const statement = cachedResource(
-    `/v1/accounts/store:${storeState.id}/statement?from=${addDays(day, -1)}&to=${addDays(day, 7)}&orderId=${orderId}`,
+    `/v1/accounts/${party}/statement?from=${addDays(day, -1)}&to=${addDays(day, 7)}&orderId=${orderId}`,
     15_000,
   );
   return html`${reasonLine(order.reason)}${statement ? html`<p>${earningsText(statement.lines[0]?.earned)}</p>` : nothing}`;
