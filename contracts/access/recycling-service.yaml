@@ -136,6 +136,9 @@ recycling-service:
     any: {operator: acts for a crew whose phone is not working}
   searchPickups:
     any: {operator: provides phone support}
+  listSlotsForPickup:
+    own: {resident: owns the pickup, agent: has a mandate from the resident}
+    any: {operator: provides phone support}
   listPickupChanges:
     any: {operator: provides phone support}
   rebookPickup:

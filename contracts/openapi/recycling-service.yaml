@@ -1714,7 +1714,8 @@ paths:
         can always be changed until the visit. Omitted fields do not change. New `items` get today's prices, and raise
         the price by at most the value that they add. A higher price needs `maxPrice`; `preview` returns it. A lower
         price is refunded immediately or, if a payment provider holds the price, reduces the amount captured. An
-        operator can choose any open slot that has not ended, and the resident is notified.
+        operator can choose any open slot that has not ended, and the resident is notified. The resident can change the
+        slot alone until `movableUntil`.
       requestBody:
         required: true
         content:
@@ -1820,6 +1821,31 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/MissedConflict'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickups/{pickupId}/slots:
+    parameters:
+      - {$ref: '#/components/parameters/PickupId'}
+    get:
+      tags: [PickupSupport]
+      operationId: listSlotsForPickup
+      summary: List the slots that suit a pickup
+      description: >-
+        For the resident, their agent or an operator. Returns the open slots to which the caller can move the pickup,
+        soonest first. For an ended pickup, they are the slots for another visit. In each, a crew can collect the items.
+        `free` may be 0.
+      responses:
+        '200':
+          description: The slots.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupSlotList'}
+              examples:
+                shown: {$ref: '#/components/examples/PickupSlots'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/pickups/{pickupId}/changes:
@@ -4378,6 +4404,7 @@ components:
       properties:
         items: {type: array, minItems: 1, maxItems: 50, items: {$ref: '#/components/schemas/WishedItem'}, description: The items to collect.}
         standing: {$ref: '#/components/schemas/Standing'}
+        place: {$ref: '#/components/schemas/GeoPoint', description: 'Location of the pickup, for `slotsWithoutCrew`. Default: every crew counts as near enough.'}
     QuotedLine:
       type: object
       required: [line, code, name, condition, quantity, price, credit]
@@ -4400,6 +4427,8 @@ components:
         credit: {allOf: [{$ref: '#/components/schemas/Money'}], description: Amount credited to the resident on collection.}
         litres: {type: integer, format: int64, description: 'Total volume, in litres.'}
         weightGrams: {type: integer, format: int64, description: 'Total weight, in grams.'}
+        slotsWithoutCrew: {type: array, items: {type: string, format: uuid}, description: 'Upcoming slots in which no crew can collect these items at this place. A request for one of them is refused.'}
+        refusal: {type: string, description: 'Why no crew can collect the items at any time: `no_crew_for_items`, `place_out_of_reach` or `pickup_too_large`. Absent if one can.'}
     NewPickup:
       type: object
       additionalProperties: false
@@ -4465,6 +4494,7 @@ components:
         paymentRefusal: {type: string, description: The payment provider's reason for declining. Present when `paymentState` is `refused` or `capture_refused`.}
         reason: {type: string, enum: [no_access, refused, lapsed, payment_refused], description: 'Why the pickup is `not_collected`, or why it is `cancelled` without a cancellation request.'}
         heldUntil: {type: string, format: date-time, description: Deadline for confirming a held pickup.}
+        movableUntil: {type: string, format: date-time, description: 'Until this time, a booked pickup can be moved to another slot: until `changeableUntil`, or for as long as cancelling it is free. Absent in other states.'}
         changeableUntil: {type: string, format: date-time, description: 'Until this time, the slot and the items of a booked pickup can be changed. Absent in other states.'}
         createdAt: {type: string, format: date-time, description: Time at which the pickup was created.}
         endedAt: {type: string, format: date-time, description: Time at which the pickup ended. Absent until then.}
@@ -4697,6 +4727,7 @@ components:
         bins: {type: array, items: {$ref: '#/components/schemas/CollectionCause'}, description: 'The bins that need emptying, each with the cause.'}
         unplanned: {$ref: '#/components/schemas/UnplannedWhy'}
         raisedAt: {type: string, format: date-time, description: Time at which the job was created.}
+        notBefore: {type: string, format: date-time, description: 'The job is not planned before this time. It is in the future after a failed attempt.'}
     CollectionJobPage:
       type: object
       required: [items]
@@ -4751,6 +4782,10 @@ components:
         itemPhotoIds: {type: array, description: IDs of the resident's photos of the items., items: {type: string, format: uuid}}
         finishedAt: {type: string, format: date-time, description: 'Time of the report. Absent until the stop is finished.'}
         correctableUntil: {type: string, format: date-time, description: 'Until this time, the crew can correct its report.'}
+        minLikelyGrams: {type: integer, format: int64, description: 'For an open stop at a point: a lower weight for emptied bins is probably a typing error. It is still accepted.'}
+        maxLikelyGrams: {type: integer, format: int64, description: 'For an open stop at a point: a higher weight is probably a typing error. It is still accepted.'}
+        arriveFrom: {type: string, format: date-time, description: 'The earliest time at which the crew may arrive at a booked pickup.'}
+        obsolete: {type: boolean, description: 'The pickup was cancelled, or moved to a later time, after the crew arrived. The outcome `no_access` then needs no reason or photo: it removes the stop, and returns `pickup_not_booked`. Default: false.'}
     StopReceipt:
       type: object
       required: [stop]
@@ -4773,6 +4808,25 @@ components:
         origin: {$ref: '#/components/schemas/GeoPoint', description: 'Where the route starts: the crew''s last finished stop or unloading in this shift, or else its depot.'}
         finishedStops: {type: integer, format: int32, description: Number of stops that the crew has finished in this shift.}
         stops: {type: array, items: {$ref: '#/components/schemas/Stop'}, description: 'The stops, in the planned order.'}
+        lastStop: {$ref: '#/components/schemas/Stop', description: The stop that the crew finished last in this shift.}
+        notices: {type: array, items: {$ref: '#/components/schemas/CrewNotice'}, description: 'What operators and residents changed in this shift, and corrections and charges of the last 7 days. Latest first, at most 100.'}
+    CrewNotice:
+      type: object
+      description: A change to a crew's work that someone else made.
+      required: [noticeId, kind, byResident, at]
+      properties:
+        noticeId: {type: string, format: uuid, description: ID of the notice.}
+        kind: {type: string, description: '`pickup_cancelled`, `pickup_moved`, `pickup_changed`, `stop_finished`, `stop_corrected`, `shift_started`, `shift_ended`, `shift_suspended`, `shift_resumed`, `unloaded`, `load_given`, `load_received`, `plant_changed`, `refunded` or `adjusted`. More may be added.'}
+        byResident: {type: boolean, description: 'The resident made the change, and not an operator.'}
+        at: {type: string, format: date-time, description: Time of the change.}
+        jobId: {type: string, format: uuid, description: The collection job of the stop concerned.}
+        name: {type: string, description: 'The point''s name or the pickup''s address. After the stop''s shift, a pickup is named by its first item.'}
+        secondName: {type: string, description: The name in a second language.}
+        reason: {type: string, description: 'The operator''s reason, if any. For a refund, it is the reason code of the request.'}
+        outcome: {$ref: '#/components/schemas/StopOutcome', description: The outcome that now counts for a finished or corrected stop.}
+        weightGrams: {type: integer, format: int64, description: 'The weight that now counts for that stop, or the weight that was unloaded or transferred.'}
+        cash: {$ref: '#/components/schemas/Money', description: The cash that now counts as collected at a finished or corrected pickup.}
+        amount: {$ref: '#/components/schemas/Money', description: 'What a refund or an adjustment added to the crew''s account. Negative if the crew pays.'}
     Unloading:
       type: object
       required: [crewId, plantId, kilograms, litres, at]

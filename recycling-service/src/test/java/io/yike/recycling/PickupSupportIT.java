@@ -18,14 +18,78 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /// Tests what an operator can do with booked and ended pickups, and which bookings no crew can serve.
 class PickupSupportIT extends WithBookedPickups {
 
     private static final String CANCEL_SLOTS = "/v1/pickup-slots/cancel";
     private static final Map<String, Object> NEXT_STREET = Map.of("lat", 31.2385, "lng", 121.4737);
+
+    @Test
+    void offersOnlyTheSlotsInWhichACrewCanCollectTheItems() {
+        Map<String, Object> village = Map.of("lat", 25.0, "lng", 105.0);
+        UUID noon = city.slot(Duration.ofHours(3), 5);
+        UUID evening = city.slot(Duration.ofHours(10), 5);
+        UUID tomorrow = city.slot(Duration.ofHours(27), 5);
+        UUID dayCrew = city.newCrew(Map.of("depot", village, "maxKilograms", 100));
+        UUID lateCrew =
+                city.newCrew(Map.of("depot", village, "shiftEnd", "23:00", "skills", List.of("bulky", "two_persons")));
+        Function<Object, JsonNode> quote = item -> city.resident(resident)
+                .post(
+                        "/v1/pickup-quotes",
+                        Map.of(
+                                "items",
+                                List.of(item),
+                                "standing",
+                                RecyclingFixture.itemLocation(0, true),
+                                "place",
+                                village))
+                .json();
+        var fridge = item("fridge", "working", 1);
+
+        assertThat(quote.apply(item("sofa", "broken", 1)).path("slotsWithoutCrew"))
+                .isEmpty();
+        assertThat(quote.apply(fridge).path("slotsWithoutCrew"))
+                .extracting(JsonNode::asString)
+                .containsExactly(evening.toString());
+        assertThat(quote.apply(item("fridge", "working", 5)).path("refusal").asString())
+                .isEqualTo("pickup_too_large");
+
+        UUID pickup = id(
+                city.resident(resident)
+                        .post("/v1/pickups", with(RecyclingFixture.newPickup(noon, fridge), "place", village)),
+                "/pickupId");
+        ok(city.confirm(resident, pickup, "at_door"));
+        UUID soon = city.slot(Duration.ofHours(1), 5);
+        Function<ApiClient, List<String>> offered =
+                caller -> caller.get(path(pickup) + "/slots").json().findValuesAsString("slotId");
+        assertThat(offered.apply(city.resident(resident))).containsExactly(tomorrow.toString());
+        assertThat(offered.apply(city.operator())).containsExactly(soon.toString(), tomorrow.toString());
+        assertThat(city.operator()
+                        .post(path(pickup) + "/amend", Map.of("slotId", evening))
+                        .code())
+                .isEqualTo("no_crew_in_slot");
+        ok(city.resident(resident).post(path(pickup) + "/amend", Map.of("slotId", tomorrow)));
+        Stream.of(dayCrew, lateCrew).forEach(crew -> ok(city.operator().post("/v1/crews/" + crew + "/retire")));
+    }
+
+    @Test
+    void aResidentMovesAPickupForAsLongAsCancellingIsFree() {
+        UUID unpaid = sofas(1, "at_door");
+        UUID prepaid = sofas(1, "credit");
+        UUID later = city.slot(Duration.ofDays(2), 5);
+        Map<String, Object> move = Map.of("slotId", later);
+        ApiClient owner = city.resident(resident);
+
+        assertThat(read(unpaid).text("/movableUntil")).isEqualTo(read(unpaid).text("/window/start"));
+        assertThat(read(prepaid).text("/movableUntil")).isEqualTo(read(prepaid).text("/changeableUntil"));
+        assertThat(owner.post(path(prepaid) + "/amend", move).code()).isEqualTo("amend_too_late");
+        assertThat(owner.post(path(unpaid) + "/amend", move).text("/slotId")).isEqualTo(later.toString());
+    }
 
     @Test
     void anOperatorCancelsForFreeEvenDuringTheSlot() {

@@ -382,6 +382,7 @@ class RecyclingAccessIT {
                 "amendPickup",
                 (call, id) -> call.post("/v1/pickups/" + id + "/amend", Map.of("slotId", city.slot(later, 20))));
         walk.on("amendPickup").free("slotId", "a slot is open to every resident");
+        ofPickup(walk, city, "listSlotsForPickup", (call, id) -> call.get("/v1/pickups/" + id + "/slots"));
         ofPickup(walk, city, "getPickupCancelTerms", (call, id) -> call.get("/v1/pickups/" + id + "/cancel-terms"));
         ofPickup(
                 walk,

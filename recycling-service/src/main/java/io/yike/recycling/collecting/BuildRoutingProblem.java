@@ -11,6 +11,7 @@ import io.yike.recycling.collecting.domain.Skill;
 import io.yike.recycling.collecting.domain.Stop;
 import io.yike.recycling.pickups.Pickups;
 import io.yike.recycling.pickups.domain.Pickup;
+import io.yike.recycling.pickups.domain.PickupNeeds;
 import io.yike.recycling.pickups.domain.PickupState;
 import io.yike.recycling.points.Points;
 import io.yike.recycling.points.domain.Material;
@@ -347,7 +348,7 @@ class BuildRoutingProblem {
                         pickup.lines().stream().mapToLong(line -> line.grams()).sum(), Integer.MAX_VALUE),
                 (int) Math.min(
                         pickup.lines().stream().mapToLong(line -> line.litres()).sum(), Integer.MAX_VALUE),
-                skillBits(Skill.neededFor(pickup)),
+                skillBits(Skill.neededFor(PickupNeeds.of(pickup))),
                 job.urgency());
     }
 

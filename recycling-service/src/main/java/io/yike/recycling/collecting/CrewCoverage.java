@@ -6,8 +6,12 @@ import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.pickups.PickupCoverage;
 import io.yike.recycling.pickups.Pickups;
 import io.yike.recycling.pickups.domain.Pickup;
+import io.yike.recycling.pickups.domain.PickupNeeds;
 import io.yike.recycling.pickups.domain.PickupRefusal;
 import io.yike.recycling.pickups.domain.PickupState;
+import io.yike.recycling.pickups.domain.Slot;
+import io.yike.travel.Coordinate;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -19,11 +23,13 @@ import org.springframework.stereotype.Component;
 @Component
 public class CrewCoverage implements PickupCoverage {
 
+    private final Clock clock;
     private final Crews crews;
     private final Pickups pickups;
     private final RecyclingSettings settings;
 
-    CrewCoverage(Crews crews, Pickups pickups, RecyclingSettings settings) {
+    CrewCoverage(Clock clock, Crews crews, Pickups pickups, RecyclingSettings settings) {
+        this.clock = clock;
         this.crews = crews;
         this.pickups = pickups;
         this.settings = settings;
@@ -31,16 +37,29 @@ public class CrewCoverage implements PickupCoverage {
 
     @Override
     public Optional<PickupRefusal> refusal(Pickup pickup, Instant start, Instant end) {
-        return refusal(
-                crews.listCrews(),
-                pickup,
-                crew -> crew.worksDuring(start, end, settings.zone()) && !hasEnded(crew, start, end));
+        return refusal(crews.listCrews(), PickupNeeds.of(pickup), onDuty(start, end));
+    }
+
+    @Override
+    public Optional<PickupRefusal> refusalAtAnyTime(PickupNeeds needs) {
+        return refusal(crews.listCrews(), needs, _ -> true);
+    }
+
+    @Override
+    public Predicate<Slot> servedSlots(PickupNeeds needs) {
+        List<Crew> all = crews.listCrews();
+        return slot -> refusal(all, needs, onDuty(slot.start(), slot.end())).isEmpty();
+    }
+
+    private Predicate<Crew> onDuty(Instant start, Instant end) {
+        return crew -> crew.worksDuring(start, end, settings.zone()) && !hasEnded(crew, start, end);
     }
 
     /// Whether the crew has already ended the only shift that it has in the period.
     private boolean hasEnded(Crew crew, Instant start, Instant end) {
         LocalDate day = crew.day(start, settings.zone());
-        return crews.shift(crew.id(), day) == Crew.Shift.ENDED
+        return !day.isAfter(crew.day(clock.instant(), settings.zone()))
+                && crews.shift(crew.id(), day) == Crew.Shift.ENDED
                 && !new CityDay(day.plusDays(1), settings.zone())
                         .at(crew.shift().opensMinute() * 60L)
                         .isBefore(end);
@@ -59,27 +78,28 @@ public class CrewCoverage implements PickupCoverage {
     private boolean serves(List<Crew> candidates, Pickup pickup) {
         return refusal(
                         candidates,
-                        pickup,
+                        PickupNeeds.of(pickup),
                         crew -> pickup.state() instanceof PickupState.Missed
                                 || crew.worksDuring(pickup.start(), pickup.end(), settings.zone()))
                 .isEmpty();
     }
 
     /// Names the first condition that leaves no crew.
-    private Optional<PickupRefusal> refusal(List<Crew> candidates, Pickup pickup, Predicate<Crew> isOnDuty) {
+    private Optional<PickupRefusal> refusal(List<Crew> candidates, PickupNeeds needs, Predicate<Crew> isOnDuty) {
+        Coordinate place = needs.place();
         List<Crew> skilled =
-                candidates.stream().filter(crew -> crew.hasSkillsFor(pickup)).toList();
+                candidates.stream().filter(crew -> crew.hasSkillsFor(needs)).toList();
         if (skilled.isEmpty()) {
             return Optional.of(PickupRefusal.NO_CREW_FOR_ITEMS);
         }
         List<Crew> near = skilled.stream()
-                .filter(crew -> crew.depot().metresTo(pickup.place())
-                        <= settings.collecting().reachKilometres() * 1000.0)
+                .filter(crew -> place == null
+                        || crew.depot().metresTo(place) <= settings.collecting().reachKilometres() * 1000.0)
                 .toList();
         if (near.isEmpty()) {
             return Optional.of(PickupRefusal.PLACE_OUT_OF_REACH);
         }
-        List<Crew> large = near.stream().filter(crew -> crew.hasRoomFor(pickup)).toList();
+        List<Crew> large = near.stream().filter(crew -> crew.hasRoomFor(needs)).toList();
         if (large.isEmpty()) {
             return Optional.of(PickupRefusal.PICKUP_TOO_LARGE);
         }

@@ -196,6 +196,10 @@ public class DriveRoute {
     }
 
     private StopAnswer end(Stop stop, StopReport report, long metres, Instant reportedAt) {
+        if (report.outcome() == Stop.StopOutcome.NO_ACCESS && isObsolete(stop)) {
+            stops.dropArrived(stop.id());
+            return new StopAnswer.Denied(StopRefusal.PICKUP_NOT_BOOKED);
+        }
         Optional<StopRefusal> missingField = findMissingField(report);
         if (missingField.isPresent()) {
             return new StopAnswer.Denied(missingField.get());
@@ -208,6 +212,13 @@ public class DriveRoute {
         return stop.pickupId() == null
                 ? finishPoint(stop, report, metres, at.get())
                 : finishPickup(stop, stop.pickupId(), report, metres, new Visit(arrivedAt, at.get()));
+    }
+
+    private boolean isObsolete(Stop stop) {
+        return Optional.ofNullable(stop.pickupId())
+                .flatMap(pickups::findLocked)
+                .filter(pickup -> stop.isObsolete(pickup, settings.pickups().rules(), clock.instant()))
+                .isPresent();
     }
 
     private static Optional<StopRefusal> findMissingField(StopReport report) {

@@ -4,7 +4,9 @@ import io.yike.contracts.event.RecyclingRouteChanged;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
+import io.yike.recycling.collecting.domain.CrewNotice;
 import io.yike.recycling.pickups.CrewNotifications;
+import io.yike.recycling.pickups.domain.PickupChange;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.TreeSet;
@@ -16,10 +18,12 @@ import org.springframework.stereotype.Component;
 @Component
 class PublishRouteChanges implements CrewNotifications {
 
+    private final CrewNotices notices;
     private final JdbcClient jdbc;
     private final Outbox outbox;
 
-    PublishRouteChanges(JdbcClient jdbc, Outbox outbox) {
+    PublishRouteChanges(CrewNotices notices, JdbcClient jdbc, Outbox outbox) {
+        this.notices = notices;
         this.jdbc = jdbc;
         this.outbox = outbox;
     }
@@ -35,6 +39,26 @@ class PublishRouteChanges implements CrewNotifications {
                         .query(Row.to(row -> row.uuid("crew_id")))
                         .list(),
                 at);
+    }
+
+    @Override
+    public void explainChange(UUID pickupId, UUID changeId, PickupChange.Kind kind) {
+        switch (kind) {
+            case MOVED -> notices.addForRoute(pickupId, changeId, CrewNotice.Kind.PICKUP_MOVED);
+            case CHANGED -> notices.addForRoute(pickupId, changeId, CrewNotice.Kind.PICKUP_CHANGED);
+            case CANCELLED -> notices.addForRoute(pickupId, changeId, CrewNotice.Kind.PICKUP_CANCELLED);
+            case REBOOKED, CORRECTED, REFUNDED, ADJUSTED -> {}
+        }
+    }
+
+    @Override
+    public void explainPosting(UUID pickupId, UUID changeId, PickupChange.Kind kind, String account, long amount) {
+        notices.addForAccount(
+                pickupId,
+                changeId,
+                kind == PickupChange.Kind.REFUNDED ? CrewNotice.Kind.REFUNDED : CrewNotice.Kind.ADJUSTED,
+                account,
+                amount);
     }
 
     /// Publishes a route change event for each crew. Call it in the transaction that changes the routes, after

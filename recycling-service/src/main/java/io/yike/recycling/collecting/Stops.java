@@ -57,15 +57,6 @@ public class Stops {
                 .list();
     }
 
-    /// Counts the stops that the crew has finished in that day's shift.
-    public int countFinished(UUID crewId, LocalDate day) {
-        return jdbc.sql("SELECT count(*) FROM stop WHERE crew_id = :crewId AND day = :day AND state = 'finished'")
-                .param("crewId", crewId)
-                .param("day", day)
-                .query(Integer.class)
-                .single();
-    }
-
     public Optional<Stop> findStop(UUID stopId) {
         return jdbc.sql("SELECT * FROM stop_seen WHERE stop_id = :id")
                 .param("id", stopId)

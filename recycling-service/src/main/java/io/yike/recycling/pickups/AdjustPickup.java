@@ -17,6 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class AdjustPickup {
 
+    private final CrewNotifications crewNotifications;
     private final Pickups pickups;
     private final PickupCharges charges;
     private final PickupChanges changes;
@@ -25,12 +26,14 @@ public class AdjustPickup {
     private final Clock clock;
 
     AdjustPickup(
+            CrewNotifications crewNotifications,
             Pickups pickups,
             PickupCharges charges,
             PickupChanges changes,
             Credits credits,
             CreditLedger creditLedger,
             Clock clock) {
+        this.crewNotifications = crewNotifications;
         this.pickups = pickups;
         this.charges = charges;
         this.changes = changes;
@@ -61,8 +64,10 @@ public class AdjustPickup {
     }
 
     /// Follows up on a posted adjustment. If it concerns the resident, it changes their credit and notifies them.
-    public void afterPosting(Pickup pickup, Actor actor, String reason) {
+    public void afterPosting(Pickup pickup, String from, String to, long posted, Actor actor, String reason) {
         UUID changeId = changes.add(pickup.id(), PickupChange.Kind.ADJUSTED, actor, reason);
+        crewNotifications.explainPosting(pickup.id(), changeId, PickupChange.Kind.ADJUSTED, from, -posted);
+        crewNotifications.explainPosting(pickup.id(), changeId, PickupChange.Kind.ADJUSTED, to, posted);
         Money amount = charges.balance(pickup, clearingAccount(pickup));
         if (!amount.isZero()) {
             credits.lock(pickup.residentId());

@@ -21,11 +21,13 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class PickupChanges {
 
+    private final CrewNotifications crewNotifications;
     private final JdbcClient jdbc;
     private final Ids ids;
     private final Clock clock;
 
-    PickupChanges(JdbcClient jdbc, Ids ids, Clock clock) {
+    PickupChanges(CrewNotifications crewNotifications, JdbcClient jdbc, Ids ids, Clock clock) {
+        this.crewNotifications = crewNotifications;
         this.jdbc = jdbc;
         this.ids = ids;
         this.clock = clock;
@@ -62,6 +64,7 @@ public class PickupChanges {
                 .param("pieces", previous.pieces(), Types.INTEGER)
                 .param("at", Row.utc(clock.instant()))
                 .update();
+        crewNotifications.explainChange(pickupId, id, kind);
         return id;
     }
 

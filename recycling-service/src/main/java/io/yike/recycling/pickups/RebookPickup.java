@@ -67,9 +67,7 @@ public class RebookPickup {
         Pickup ended = pickups.findLocked(pickupId).orElseThrow();
         credits.lock(ended.residentId());
         boolean wasCollected = ended.state() instanceof PickupState.Collected;
-        List<Line> items = wasCollected
-                ? ended.lines().stream().filter(line -> line.refused() != null).toList()
-                : ended.bookedLines();
+        List<Line> items = itemsToCollect(ended);
         Optional<Slot> slot = slots.findLocked(request.slotId());
         Optional<PickupRefusal> refusal = refusalToReplace(ended)
                 .or(() -> items.isEmpty() ? Optional.of(PickupRefusal.NOTHING_LEFT_BEHIND) : Optional.empty())
@@ -88,6 +86,13 @@ public class RebookPickup {
         changes.add(pickupId, PickupChange.Kind.REBOOKED, actor, request.reason());
         add(replacement, true, now);
         return new PickupAnswer.Granted(replacement.withNextSequence());
+    }
+
+    /// Returns the items that are still with the resident.
+    static List<Line> itemsToCollect(Pickup pickup) {
+        return pickup.state() instanceof PickupState.Collected
+                ? pickup.lines().stream().filter(line -> line.refused() != null).toList()
+                : pickup.bookedLines();
     }
 
     /// Returns why no new pickup can take up this one's work; empty if one can.

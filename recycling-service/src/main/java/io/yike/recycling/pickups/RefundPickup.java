@@ -35,6 +35,7 @@ public class RefundPickup {
     private static final String CARRYING = "carrying";
     private static final RefundPreview.Bearer CITY = new RefundPreview.Bearer("city", "city");
 
+    private final CrewNotifications crewNotifications;
     private final Pickups pickups;
     private final PickupCharges charges;
     private final PickupRefunds refunds;
@@ -44,6 +45,7 @@ public class RefundPickup {
     private final Clock clock;
 
     RefundPickup(
+            CrewNotifications crewNotifications,
             Pickups pickups,
             PickupCharges charges,
             PickupRefunds refunds,
@@ -51,6 +53,7 @@ public class RefundPickup {
             Credits credits,
             CreditLedger creditLedger,
             Clock clock) {
+        this.crewNotifications = crewNotifications;
         this.pickups = pickups;
         this.charges = charges;
         this.refunds = refunds;
@@ -127,6 +130,12 @@ public class RefundPickup {
         if (answer instanceof Answer.Planned(RefundPreview preview, List<RefundedItem> items, String account)) {
             UUID changeId = changes.add(pickupId, PickupChange.Kind.REFUNDED, actor, request.reason());
             pay(pickup, changeId, preview.amount(), items, account);
+            crewNotifications.explainPosting(
+                    pickupId,
+                    changeId,
+                    PickupChange.Kind.REFUNDED,
+                    account,
+                    -preview.amount().amount());
             pickups.save(
                     pickup, new PickupEvent.Corrected(PickupChange.Kind.REFUNDED, preview.amount()), clock.instant());
         }

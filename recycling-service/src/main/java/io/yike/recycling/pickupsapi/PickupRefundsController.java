@@ -110,7 +110,14 @@ class PickupRefundsController implements PickupRefundsApi {
                         throw Wire.conflict("credit_insufficient", "The resident's credit is less than the amount");
                     }
                     return subject(
-                            pickup, () -> adjustPickup.afterPosting(pickup, access.actor(), request.getReason()));
+                            pickup,
+                            () -> adjustPickup.afterPosting(
+                                    pickup,
+                                    request.getFrom(),
+                                    request.getTo(),
+                                    request.getAmount().getAmount(),
+                                    access.actor(),
+                                    request.getReason()));
                 },
                 AdjustPickup201ResponseJson.class);
     }

@@ -7,6 +7,7 @@ import io.yike.contracts.recycling.model.PickupJson;
 import io.yike.contracts.recycling.model.PickupPageJson;
 import io.yike.contracts.recycling.model.PickupRebookingJson;
 import io.yike.contracts.recycling.model.PickupSearchJson;
+import io.yike.contracts.recycling.model.PickupSlotListJson;
 import io.yike.contracts.recycling.model.SlotCancellationJson;
 import io.yike.contracts.recycling.model.SlotCancellationResultJson;
 import io.yike.kit.idempotency.Idempotency;
@@ -62,6 +63,11 @@ class PickupSupportController implements PickupSupportApi {
         this.views = views;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
+    }
+
+    @Override
+    public ResponseEntity<PickupSlotListJson> listSlotsForPickup(UUID pickupId) {
+        return ResponseEntity.ok(views.slotsFor(access.readable(pickupId), access.actor()));
     }
 
     @Override

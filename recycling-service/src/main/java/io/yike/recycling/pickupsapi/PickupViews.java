@@ -1,7 +1,12 @@
 package io.yike.recycling.pickupsapi;
 
+import io.yike.contracts.recycling.model.GeoPointJson;
 import io.yike.contracts.recycling.model.PickupJson;
+import io.yike.contracts.recycling.model.PickupQuoteJson;
 import io.yike.contracts.recycling.model.PickupSettlementJson;
+import io.yike.contracts.recycling.model.PickupSlotListJson;
+import io.yike.contracts.recycling.model.PickupWishJson;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.paidfirst.CheckoutRefunds;
 import io.yike.payments.paidfirst.RefundTotals;
 import io.yike.payments.steps.Payments;
@@ -9,8 +14,12 @@ import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.payments.ProviderPayment;
 import io.yike.recycling.pickups.PickupCharges;
 import io.yike.recycling.pickups.Pickups;
+import io.yike.recycling.pickups.SuitableSlots;
+import io.yike.recycling.pickups.domain.Actor;
 import io.yike.recycling.pickups.domain.Charges;
 import io.yike.recycling.pickups.domain.Pickup;
+import io.yike.recycling.pickups.domain.PickupNeeds;
+import io.yike.recycling.pickups.domain.Quote;
 import io.yike.recycling.wire.Wire;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +31,7 @@ import org.springframework.stereotype.Component;
 @Component
 class PickupViews {
 
+    private final SuitableSlots suitableSlots;
     private final Pickups pickups;
     private final PickupCharges charges;
     private final Payments<ProviderPayment> payments;
@@ -29,11 +39,13 @@ class PickupViews {
     private final RecyclingSettings settings;
 
     PickupViews(
+            SuitableSlots suitableSlots,
             Pickups pickups,
             PickupCharges charges,
             Payments<ProviderPayment> payments,
             CheckoutRefunds checkoutRefunds,
             RecyclingSettings settings) {
+        this.suitableSlots = suitableSlots;
         this.pickups = pickups;
         this.charges = charges;
         this.payments = payments;
@@ -69,6 +81,23 @@ class PickupViews {
                             .settlement(charged == null ? null : json(charged));
                 })
                 .toList();
+    }
+
+    /// Maps a quote, with the slots in which it cannot be booked.
+    PickupQuoteJson json(Quote quote, PickupWishJson request) {
+        GeoPointJson place = request.getPlace();
+        var unserved = suitableSlots.unserved(new PickupNeeds(
+                quote.lines(), request.getStanding().getAssisted(), place == null ? null : Wire.coordinate(place)));
+        return PickupWire.json(quote)
+                .slotsWithoutCrew(unserved.slotIds())
+                .refusal(unserved.refusal().map(WireValues::wireValue).orElse(null));
+    }
+
+    PickupSlotListJson slotsFor(Pickup pickup, Actor actor) {
+        return new PickupSlotListJson(suitableSlots.listFor(pickup, actor).stream()
+                .map(slot -> PickupWire.json(
+                        slot, settings.pickups().lead(), settings.pickups().rules()))
+                .toList());
     }
 
     private static PickupSettlementJson json(Charges charged) {

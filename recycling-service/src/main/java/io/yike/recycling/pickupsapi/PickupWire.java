@@ -354,6 +354,7 @@ public final class PickupWire {
         }
         if (state instanceof PickupState.Booked) {
             json.changeableUntil(WireValues.time(pickup.changeableUntil(rules)));
+            json.movableUntil(WireValues.time(pickup.movableUntil(rules)));
         }
         if (state.endedAt() == null) {
             json.dueAtDoor(pickup.dueAtDoor().map(Wire::money).orElse(null));

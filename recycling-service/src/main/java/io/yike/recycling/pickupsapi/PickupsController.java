@@ -285,7 +285,7 @@ class PickupsController implements PickupsApi {
     public ResponseEntity<PickupQuoteJson> quotePickup(PickupWishJson request) {
         return switch (quotePickup.quote(
                 PickupWire.requestedItems(request.getItems()), PickupWire.itemLocation(request.getStanding()))) {
-            case QuotePickup.Answer.Quoted(Quote quote) -> ResponseEntity.ok(PickupWire.json(quote));
+            case QuotePickup.Answer.Quoted(Quote quote) -> ResponseEntity.ok(views.json(quote, request));
             case QuotePickup.Answer.NotQuoted(PickupRefusal why, int item) -> throw PickupWire.refusal(why, item);
         };
     }

@@ -23,6 +23,7 @@ import io.yike.recycling.collecting.InterruptShift;
 import io.yike.recycling.collecting.StopReport;
 import io.yike.recycling.collecting.Stops;
 import io.yike.recycling.collecting.domain.Crew;
+import io.yike.recycling.collecting.domain.CrewNotice;
 import io.yike.recycling.collecting.domain.Loaded;
 import io.yike.recycling.collecting.domain.Stop;
 import io.yike.recycling.credit.CreditLedger;
@@ -45,6 +46,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class CrewCorrectionsController implements CrewCorrectionsApi {
 
+    private final NotifyCrew notifyCrew;
     private final Stops stops;
     private final Pickups pickups;
     private final CorrectStop correctStop;
@@ -58,6 +60,7 @@ class CrewCorrectionsController implements CrewCorrectionsApi {
     private final Clock clock;
 
     CrewCorrectionsController(
+            NotifyCrew notifyCrew,
             Stops stops,
             Pickups pickups,
             CorrectStop correctStop,
@@ -69,6 +72,7 @@ class CrewCorrectionsController implements CrewCorrectionsApi {
             Idempotency idempotency,
             CurrentCaller currentCaller,
             Clock clock) {
+        this.notifyCrew = notifyCrew;
         this.stops = stops;
         this.pickups = pickups;
         this.correctStop = correctStop;
@@ -105,7 +109,11 @@ class CrewCorrectionsController implements CrewCorrectionsApi {
     }
 
     private Stop correct(UUID stopId, StopReport report) {
-        return CrewWire.doneOrThrow(correctStop.correct(stopId, report, views.actor()))
+        return CrewWire.doneOrThrow(notifyCrew.ofReport(
+                        stopId,
+                        CrewNotice.Kind.STOP_CORRECTED,
+                        report.reason(),
+                        () -> correctStop.correct(stopId, report, views.actor())))
                 .stop();
     }
 
@@ -153,16 +161,21 @@ class CrewCorrectionsController implements CrewCorrectionsApi {
     @Override
     public ResponseEntity<CrewJson> suspendCrewShift(UUID crewId, ShiftSuspensionJson request) {
         Crew crew = views.accessibleCrew(crewId);
-        interruptShift.suspend(crewId, Stripped.text(request.getReason(), "reason"));
-        return ResponseEntity.ok(views.json(crew));
+        String reason = Stripped.text(request.getReason(), "reason");
+        return notifyCrew.ofShift(crew, CrewNotice.Kind.SHIFT_SUSPENDED, reason, () -> {
+            interruptShift.suspend(crewId, reason);
+            return ResponseEntity.ok(views.json(crew));
+        });
     }
 
     @Override
     public ResponseEntity<CrewJson> resumeCrewShift(UUID crewId) {
         Crew crew = views.accessibleCrew(crewId);
-        interruptShift.resume(crewId).ifPresent(refusal -> {
-            throw CrewWire.refusal(refusal);
-        });
+        notifyCrew
+                .ofShift(crew, CrewNotice.Kind.SHIFT_RESUMED, null, () -> interruptShift.resume(crewId))
+                .ifPresent(refusal -> {
+                    throw CrewWire.refusal(refusal);
+                });
         return ResponseEntity.ok(views.json(crew));
     }
 
@@ -175,7 +188,10 @@ class CrewCorrectionsController implements CrewCorrectionsApi {
                 idempotencyKey,
                 List.of(crewId, request),
                 CrewLoadJson.class,
-                () -> switch (interruptShift.transferLoad(existingId, request.getToCrewId())) {
+                () -> switch (notifyCrew.ofTransfer(
+                        existingId,
+                        request.getToCrewId(),
+                        () -> interruptShift.transferLoad(existingId, request.getToCrewId()))) {
                     case InterruptShift.Transfer.Done(Loaded load) ->
                         ResponseEntity.ok(new CrewLoadJson(load.grams() / 1000, load.litres()));
                     case InterruptShift.Transfer.Denied(InterruptShift.TransferRefusal reason) -> throw refusal(reason);

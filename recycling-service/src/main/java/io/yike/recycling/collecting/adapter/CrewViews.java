@@ -14,16 +14,19 @@ import io.yike.recycling.collecting.domain.Stop;
 import io.yike.recycling.pickups.Pickups;
 import io.yike.recycling.pickups.domain.Actor;
 import io.yike.recycling.pickups.domain.Pickup;
+import io.yike.recycling.pickups.domain.PickupRules;
+import io.yike.recycling.pickups.domain.PickupState;
 import io.yike.recycling.points.Points;
 import io.yike.recycling.points.domain.RecyclingPoint;
 import io.yike.recycling.wire.Access;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Loads the crews and stops that the caller may access, and maps them to their API types.
@@ -104,11 +107,23 @@ class CrewViews {
                 .flatMap(stop -> Stream.ofNullable(stop.pickupId()))
                 .toList());
         return listedStops.stream()
-                .map(stop -> CrewWire.json(stop, pointsById.get(stop.pointId()), pickupsById.get(stop.pickupId()))
-                        .correctableUntil(Optional.ofNullable(stop.finishedAt())
-                                .map(at -> WireValues.time(
-                                        at.plus(settings.collecting().correctWithin())))
-                                .orElse(null)))
+                .map(stop -> json(stop, pointsById.get(stop.pointId()), pickupsById.get(stop.pickupId())))
                 .toList();
+    }
+
+    private StopJson json(Stop stop, @Nullable RecyclingPoint point, @Nullable Pickup pickup) {
+        StopJson json = CrewWire.json(stop, point, pickup);
+        Instant finishedAt = stop.finishedAt();
+        if (finishedAt != null) {
+            json.correctableUntil(
+                    WireValues.time(finishedAt.plus(settings.collecting().correctWithin())));
+        } else if (pickup != null) {
+            PickupRules rules = settings.pickups().rules();
+            json.obsolete(stop.isObsolete(pickup, rules, clock.instant()));
+            if (pickup.state() instanceof PickupState.Booked) {
+                json.arriveFrom(WireValues.time(pickup.start().minus(rules.earlyBy())));
+            }
+        }
+        return json;
     }
 }

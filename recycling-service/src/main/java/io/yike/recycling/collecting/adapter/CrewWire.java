@@ -29,6 +29,7 @@ import io.yike.recycling.collecting.domain.CollectionJob;
 import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.collecting.domain.Crew.Shift;
 import io.yike.recycling.collecting.domain.JobState;
+import io.yike.recycling.collecting.domain.LikelyWeight;
 import io.yike.recycling.collecting.domain.Plant;
 import io.yike.recycling.collecting.domain.Skill;
 import io.yike.recycling.collecting.domain.Stop;
@@ -174,7 +175,8 @@ final class CrewWire {
                                 .toList(),
                         WireValues.time(job.raisedAt()))
                 .pointId(job.pointId())
-                .pickupId(job.pickupId());
+                .pickupId(job.pickupId())
+                .notBefore(WireValues.time(job.notBefore()));
         var why = job.unplanned();
         return why == null || job.state() != JobState.OPEN
                 ? json
@@ -250,6 +252,10 @@ final class CrewWire {
         }
         if (point != null) {
             json.name(point.name()).secondName(point.secondName());
+            if (outcome == null && stop.litres() > 0) {
+                var likely = LikelyWeight.of(stop.grams(), stop.litres(), stop.materials());
+                json.minLikelyGrams(likely.minGrams()).maxLikelyGrams(likely.maxGrams());
+            }
         }
         if (pickup != null) {
             var itemLocation = pickup.itemLocation();

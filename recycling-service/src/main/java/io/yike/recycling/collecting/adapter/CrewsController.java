@@ -38,6 +38,7 @@ import io.yike.recycling.collecting.StopAnswer;
 import io.yike.recycling.collecting.StopReport;
 import io.yike.recycling.collecting.Stops;
 import io.yike.recycling.collecting.domain.Crew;
+import io.yike.recycling.collecting.domain.CrewNotice;
 import io.yike.recycling.collecting.domain.JobState;
 import io.yike.recycling.collecting.domain.Loaded;
 import io.yike.recycling.collecting.domain.Plant;
@@ -62,6 +63,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class CrewsController implements CrewsApi {
 
+    private final NoticeViews notices;
+    private final NotifyCrew notifyCrew;
     private final Crews crews;
     private final Jobs jobs;
     private final Stops stops;
@@ -77,6 +80,8 @@ class CrewsController implements CrewsApi {
     private final Clock clock;
 
     CrewsController(
+            NoticeViews notices,
+            NotifyCrew notifyCrew,
             Crews crews,
             Jobs jobs,
             Stops stops,
@@ -90,6 +95,8 @@ class CrewsController implements CrewsApi {
             Idempotency idempotency,
             CurrentCaller currentCaller,
             Clock clock) {
+        this.notices = notices;
+        this.notifyCrew = notifyCrew;
         this.crews = crews;
         this.jobs = jobs;
         this.stops = stops;
@@ -187,7 +194,8 @@ class CrewsController implements CrewsApi {
         currentCaller.get().require(Role.OPERATOR);
         var before = crews.findCrew(crewId).orElseThrow(Access::notFound);
         Wire.requireVersion(ifMatch, before.version());
-        return respondToChange(registerCrew.edit(before, CrewWire.definition(request, before.secondName())));
+        return respondToChange(notifyCrew.ofEdit(
+                crewId, () -> registerCrew.edit(before, CrewWire.definition(request, before.secondName()))));
     }
 
     @Override
@@ -215,12 +223,20 @@ class CrewsController implements CrewsApi {
 
     @Override
     public ResponseEntity<CrewJson> startCrewShift(UUID crewId, @Nullable DeedJson action) {
-        return shift(runShift.start(views.accessibleCrew(crewId).id(), happenedAt(action)));
+        return shift(notifyCrew.ofShift(
+                views.accessibleCrew(crewId),
+                CrewNotice.Kind.SHIFT_STARTED,
+                null,
+                () -> runShift.start(crewId, happenedAt(action))));
     }
 
     @Override
     public ResponseEntity<CrewJson> endCrewShift(UUID crewId, @Nullable DeedJson action) {
-        return shift(runShift.end(views.accessibleCrew(crewId).id(), happenedAt(action)));
+        return shift(notifyCrew.ofShift(
+                views.accessibleCrew(crewId),
+                CrewNotice.Kind.SHIFT_ENDED,
+                null,
+                () -> runShift.end(crewId, happenedAt(action))));
     }
 
     private Instant happenedAt(@Nullable DeedJson action) {
@@ -245,12 +261,14 @@ class CrewsController implements CrewsApi {
                 idempotencyKey,
                 new UnloadRequest(crewId, request),
                 UnloadingJson.class,
-                () -> switch (runShift.unload(
+                () -> switch (notifyCrew.ofUnloading(
                         crewId,
-                        request.getPlantId(),
-                        CrewWire.refused(request),
-                        request.getProof(),
-                        Wire.happenedAt(request.getHappenedAt(), clock.instant()))) {
+                        () -> runShift.unload(
+                                crewId,
+                                request.getPlantId(),
+                                CrewWire.refused(request),
+                                request.getProof(),
+                                Wire.happenedAt(request.getHappenedAt(), clock.instant())))) {
                     case RunShift.Answer.Unloaded(Loaded loaded, UUID plantId, Instant at) ->
                         ResponseEntity.ok(new UnloadingJson(
                                 crewId, plantId, loaded.grams() / 1000, loaded.litres(), WireValues.time(at)));
@@ -285,13 +303,16 @@ class CrewsController implements CrewsApi {
             metres += times.between(plant, crew.depot(), Mode.DRIVING).metres();
         }
         Loaded loaded = crews.loaded(crew.id());
+        var finished = stops.listFinished(crew.id(), day);
         return new CrewRouteJson(
                         crew.id(),
                         Math.round(metres),
                         new CrewLoadJson(loaded.grams() / 1000, loaded.litres()),
                         views.json(activeStops))
                 .origin(Wire.point(origin))
-                .finishedStops(stops.countFinished(crew.id(), day));
+                .finishedStops(finished.size())
+                .lastStop(finished.isEmpty() ? null : views.json(finished.getFirst()))
+                .notices(notices.list(crew, day));
     }
 
     // ---- jobs and plans
@@ -349,22 +370,24 @@ class CrewsController implements CrewsApi {
         UUID accessibleId = views.accessibleStop(stopId);
         String reason = report.getReason();
         List<UUID> photoIds = report.getPhotoIds();
-        return receipt(driveRoute.finish(
+        var stopReport = new StopReport(
+                WireValues.constant(StopOutcome.class, report.getOutcome().getValue()),
+                report.getWeightGrams(),
+                CrewWire.items(
+                        report.getOutcome(),
+                        report.getRefusedLines(),
+                        report.getCollectedQuantities(),
+                        report.getExtraItems(),
+                        report.getCashReceived()),
+                reason == null ? null : Stripped.text(reason, "reason"),
+                report.getPhoto(),
+                photoIds == null ? List.of() : photoIds);
+        Instant at = Wire.happenedAt(report.getHappenedAt(), clock.instant());
+        return receipt(notifyCrew.ofReport(
                 accessibleId,
-                new StopReport(
-                        WireValues.constant(
-                                StopOutcome.class, report.getOutcome().getValue()),
-                        report.getWeightGrams(),
-                        CrewWire.items(
-                                report.getOutcome(),
-                                report.getRefusedLines(),
-                                report.getCollectedQuantities(),
-                                report.getExtraItems(),
-                                report.getCashReceived()),
-                        reason == null ? null : Stripped.text(reason, "reason"),
-                        report.getPhoto(),
-                        photoIds == null ? List.of() : photoIds),
-                Wire.happenedAt(report.getHappenedAt(), clock.instant())));
+                CrewNotice.Kind.STOP_FINISHED,
+                null,
+                () -> driveRoute.finish(accessibleId, stopReport, at)));
     }
 
     private ResponseEntity<StopReceiptJson> receipt(StopAnswer answer) {

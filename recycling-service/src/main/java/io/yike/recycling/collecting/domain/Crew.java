@@ -2,7 +2,7 @@ package io.yike.recycling.collecting.domain;
 
 import io.yike.kit.time.Opening;
 import io.yike.recycling.pickups.domain.CatalogueItem;
-import io.yike.recycling.pickups.domain.Pickup;
+import io.yike.recycling.pickups.domain.PickupNeeds;
 import io.yike.recycling.points.domain.Material;
 import io.yike.travel.Coordinate;
 import java.time.Instant;
@@ -67,12 +67,12 @@ public record Crew(
     }
 
     /// Whether the crew has the skills for all items of the pickup.
-    public boolean hasSkillsFor(Pickup pickup) {
+    public boolean hasSkillsFor(PickupNeeds pickup) {
         return skills.containsAll(Skill.neededFor(pickup));
     }
 
     /// Whether the empty vehicle can carry all items of the pickup.
-    public boolean hasRoomFor(Pickup pickup) {
+    public boolean hasRoomFor(PickupNeeds pickup) {
         return canCarry(Loaded.of(pickup.lines()));
     }
 

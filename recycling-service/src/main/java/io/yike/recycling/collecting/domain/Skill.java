@@ -1,7 +1,7 @@
 package io.yike.recycling.collecting.domain;
 
 import io.yike.recycling.pickups.domain.ItemKind;
-import io.yike.recycling.pickups.domain.Pickup;
+import io.yike.recycling.pickups.domain.PickupNeeds;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,11 +18,9 @@ public enum Skill {
     }
 
     /// The skills that a crew needs to collect all items of a pickup.
-    public static Set<Skill> neededFor(Pickup pickup) {
+    public static Set<Skill> neededFor(PickupNeeds pickup) {
         return pickup.lines().stream()
-                .flatMap(line -> neededFor(
-                        line.kind(), line.twoPersons() || pickup.itemLocation().assisted())
-                        .stream())
+                .flatMap(line -> neededFor(line.kind(), line.twoPersons() || pickup.assisted()).stream())
                 .collect(Collectors.toSet());
     }
 }

@@ -1,5 +1,8 @@
 package io.yike.recycling.collecting.domain;
 
+import io.yike.recycling.pickups.domain.Pickup;
+import io.yike.recycling.pickups.domain.PickupRules;
+import io.yike.recycling.pickups.domain.PickupState;
 import io.yike.recycling.points.domain.Material;
 import io.yike.travel.Coordinate;
 import java.time.Instant;
@@ -85,6 +88,12 @@ public record Stop(
                 reason,
                 photo,
                 photoIds);
+    }
+
+    /// Whether the crew is at this stop although its pickup has been cancelled, or moved to a later time.
+    public boolean isObsolete(Pickup pickup, PickupRules rules, Instant now) {
+        return state == State.ARRIVED
+                && (pickup.state() instanceof PickupState.Cancelled || pickup.isTooEarly(now, rules));
     }
 
     /// Returns a reference to the photo that proves the outcome; null if there is none.

@@ -104,7 +104,10 @@ public record Pickup(
         if (!(state instanceof PickupState.Booked || (actor.isStaff() && state instanceof PickupState.Missed))) {
             return denied(PickupRefusal.PICKUP_NOT_BOOKED);
         }
-        if (!actor.isStaff() && !now.isBefore(changeableUntil(rules))) {
+        boolean onlyMoves = !slot.id().equals(slotId)
+                && newLocation.equals(itemLocation)
+                && quote.lines().equals(lines);
+        if (!actor.isStaff() && !now.isBefore(onlyMoves ? movableUntil(rules) : changeableUntil(rules))) {
             return denied(PickupRefusal.AMEND_TOO_LATE);
         }
         Money newPrice = actor.isStaff() && maxPrice == null ? quote.price().min(price) : quote.price();
@@ -134,6 +137,12 @@ public record Pickup(
     /// Returns until when the resident can change the slot and the items.
     public Instant changeableUntil(PickupRules rules) {
         return deviations.movedByCityAt() == null ? start.minus(rules.amendBefore()) : start;
+    }
+
+    /// Returns until when the resident can choose another slot: also while they could cancel for free and book again.
+    public Instant movableUntil(PickupRules rules) {
+        Instant freeUntil = lateFee(rules).isZero() ? start : start.minus(rules.freeBefore());
+        return freeUntil.isAfter(changeableUntil(rules)) ? freeUntil : changeableUntil(rules);
     }
 
     private Money surchargeAt(Money newPrice) {

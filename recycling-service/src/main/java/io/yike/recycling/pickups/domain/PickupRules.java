@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /// Deadlines and fees of a pickup.
 ///
-/// @param amendBefore A pickup can be changed until this long before its slot.
+/// @param amendBefore A pickup can be changed until this long before its slot, and moved while cancelling is free.
 /// @param freeBefore Cancellation is free until this long before the slot.
 /// @param lateFeePercent Fee for a later cancellation before the slot begins, as a percentage of the price.
 /// @param earlyBy How long before the slot a crew may arrive. The resident need not be at home yet.
