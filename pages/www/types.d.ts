@@ -78,6 +78,7 @@ export type Cell = Bookings['Cell'];
 export type CellHold = Bookings['CellHold'];
 export type UnsentCode = Bookings['UnsentCode'];
 export type Crew = Recycling['Crew'];
+export type CrewNotice = Recycling['CrewNotice'];
 export type CrewRoute = Recycling['CrewRoute'];
 export type Stop = Recycling['Stop'];
 export type ReturnedUnit = Bookings['ReturnedUnit'];

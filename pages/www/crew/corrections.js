@@ -1,11 +1,11 @@
 /// The parts of the crew's app that need a connection: corrections, breakdowns, extra items and other plants.
-import { requestJson } from '../shared/api.js';
+import { requestJson, requestWithRetry } from '../shared/api.js';
 import { dialogView, openFormDialog, runAction } from '../shared/forms.js';
 import { commonTexts, errorMessage } from '../shared/i18n.js';
 import { nameOf } from '../shared/names.js';
 import { polled, startPolling } from '../shared/polling.js';
 import { html, nothing } from '../shared/render.js';
-import { finishedStopsCard, interruptionPart } from '../shared/stop-report/crew-day.js';
+import { finishedStopsCard, interruptionPart, kilogramsText, openCorrection } from '../shared/stop-report/crew-day.js';
 import { extraFields, readItemChoices } from '../shared/stop-report/fields.js';
 import { texts as reportTexts } from '../shared/stop-report/texts.js';
 import { refreshRoute, route } from './route.js';
@@ -29,6 +29,34 @@ export const correctionsPage = () =>
       <a class="button go big end" href="#/">${texts.goOn}</a>
     </main>
     ${dialogView()}`;
+
+/** @param {import('../types.js').Stop} stop */
+export function lastStopRow(stop) {
+  const result =
+    stop.pickupId || !stop.weightGrams
+      ? reportTexts.outcomes[stop.outcome ?? 'collected']
+      : kilogramsText(stop.weightGrams);
+  return html`<p class="card row wrap last-stop">
+      <span class="grow">${texts.lastStop(result)}</span
+      ><button @click=${() => runAction('correct', () => openCorrection(stop, reload))}>${reportTexts.correct}</button>
+    </p>
+    ${dialogView()}`;
+}
+
+/**
+ * The button with which the crew leaves a pickup that was cancelled or moved after it arrived.
+ * @param {import('../types.js').Stop} stop
+ */
+export function leaveButton({ stopId }) {
+  const leave = async () => {
+    // The server removes the stop, and refuses the report because the pickup is not due.
+    await requestWithRetry('POST', `/v1/stops/${stopId}/finish`, { outcome: 'no_access' }).catch(failure => {
+      if (!['pickup_not_booked', 'stop_finished'].includes(failure.code)) throw failure;
+    });
+    await refreshRoute();
+  };
+  return html`<button class="go big" @click=${() => runAction('leave', leave)}>${texts.leave}</button>`;
+}
 
 export const resumePart = () => (route.crew?.shift === 'ended' ? interruptionPart(route.crew, reload) : nothing);
 

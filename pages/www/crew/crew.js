@@ -12,7 +12,8 @@ import { formatTime, commonTexts, formatClock } from '../shared/i18n.js';
 import {
   loadRoute,
   fullness,
-  acknowledgeChanges,
+  correctableStop,
+  unreadNotices,
   loadedKilograms,
   lastPlace,
   nextStopNumber,
@@ -30,6 +31,7 @@ import { texts } from './texts.js';
 const cashModule = lazyView(() => import('./cash/cash.js'), linePlaceholder);
 const cash = () => cashModule(({ cashCard }) => cashCard());
 const corrections = lazyView(() => import('./corrections.js'), linePlaceholder);
+const notices = lazyView(() => import('./notices/notices.js'), linePlaceholder);
 const device = lazyView(() => import('../shared/device.js'), linePlaceholder);
 const routeMap = lazyView(
   () => import('./route-map.js'),
@@ -41,6 +43,8 @@ const MAX_LISTED_STOPS = 30;
 const crewName = () => (route.crew ? nameOf(route.crew) : texts.title);
 const loadText = () => texts.loadedOf(loadedKilograms(), route.crew?.maxKilograms ?? 0);
 const isLoaded = () => loadedKilograms() > 0 || fullness() > 0;
+
+const canEndShift = () => !isLoaded() && !openStops().some(stop => stateOf(stop) === 'arrived');
 
 function title() {
   if (shiftState() !== 'started') return crewName();
@@ -85,7 +89,7 @@ const row = (stop, index) =>
     >${
       route.fresh.includes(stop.jobId)
         ? html`<span class="chip hot">${texts.isNew}</span>`
-        : route.told.includes(stop.jobId)
+        : route.notices.some(({ jobId }) => jobId === stop.jobId)
           ? html`<span class="chip hot">${texts.isTold}</span>`
           : nothing
     }<time>${formatTime(stop.plannedAt)}</time>
@@ -106,6 +110,11 @@ const changeShift = name =>
   });
 
 function idlePage() {
+  if (route.crew?.retiredAt)
+    return html`<main>
+      <p class="note hot">${texts.isRetired}</p>
+      ${cash()}
+    </main>`;
   const state = shiftState();
   if (state !== 'started') {
     return html`<main>
@@ -129,24 +138,18 @@ function idlePage() {
       <p><b>${texts.nothingToDo}</b></p>
       <p class="soft">${isLoaded() ? texts.unloadNow : texts.newOnesCome}</p>
     </div>
+    ${lastStopRow()}
     ${isLoaded() ? html`<a class="button go big end" href="#/unload">${texts.toThePlant(plantName())}</a>` : nothing}
   </main>`;
 }
 
-const removedStopNote = () =>
-  route.gone
-    ? html`<p class="note hot" role="alert">
-        ${icon('warn')}<span>${texts.isGone(placeOf(route.gone))}</span
-        ><button
-          @click=${() => {
-            acknowledgeChanges();
-            redraw();
-          }}
-        >
-          ${commonTexts.seen}
-        </button>
-      </p>`
-    : nothing;
+const noticesCard = () =>
+  unreadNotices().length || route.removed.length ? notices(module => module.noticesCard()) : nothing;
+
+function lastStopRow() {
+  const stop = correctableStop();
+  return stop ? corrections(module => module.lastStopRow(stop)) : nothing;
+}
 
 /** @param {import('./route.js').Stop[]} stops those after the next one */
 const laterStops = stops =>
@@ -174,10 +177,10 @@ const laterStops = stops =>
 function dayPage() {
   const [first, ...rest] = openStops();
   if (!first || shiftState() !== 'started') return idlePage();
-  if (stateOf(first) === 'arrived') return html`<main class="snug">${removedStopNote()}${stopPart(first)}</main>`;
+  if (stateOf(first) === 'arrived') return html`<main class="snug">${stopPart(first)}</main>`;
   const places = [first, ...rest.slice(0, MAX_LISTED_STOPS)].map(stop => stop.place);
   return html`<main class="snug">
-      ${routeMap(module => module.routeMap(lastPlace() ?? first.place, places, nextStopNumber()))}${almostFullNote()}${removedStopNote()}${stopPart(first)}${laterStops(rest)}
+      ${routeMap(module => module.routeMap(lastPlace() ?? first.place, places, nextStopNumber()))}${almostFullNote()}${stopPart(first)}${lastStopRow()}${laterStops(rest)}
     </main>
     <footer class="dock">${arriveButton(first)}</footer>`;
 }
@@ -232,13 +235,14 @@ const settingsPage = () =>
       ${
         shiftState() === 'started'
           ? html`<button
-              @click=${() => {
-                changeShift('end');
-                location.replace('#/');
-              }}
-            >
-              ${texts.end}
-            </button>`
+                ?disabled=${!canEndShift()}
+                @click=${() => {
+                  changeShift('end');
+                  location.replace('#/');
+                }}
+              >
+                ${texts.end}</button
+              >${canEndShift() ? nothing : html`<small>${texts.beforeEnd}</small>`}`
           : nothing
       }
       <a class="button" href="#/corrections">${texts.corrections}</a>
@@ -250,7 +254,7 @@ const settingsPage = () =>
 
 function page() {
   const hash = location.hash;
-  return html`${bar()}${
+  return html`${bar()}${noticesCard()}${
     hash === '#/waiting'
       ? outboxPage()
       : hash === '#/me'

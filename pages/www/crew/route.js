@@ -23,10 +23,14 @@ export const route = {
   inHand: '',
   /** @type {string[]} jobs that were added since the crew last finished one */
   fresh: [],
-  /** @type {string[]} jobs whose address or instructions have changed since the crew last finished one */
-  told: [],
-  /** @type {Stop | null} the current stop, if it was taken off the route */
-  gone: null,
+  /** @type {import('../types.js').CrewNotice[]} what others have changed, latest first */
+  notices: [],
+  /** @type {string[]} the notices that the crew has confirmed on this device */
+  readNotices: [],
+  /** @type {Stop[]} stops that were taken off the route while they were the current one, until the crew confirms */
+  removed: [],
+  /** @type {Stop | undefined} */
+  lastStop: undefined,
   /** @type {{name: string, secondName?: string, place: Stop['place']} | null} */
   plant: null,
   /** @type {CrewRoute['origin']} where the crew last stopped */
@@ -152,7 +156,13 @@ export async function refreshRoute(readsCrew = false) {
   }
   /** @type {CrewRoute} */
   const response = await requestJson('GET', `/v1/crews/${route.id}/route`);
-  noteChanges(response.stops, (response.finishedStops ?? 0) > route.finishedStops);
+  // The notice may be about the shift or the plant.
+  if (!readsCrew && hasNewNotice(response.notices ?? [])) {
+    await refreshRoute(true);
+    return;
+  }
+  noteChanges(response);
+  route.lastStop = response.lastStop;
   route.load = response.load;
   route.stops = response.stops;
   route.origin = response.origin;
@@ -164,59 +174,48 @@ export async function refreshRoute(readsCrew = false) {
 }
 
 /**
- * Serialises the fields that the crew needs to find and carry the items, so that changes can be detected.
- * @param {Stop | undefined} stop
+ * Records new stops and notices, and whether the current stop was removed without a notice.
+ * @param {CrewRoute} next
  */
-const descriptionKey = stop =>
-  JSON.stringify([
-    stop?.address,
-    stop?.name,
-    stop?.note,
-    stop?.phone,
-    stop?.standing,
-    stop?.items?.map(item => [item.name, item.quantity, item.price]),
-    stop?.itemPhotoIds,
-  ]);
-
-/**
- * Records new and changed stops, and whether the current one was removed.
- * @param {Stop[]} next
- * @param {boolean} hasFinishedOne whether the crew has finished a stop since, perhaps on another phone
- */
-function noteChanges(next, hasFinishedOne) {
-  const previousIds = new Set(route.stops.map(stop => stop.jobId));
-  const addedIds = next.filter(stop => !previousIds.has(stop.jobId)).map(stop => stop.jobId);
-  const changedIds = next
-    .filter(
-      stop =>
-        previousIds.has(stop.jobId) &&
-        descriptionKey(stop) !== descriptionKey(route.stops.find(each => each.jobId === stop.jobId)),
-    )
-    .map(stop => stop.jobId);
-  route.told = [...new Set([...route.told, ...changedIds])];
-  if (previousIds.size && addedIds.length) route.fresh = [...route.fresh, ...addedIds];
+function noteChanges({ stops, notices = [], finishedStops = 0 }) {
+  const added = route.stops.length ? stops.filter(stop => !route.stops.some(each => each.jobId === stop.jobId)) : [];
+  route.fresh = [...route.fresh, ...added.map(stop => stop.jobId)];
   // A browser blocks the vibration of a page that nobody has touched yet.
   const mayVibrate = navigator.userActivation?.hasBeenActive ?? true;
-  if (mayVibrate && previousIds.size && addedIds.length + changedIds.length) navigator.vibrate?.(200);
-  const before = route.stops.find(stop => stop.jobId === route.inHand);
-  if (
-    before &&
-    !hasFinishedOne &&
-    ['planned', 'arrived'].includes(stateOf(before)) &&
-    !next.some(stop => stop.jobId === route.inHand)
-  )
-    route.gone = before;
-  if (!next.some(stop => stop.jobId === route.inHand)) route.inHand = next[0]?.jobId ?? '';
+  if (mayVibrate && (added.length || hasNewNotice(notices))) navigator.vibrate?.(200);
+  route.notices = notices;
+  route.removed = route.removed.filter(stop => !stops.some(each => each.jobId === stop.jobId));
+  if (stops.some(stop => stop.jobId === route.inHand)) return;
+  const before = openStops().find(stop => stop.jobId === route.inHand);
+  const isExplained = notices.some(({ jobId, kind }) => jobId === route.inHand && kind !== 'pickup_changed');
+  // A higher count means that the stop was finished, perhaps on another phone.
+  if (before && !isExplained && shiftState() === 'started' && finishedStops <= route.finishedStops)
+    route.removed = [...route.removed, before];
+  route.inHand = stops[0]?.jobId ?? '';
 }
 
-/** Moves on to the next stop, and clears the "new" and "changed" marks. */
+/** @param {typeof route.notices} notices */
+const hasNewNotice = notices => notices.some(({ noticeId }) => !route.notices.some(each => each.noticeId === noticeId));
+
+export const unreadNotices = () => route.notices.filter(({ noticeId }) => !route.readNotices.includes(noticeId));
+
+export function confirmNotices() {
+  route.readNotices = route.notices.map(({ noticeId }) => noticeId);
+  route.removed = [];
+  saveRoute();
+  redraw();
+}
+
+/** Moves on to the next stop, and clears the "new" marks. */
 export function acknowledgeChanges() {
   route.inHand = openStops()[0]?.jobId ?? '';
   route.fresh = [];
-  route.told = [];
-  route.gone = null;
   saveRoute();
 }
+
+/** The stop that was finished last, once the server has its report and while the crew can correct it. */
+export const correctableStop = () =>
+  !justFinished().length && Date.parse(route.lastStop?.correctableUntil ?? '') > now() ? route.lastStop : undefined;
 
 /**
  * Returns the minutes until the planned arrival; negative if the crew is late.

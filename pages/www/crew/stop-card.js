@@ -6,7 +6,8 @@ import { illustration, itemPicture } from '../shared/goods.js';
 import { inLanguage, nameOf } from '../shared/names.js';
 import { photosOf } from '../shared/photo.js';
 import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
-import { minutesTo, route, stateOf } from './route.js';
+import { inOneLanguage } from '../shared/stop-report/address.js';
+import { minutesTo, stateOf } from './route.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Stop} Stop */
@@ -22,7 +23,7 @@ let photosOpenFor = '';
  * The address of a pickup, or the name of a recycling point.
  * @param {Stop} stop
  */
-export const placeOf = stop => stop.address ?? (inLanguage(stop.name, stop.secondName) || texts.onTheMap);
+export const placeOf = stop => inOneLanguage(stop.address ?? inLanguage(stop.name, stop.secondName)) || texts.onTheMap;
 
 /** @param {Stop} stop */
 export const loadSummary = stop =>
@@ -120,9 +121,6 @@ export function stopCard(stop, amountDue) {
       <h2 class="say">${placeOf(stop)}</h2>
       ${hasArrived ? nothing : dial(stop)}
     </header>
-    <div role="status" class=${route.told.includes(stop.jobId) ? '' : 'sr'}>
-      ${route.told.includes(stop.jobId) ? html`<p class="note hot">${icon('warn')}<span>${texts.toldOtherwise}</span></p>` : nothing}
-    </div>
     <div class="row wrap">
       ${pictures}<span class="grow"><b>${loadSummary(stop)}</b><small>${carryingText(stop)}</small></span>
     </div>

@@ -1,12 +1,13 @@
 /// The work at the current stop: the arrival and the result.
+import { now } from '../shared/api.js';
 import { loadDraft, saveDraft, fromDataUrl, toDataUrl } from '../shared/draft.js';
-import { TOAST_MS, redraw, html, icon, live, nothing, showToast } from '../shared/render.js';
+import { TOAST_MS, redraw, html, icon, live, modal, nothing, showToast } from '../shared/render.js';
 import { city } from '../shared/city.js';
 import { lazyView, linePlaceholder } from '../shared/lazy.js';
 import { nameOf } from '../shared/names.js';
 import { blockedActions, enqueue, undoAction } from '../shared/outbox.js';
 import { cameraButton } from '../shared/photo.js';
-import { commonTexts, formatMoney } from '../shared/i18n.js';
+import { commonTexts, formatMoney, formatTime } from '../shared/i18n.js';
 import { acknowledgeChanges, loadedKilograms, route, stateOf } from './route.js';
 import { placeOf, stopCard } from './stop-card.js';
 import { texts } from './texts.js';
@@ -28,6 +29,7 @@ const corrections = lazyView(() => import('./corrections.js'), linePlaceholder);
  *   extras?: import('./corrections.js').Extra[],
  *   cash?: number,
  *   isInTrouble: boolean,
+ *   collectsAnyway?: boolean,
  *   paid?: number,
  * }} StopForm `taken` has the collected number by line, `cash` an amount other than the one due, and `paid` the
  *   amount that the crew has confirmed
@@ -187,6 +189,41 @@ const isWeighed = () => grams() >= 0 && form.weight.trim() !== '' && !isTooHeavy
  * @param {string} title
  */
 async function finish(stop, body, title) {
+  const { minLikelyGrams = 0, maxLikelyGrams = Infinity } = stop;
+  const weight = Number(body.weightGrams);
+  if (weight > maxLikelyGrams || (body.outcome === 'collected' && weight < minLikelyGrams))
+    queryWeight(() => sendReport(stop, body, title));
+  else await sendReport(stop, body, title);
+}
+
+/** @type {(() => unknown) | undefined} sends the report whose weight is being queried */
+let sendQueried;
+
+/** @param {() => unknown} [send] closes the question if it is left out */
+function queryWeight(send) {
+  sendQueried = send;
+  redraw();
+}
+
+/** @param {Stop} stop */
+const weightQuestion = ({ minLikelyGrams = 0, maxLikelyGrams = 0 }) =>
+  sendQueried
+    ? modal(
+        texts.isWeightRight(form.weight),
+        html`<p>${texts.likelyWeight(Math.ceil(minLikelyGrams / 1000), Math.floor(maxLikelyGrams / 1000))}</p>
+          <button class="go big" @click=${() => queryWeight()}>${texts.changeWeight}</button>
+          <button @click=${sendQueried}>${texts.weightIsRight}</button>`,
+        () => queryWeight(),
+      )
+    : nothing;
+
+/**
+ * @param {Stop} stop
+ * @param {Record<string, unknown>} body
+ * @param {string} title
+ */
+async function sendReport(stop, body, title) {
+  queryWeight();
   const { photo } = form;
   form = emptyForm();
   await recordAction(stop, 'finish', title, body, photo ? { photo: fromDataUrl(photo) } : {});
@@ -286,17 +323,24 @@ function troublePart(stop) {
 
 /** @param {Stop} stop */
 export function stopPart(stop) {
-  if (form.stopId !== stop.stopId) form = loadDraft(`stop ${stop.stopId}`) ?? { ...emptyForm(), stopId: stop.stopId };
+  if (form.stopId !== stop.stopId) {
+    form = loadDraft(`stop ${stop.stopId}`) ?? { ...emptyForm(), stopId: stop.stopId };
+    sendQueried = undefined;
+  }
   if (stateOf(stop) !== 'arrived') {
     return html`${rejectionNote(stop)}${stopCard(stop, amountDue(stop))}`;
   }
+  // A pickup that was only moved is still booked, so a crew that has loaded it can report that.
+  if (stop.obsolete && !(stop.arriveFrom && form.collectsAnyway))
+    return html`${stopCard(stop, 0)}${corrections(module => module.leaveButton(stop))}${stop.arriveFrom ? html`<button @click=${() => updateForm({ collectsAnyway: true })}>${texts.collectAnyway}</button>` : nothing}`;
   const isPoint = !stop.pickupId;
-  return html`${rejectionNote(stop)}${stopCard(stop, amountDue(stop))}
+  return html`${rejectionNote(stop)}${stopCard(stop, amountDue(stop))}${weightQuestion(stop)}
   ${
     form.isInTrouble
       ? troublePart(stop)
       : html` ${isPoint ? weightField() : html`${paymentTick(stop)}${extrasPart()}`}
-          <button @click=${() => updateForm({ isInTrouble: true })}>${texts.notAll}</button>
+          <button @click=${() => updateForm({ isInTrouble: true })}>${texts.notAll}</button
+          >${stop.obsolete ? html`<button @click=${() => updateForm({ collectsAnyway: false })}>${commonTexts.back}</button>` : nothing}
           <button
             class="go big end"
             ?disabled=${isPoint ? !isWeighed() : !isPaid(stop)}
@@ -317,12 +361,14 @@ export function stopPart(stop) {
  * @param {Stop} stop
  */
 export const arriveButton = stop =>
-  html`<button
-    class="go big"
-    @click=${() => {
-      recordAction(stop, 'arrive', texts.here, {}, {}, TOAST_MS);
-      route.inHand = stop.jobId;
-    }}
-  >
-    ${texts.here}
-  </button>`;
+  stop.arriveFrom && Date.parse(stop.arriveFrom) > now()
+    ? html`<button class="big" disabled>${texts.arriveFrom(formatTime(stop.arriveFrom))}</button>`
+    : html`<button
+        class="go big"
+        @click=${() => {
+          recordAction(stop, 'arrive', texts.here, {}, {}, TOAST_MS);
+          route.inHand = stop.jobId;
+        }}
+      >
+        ${texts.here}
+      </button>`;

@@ -45,3 +45,18 @@ test("a language file has one audience's texts, the most read first, each with i
   assert.equal(pageOf(checkout, ['', '/resident', '/resident/shop']), '/resident/shop/ (checkout)');
   assert.equal(pageOf('web.join', ['']), '/');
 });
+
+test('a crew reads a translated address in one language, and any other address whole', async () => {
+  const { inOneLanguage } = await visit()('shared/stop-report/address.js');
+
+  assert.equal(
+    inOneLanguage('松荫花园 1 号楼 301 室 · Room 301, Building 1, Songyin'),
+    'Room 301, Building 1, Songyin',
+  );
+  for (const address of [
+    '樟树路 36 号 · Building B, flat 201',
+    '樟树路 · ring at the back door',
+    'Rua Nova 3 · Porta das traseiras 3',
+  ])
+    assert.equal(inOneLanguage(address), address);
+});

@@ -4,27 +4,34 @@ import { isRunning, openFormDialog, runAction } from '../forms.js';
 import { commonTexts, formatTime } from '../i18n.js';
 import { inLanguage, nameOf } from '../names.js';
 import { html, icon, nothing } from '../render.js';
+import { inOneLanguage } from './address.js';
 import { gramsIn, pickupFields, pickupReport, readItemChoices, reasonField, weightField } from './fields.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Stop} Stop */
 /** @typedef {() => Promise<unknown>} Reload */
 
+export const kilogramsText = (grams = 0) => `${(grams / 1000).toLocaleString(commonTexts.language)} kg`;
+
 /** @param {Stop} stop */
 export const stopName = stop =>
-  stop.address || inLanguage(stop.name, stop.secondName) || (stop.items ?? []).map(nameOf).join(', ');
+  inOneLanguage(stop.address ?? '') ||
+  inLanguage(stop.name, stop.secondName) ||
+  (stop.items ?? []).map(nameOf).join(', ');
 
 /**
  * @param {Stop} stop
  * @param {Reload} reload
  */
-async function openCorrection(stop, reload) {
+export async function openCorrection(stop, reload) {
   const { stopId, pickupId, items = [], outcome, weightGrams } = stop;
+  // A crew usually corrects its own slip. An operator's reason is shown to the crew.
+  const reason = hasRole('operator') ? reasonField : { ...reasonField, value: texts.slip };
   openFormDialog({
     title: texts.correctReport,
-    text: () => html`<p><b>${stopName(stop)}</b><small>${texts.correctMeans}</small></p>`,
+    text: () => html`<p><b>${stopName(stop)}</b>${pickupId ? html`<small>${texts.correctMeans}</small>` : nothing}</p>`,
     fields: pickupId
-      ? pickupFields(items, await readItemChoices())
+      ? pickupFields(items, await readItemChoices(), reason)
       : [
           {
             name: 'outcome',
@@ -34,7 +41,7 @@ async function openCorrection(stop, reload) {
             options: Object.entries(texts.outcomes),
           },
           weightField(weightGrams),
-          reasonField,
+          reason,
         ],
     button: texts.correct,
     successText: texts.corrected,
@@ -59,7 +66,7 @@ const finishedRow = (stop, reload) =>
       ><b>${stopName(stop)}</b
       ><small
         >${formatTime(stop.finishedAt ?? stop.plannedAt)} · ${texts.outcomes[stop.outcome ?? 'collected']} ·
-        ${((stop.weightGrams ?? 0) / 1000).toLocaleString(commonTexts.language)} kg</small
+        ${kilogramsText(stop.weightGrams)}</small
       ></span
     >${
       hasRole('operator') || Date.parse(stop.correctableUntil ?? '') > now()

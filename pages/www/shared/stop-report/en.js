@@ -34,4 +34,5 @@ export default {
   finished: 'Finished stops',
   noneFinished: 'No stop is finished yet.',
   plant: 'Unloads at',
+  slip: 'Entered by mistake',
 };

@@ -49,9 +49,10 @@ export const reasonField = { name: 'reason', label: texts.reason, hint: texts.re
 /**
  * @param {Item[]} items
  * @param {ItemChoices} choices
+ * @param {Field} [reason]
  * @returns {Field[]}
  */
-export const pickupFields = (items, choices) => [
+export const pickupFields = (items, choices, reason = reasonField) => [
   ...items.map(
     item =>
       /** @type {Field} */ ({
@@ -73,7 +74,7 @@ export const pickupFields = (items, choices) => [
     ],
   },
   ...extraFields(choices),
-  reasonField,
+  reason,
 ];
 
 /**

@@ -36,4 +36,5 @@ export default {
   finished: 'Paragens concluídas',
   noneFinished: 'Ainda não há paragens concluídas.',
   plant: 'Descarrega em',
+  slip: 'Erro ao registar',
 };

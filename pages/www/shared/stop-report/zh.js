@@ -26,4 +26,5 @@ export default {
   finished: '已完成的站点',
   noneFinished: '还没有已完成的站点。',
   plant: '卸货地点',
+  slip: '录入有误',
 };

@@ -43,7 +43,7 @@ final class FakeCrew {
     }
 
     /// Sets the address of the crew's stop.
-    static void setStopAddress(FakePlatform platform, String address) {
+    private static void setStopAddress(FakePlatform platform, String address) {
         platform.stubs.put(
                 "GET " + PATH + "/route",
                 _ -> Map.of("load", Map.of("kilograms", 0, "litres", 0), "stops", List.of(stop(address))));

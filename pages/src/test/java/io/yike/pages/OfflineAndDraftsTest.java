@@ -93,19 +93,6 @@ class OfflineAndDraftsTest extends PageTest {
     }
 
     @Test
-    void warnsTheCrewThatAStopHasChanged() {
-        FakeCrew.logIn(platform);
-        Page crewPage = browsers.open(platform.uri() + "/crew/", 390, "zh-CN");
-        assertThat(crewPage.getByText("樟树路 36 号")).isVisible();
-        assertThat(crewPage.getByText("居民刚修改了信息")).isHidden();
-
-        FakeCrew.setStopAddress(platform, "樟树路 38 号，后门");
-
-        assertThat(crewPage.getByText("居民刚修改了信息")).isVisible();
-        assertThat(crewPage.getByText("后门")).isVisible();
-    }
-
-    @Test
     void restoresACounterOrderAfterAReload() {
         Page storePage = browsers.open(platform.uri() + "/store/#/counter", 1024, "zh-CN");
         storePage.getByRole(AriaRole.SEARCHBOX).fill("乌龙");

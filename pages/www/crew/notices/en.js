@@ -1,0 +1,41 @@
+/// English texts. The keys match those of zh.js.
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  kinds: {
+    pickup_cancelled: 'Pickup cancelled',
+    pickup_moved: 'Pickup moved to another time',
+    pickup_changed: 'Pickup changed',
+    stop_finished: 'Stop reported for you',
+    stop_corrected: 'Your report was corrected',
+    shift_started: 'Your shift was started',
+    shift_ended: 'Your shift was ended',
+    shift_suspended: 'You were taken off the road',
+    shift_resumed: 'Your shift was resumed',
+    unloaded: 'Unloading recorded for you',
+    load_given: 'Your load went to another vehicle',
+    load_received: 'You took over another vehicle’s load',
+    plant_changed: 'You now unload at another plant',
+    refunded: 'A resident got a refund',
+    adjusted: 'Your account was adjusted',
+  },
+  refundReasons: {
+    goodwill: 'Goodwill',
+    late: 'The crew was late',
+    damage: 'Damage',
+    overcharged: 'Charged too much',
+    not_at_fault: 'The resident was not at fault',
+  },
+  title: 'Changes to your work',
+  byOperator: 'By an operator',
+  byResident: 'By the resident',
+  reason: text => `Reason: ${text}`,
+  collectNothing: 'Collect nothing there now, and take no payment.',
+  checkAgain: 'Check its address, items and payment again.',
+  stopsPassedOn: 'Your stops go to other crews.',
+  cash: sum => `Cash to hand in for this stop: ${sum}`,
+  youPay: sum => `Your crew pays ${sum}.`,
+  youGet: sum => `Your crew gets ${sum}.`,
+  removed: 'Stop taken off your route',
+  removedWhy: 'The routes were replanned, or the job has ended.',
+};
