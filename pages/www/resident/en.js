@@ -54,6 +54,7 @@ export default {
     outside_delivery_hours: 'That time is outside the delivery hours.',
     below_minimum_order: 'The items are below the minimum order for delivery.',
     routing_timeout: 'No store responded in time.',
+    store_unknown: 'This store no longer takes orders.',
   },
   statesByStore: { packed: 'Packed. The store delivers it', atDoor: 'Your order has arrived' },
   tomorrow: 'tomorrow',

@@ -55,6 +55,7 @@ export default {
     outside_delivery_hours: 'Essa hora está fora do horário de entregas.',
     below_minimum_order: 'Os artigos não atingem o mínimo para entrega.',
     routing_timeout: 'Nenhuma loja próxima respondeu.',
+    store_unknown: 'Esta loja já não aceita encomendas.',
   },
   statesByStore: { packed: 'Pronta. A loja faz a entrega', atDoor: 'A encomenda chegou' },
   tomorrow: 'amanhã',

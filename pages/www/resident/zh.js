@@ -53,6 +53,7 @@ export default {
     outside_delivery_hours: '该时间不在配送时段内。',
     below_minimum_order: '商品金额未达到起送价。',
     routing_timeout: '门店超时未接单。',
+    store_unknown: '这家店已不再接单。',
   },
   statesByStore: { packed: '已备好，由门店配送', atDoor: '门店配送员已到达' },
   tomorrow: '明天',

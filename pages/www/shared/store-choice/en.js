@@ -37,5 +37,6 @@ export default {
     window_unreachable: 'Cannot meet the time slot',
     declined: 'Declined',
     offer_expired: 'Did not respond',
+    withdrawn: 'Offer withdrawn',
   },
 };

@@ -38,5 +38,6 @@ export default {
     window_unreachable: 'Não cumpre o horário escolhido',
     declined: 'Recusou',
     offer_expired: 'Não respondeu',
+    withdrawn: 'Proposta retirada',
   },
 };

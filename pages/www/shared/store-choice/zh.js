@@ -37,5 +37,6 @@ export default {
     window_unreachable: '赶不上所选时段',
     declined: '门店未接单',
     offer_expired: '门店没有回应',
+    withdrawn: '派单已撤回',
   },
 };
