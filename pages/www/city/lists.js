@@ -2,7 +2,7 @@
 import { fetchAll, requestJson } from '../shared/api.js';
 import { nameOf } from '../shared/names.js';
 import { polled, polledByKey } from '../shared/polling.js';
-import { viewLink } from '../shared/url-state.js';
+import { urlState, viewLink } from '../shared/url-state.js';
 
 /**
  * @template T
@@ -26,7 +26,11 @@ export const facilities = polled(() => fetchAll('/v1/facilities', MAX_PAGES), 60
 export const organisations = polled(() => fetchAll('/v1/organisations', MAX_PAGES), 60);
 
 /** @type {(day: string) => import('../shared/polling.js').Polled<import('../shared/statement/types.js').Overview>} */
-export const overviewOf = polledByKey(day => requestJson('GET', `/v1/daily-overviews/${encodeURIComponent(day)}`), 20);
+export const overviewOf = polledByKey(
+  day => requestJson('GET', `/v1/daily-overviews/${encodeURIComponent(day)}`),
+  // Other views show only the count of Needs attention.
+  () => (/^(|orders|stuck|refunds|accounts|stores)$/.test(urlState().view ?? '') ? 20 : 120),
+);
 
 /**
  * @param {string} view

@@ -47,12 +47,11 @@ export const showLogin = (username, password) =>
 
 /**
  * @param {{role: string, party?: string}} grant
- * @param {string} [title]
  */
-export const invite = (grant, title = texts.invite) =>
+export const invite = grant =>
   openFormDialog({
-    title,
-    button: title,
+    title: texts.invite,
+    button: texts.invite,
     text: () => html`<p class="soft">${texts.roles[/** @type {'store'} */ (grant.role)] ?? grant.role}</p>`,
     fields: [
       { name: 'displayName', label: commonTexts.name, max: 100 },

@@ -5,5 +5,6 @@ import { stuckItems, stuckList } from './stuck.js';
 
 export const refundsPage = () =>
   html`<main>
-    ${stuckList(stuckItems().filter(item => item.group === 'money'))} ${cashRefundsCard(async () => {})}
+    ${stuckList(stuckItems().filter(item => item.group === 'money' && !item.key.startsWith('cash_refund')))}
+    ${cashRefundsCard(async () => {})}
   </main>`;

@@ -51,4 +51,10 @@ export default {
   newPoint: 'New recycling point',
   noPoints: 'No recycling points yet',
   setUp: 'Set up recycling',
+  notDue: 'Not due yet',
+  visitedLately: 'Visited lately',
+  retryAt: time => `Next attempt after ${time}`,
+  beingPlanned: 'Being planned',
+  pointClosed: 'The point is closed now',
+  noCrewForMaterial: 'No crew for these materials',
 };

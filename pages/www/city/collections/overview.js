@@ -27,6 +27,10 @@ const maps = lazyView(
   () => import('../../shared/map.js'),
   () => html`<div class="map tall"></div>`,
 );
+const noVisit = lazyView(
+  () => import('./no-visit.js'),
+  () => '',
+);
 const stuck = lazyView(
   () => import('../stuck.js'),
   () => /** @type {unknown} */ (''),
@@ -43,7 +47,7 @@ const crews = polled(async () => {
       .filter(crew => !crew.retiredAt)
       .map(async crew => ({
         crew,
-        route: crew.shift === 'started' ? await requestJson('GET', `/v1/crews/${crew.crewId}/route`) : undefined,
+        route: crew.shift !== 'ended' ? await requestJson('GET', `/v1/crews/${crew.crewId}/route`) : undefined,
       })),
   );
 }, 30);
@@ -124,13 +128,13 @@ function totals(bins) {
   ]);
 }
 
-/** @param {Point} point */
-function nextVisit({ pointId }) {
+/** @param {Bins[number]} row */
+function nextVisit({ point, bin }) {
   for (const day of crews().value ?? []) {
-    const stop = openStops(day).find(each => each.pointId === pointId);
+    const stop = openStops(day).find(each => each.pointId === point.pointId);
     if (stop) return `${nameOf(day.crew)} · ${formatTime(stop.plannedAt)}`;
   }
-  return noValue;
+  return noVisit(m => m.noVisitReason(point, (bin.fillPercent ?? 0) >= FULL_PERCENT)) || noValue;
 }
 
 /** @param {Bins} bins */
@@ -155,7 +159,7 @@ const fullestTable = bins =>
           >`,
       },
       { label: texts.fullAt, cell: ({ bin }) => (bin.fullAt ? timeText(bin.fullAt.at) : noValue) },
-      { label: texts.nextVisit, cell: ({ point }) => nextVisit(point) },
+      { label: texts.nextVisit, cell: row => html`<span class="visit">${nextVisit(row)}</span>` },
     ],
   });
 
@@ -181,7 +185,8 @@ function levelsCard(bins) {
 
 /** @param {CrewDay} day */
 function crewRow(day) {
-  const { crew, route } = day;
+  const { crew } = day;
+  const route = crew.shift === 'started' ? day.route : undefined;
   const length =
     route &&
     (inMiles(route.metres) ??

@@ -53,4 +53,10 @@ export default {
   newPoint: 'Novo ponto de reciclagem',
   noPoints: 'Ainda sem pontos de reciclagem',
   setUp: 'Configurar a reciclagem',
+  notDue: 'Ainda não é preciso',
+  visitedLately: 'Visitado há pouco',
+  retryAt: time => `Nova tentativa após ${time}`,
+  beingPlanned: 'Em planeamento',
+  pointClosed: 'O ponto está fechado',
+  noCrewForMaterial: 'Sem equipa para estes materiais',
 };

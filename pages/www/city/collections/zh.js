@@ -48,4 +48,10 @@ export default {
   newPoint: '新建回收点',
   noPoints: '还没有回收点',
   setUp: '开通回收服务',
+  notDue: '暂不需要',
+  visitedLately: '近期已到访',
+  retryAt: (/** @type {string} */ time) => `${time} 后再次清运`,
+  beingPlanned: '正在排线',
+  pointClosed: '回收点现已关门',
+  noCrewForMaterial: '没有收这些材料的清运队',
 };

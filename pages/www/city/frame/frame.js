@@ -26,6 +26,13 @@ const setup = lazyView(
   () => 0,
 );
 
+/** The features that the city does not use. The last visit's list keeps the menu still while they are checked. */
+let unused = localStorage.getItem('unused features')?.split(' ') ?? [];
+const features = lazyView(
+  () => import('./features.js'),
+  () => unused,
+);
+
 /** @param {string} kind */
 const waitingApplications = kind => setup(m => m.applications().value?.filter(each => each.kind === kind).length ?? 0);
 
@@ -53,8 +60,10 @@ function setMenu(isOpen) {
  * @param {string} key
  * @param {boolean} isCurrent
  * @param {unknown} content
+ * @param {string} [feature] hides the link while the city does not use this feature, unless its page is open
  */
-function link(key, isCurrent, content) {
+function link(key, isCurrent, content, feature = '') {
+  if (feature && !isCurrent && unused.includes(feature)) return nothing;
   const count = COUNTS[key]?.();
   return html`<a href=${pageLink(key)} aria-current=${isCurrent ? 'page' : nothing} @click=${() => setMenu(false)}
     >${content}${count ? html` <i class="count-hot">${count}</i>` : nothing}</a
@@ -62,7 +71,16 @@ function link(key, isCurrent, content) {
 }
 
 /** @param {string} key */
-const pageName = key => PAGE_NAMES[key.replace(/.*\./, '')];
+const pageName = key => PAGE_NAMES[key.replace(/.*\./, '') || 'today'] ?? SECTION_NAMES[key];
+
+/**
+ * @param {string[]} pages
+ * @param {boolean} isCurrent
+ */
+const tab = ([key = ''], isCurrent) =>
+  key === 'recycling.checklist'
+    ? link(key, isCurrent, SECTION_NAMES.recycling, 'recycling')
+    : link(key, isCurrent, pageName(key), key in SECTION_NAMES ? '' : key);
 
 /** @param {Section} [current] */
 const sidebar = current =>
@@ -72,14 +90,7 @@ const sidebar = current =>
         ><b>${city.brand?.name || cityName || commonTexts.yike}</b><small>${texts.city}</small></span
       >
     </div>
-    ${SECTIONS.map(
-      section =>
-        html`${section.group ? html`<p class="soft">${SECTION_NAMES[section.group]}</p>` : nothing}${link(
-          section.tabs[0]?.[0] ?? '',
-          section === current,
-          [section.icon === 'sliders' ? sign('sliders') : icon(section.icon), SECTION_NAMES[section.name]],
-        )}`,
-    )}
+    ${SECTIONS.map(section => link(section.tabs[0]?.[0] ?? '', section === current, [section.icon === 'sliders' ? sign('sliders') : icon(section.icon), SECTION_NAMES[section.name]], section.name))}
   </nav>`;
 
 /**
@@ -93,7 +104,7 @@ function sectionHead({ name, tabs }, key) {
     ${
       tabs.length > 1
         ? html`<nav class="sections" aria-label=${texts.tabs}>
-            ${tabs.map(pages => link(pages[0] ?? '', pages === siblings, pageName(pages[0] ?? '')))}
+            ${tabs.map(pages => tab(pages, pages === siblings))}
           </nav>`
         : nothing
     }
@@ -115,6 +126,7 @@ function sectionHead({ name, tabs }, key) {
 export function frame(key, hasHead, content) {
   const section = SECTIONS.find(({ tabs }) => tabs.flat().includes(key));
   setTitle(SECTION_NAMES[section?.name ?? '']);
+  unused = features(m => m.unusedFeatures());
   const hasMap = ['places', 'missing', 'unmet'].includes(key);
   return html`<div class="console ${isMenuOpen ? 'menu-open' : ''}">
     <header class="top">

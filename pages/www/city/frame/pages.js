@@ -4,8 +4,8 @@ import { lazyView } from '../../shared/lazy.js';
 import { viewLink } from '../../shared/url-state.js';
 
 /**
- * @typedef {{name: string, icon: string, tabs: string[][], group?: string}} Section each tab lists its pages, and opens
- *   on the first. `group` starts a new group in the sidebar
+ * @typedef {{name: string, icon: string, tabs: string[][]}} Section each tab lists its pages, and opens
+ *   on the first
  */
 
 /**
@@ -17,41 +17,34 @@ import { viewLink } from '../../shared/url-state.js';
 const section = (name, icon, ...tabs) => ({ name, icon, tabs: tabs.map(tab => tab.split(' ')) });
 
 export const SECTIONS = [
-  section('today', 'clock', ''),
+  section('today', 'clock', '', 'places'),
   section('orders', 'bag', 'orders'),
   section('stuck', 'warn', 'stuck'),
-  section(
-    'money',
-    'card',
-    'accounts',
-    'accounts.transfers',
-    'refunds',
-    'bills',
-    'tariffs',
-    'accounts.internal',
-    'accounts.journal',
-  ),
-  section('places', 'pin', 'places'),
-  { ...section('stores', 'shop', 'stores', 'stores.applications', 'chains', 'categories'), group: 'delivery' },
+  section('money', 'card', 'accounts', 'accounts.transfers', 'refunds', 'bills', 'accounts.journal accounts.internal'),
+  section('stores', 'shop', 'stores', 'stores.applications', 'chains'),
   section('couriers', 'scooter', 'couriers', 'couriers.applications', 'fleets'),
-  { ...section('sharing', 'key', 'sharing', 'bookings', 'facilities'), group: 'services' },
+  section('sharing', 'key', 'sharing', 'bookings', 'facilities'),
   section(
     'recycling',
     'again',
     'recycling',
     'points recycling.weighins',
-    'pickups recycling.items recycling.slots',
-    'recycling.crews',
-    'recycling.plants',
-    'recycling.devices recycling.sensors',
-    'recycling.prices',
-    'recycling.checklist',
+    'pickups recycling.slots',
+    'recycling.crews recycling.plants',
   ),
   section('programmes', 'pot', 'programmes', 'campaigns', 'festivals'),
-  { ...section('planning', 'city', 'missing', 'unmet', 'plans', 'circles', 'outlets', 'rules'), group: 'city' },
-  section('people', 'people', 'people'),
-  section('announcements', 'bell', 'announcements'),
-  section('settings', 'sliders', 'setup', 'platforms', 'addresses'),
+  section('planning', 'city', 'missing', 'unmet', 'plans', 'circles', 'outlets'),
+  section('people', 'people', 'people', 'announcements'),
+  section(
+    'settings',
+    'sliders',
+    'setup',
+    'tariffs',
+    'recycling.checklist recycling.items recycling.prices recycling.devices recycling.sensors',
+    'rules categories',
+    'platforms',
+    'addresses',
+  ),
 ];
 
 const REGISTERS = ['stores', 'chains', 'couriers', 'fleets', 'facilities', 'points', 'platforms'];

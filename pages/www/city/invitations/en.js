@@ -12,9 +12,8 @@ export default {
   invited: role => `Invited: ${role}`,
   revoke: 'Revoke',
   revoked: 'The link no longer works',
-  newLogins: 'New logins',
-  operatorLink: 'Link for an operator',
-  agentLink: 'Link for an agent',
-  residentLink: 'Link for a resident',
-  createResident: "Create a resident's login",
+  addPerson: 'Add person',
+  staffElsewhere: 'To add a courier, or the staff of a store, facility or crew, open that record.',
+  way: 'How',
+  next: 'Continue',
 };

@@ -93,18 +93,45 @@ const inviteButton = (text, grant) =>
  */
 export const partyInvitations = grant => html`${openList(grant.party)}${inviteButton(texts.inviteByLink, grant)}`;
 
+/** The open invitations of all parties. */
+export function cityInvitations() {
+  const list = openList('');
+  return list === nothing
+    ? nothing
+    : html`<div class="card">
+        <h2>${texts.openInvitations}</h2>
+        ${list}
+      </div>`;
+}
+
 /**
- * All open invitations, and the logins that belong to no store, courier or other party.
- * @param {(title: string) => void} createResident opens the form for a resident's login
+ * The button that adds a person who belongs to no store, courier or other party.
+ * @param {(grant: Grant) => void} createLogin
  */
-export const cityInvitations = createResident =>
-  html`<div class="card">
-    <h3>${texts.newLogins}</h3>
-    <div class="row wrap">
-      ${inviteButton(texts.operatorLink, { role: 'operator' })}${inviteButton(texts.agentLink, {
-        role: 'agent',
-      })}${inviteButton(texts.residentLink, { role: 'resident' })}
-      <button @click=${() => createResident(texts.createResident)}>${icon('plus')}${texts.createResident}</button>
-    </div>
-    ${openList('')}
-  </div>`;
+export function addPersonButton(createLogin) {
+  const open = () =>
+    openFormDialog({
+      title: texts.addPerson,
+      text: () => html`<p class="soft">${texts.staffElsewhere}</p>`,
+      fields: [
+        {
+          name: 'role',
+          label: cityTexts.role,
+          kind: 'choice',
+          options: /** @type {const} */ (['resident', 'agent', 'operator']).map(role => [role, cityTexts.roles[role]]),
+        },
+        {
+          name: 'way',
+          label: texts.way,
+          kind: 'choice',
+          options: [
+            ['link', texts.inviteByLink],
+            ['login', cityTexts.invite],
+          ],
+        },
+      ],
+      button: texts.next,
+      run: async ({ role, way }) => (way === 'link' ? inviteByLink : createLogin)(/** @type {Grant} */ ({ role })),
+    });
+  return html`<button class="go" @click=${open}>${icon('plus')}${texts.addPerson}</button>`;
+}

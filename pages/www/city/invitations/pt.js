@@ -13,9 +13,8 @@ export default {
   invited: role => `Convite: ${role}`,
   revoke: 'Revogar',
   revoked: 'O link deixou de funcionar',
-  newLogins: 'Novas contas',
-  operatorLink: 'Link para operador',
-  agentLink: 'Link para assistente',
-  residentLink: 'Link para morador',
-  createResident: 'Criar conta de morador',
+  addPerson: 'Adicionar pessoa',
+  staffElsewhere: 'Para um estafeta ou o pessoal de uma loja, instalação ou equipa, abra o respetivo registo.',
+  way: 'Como',
+  next: 'Continuar',
 };

@@ -10,9 +10,8 @@ export default {
   invited: (/** @type {string} */ role) => `已邀请：${role}`,
   revoke: '撤销',
   revoked: '链接已失效',
-  newLogins: '开通账号',
-  operatorLink: '运营人员链接',
-  agentLink: '代办人员链接',
-  residentLink: '居民链接',
-  createResident: '为居民开通账号',
+  addPerson: '添加人员',
+  staffElsewhere: '添加骑手，或门店、共享设施、清运队的员工，请打开对应的详情页。',
+  way: '方式',
+  next: '下一步',
 };

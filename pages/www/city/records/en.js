@@ -125,8 +125,6 @@ export default {
   whoLogsIn: 'Logins',
   nobodyYet: 'No logins yet',
   program: 'API client',
-  invite: 'Invite somebody',
-  inviteOperator: 'Invite an operator',
   username: 'User name',
   usernameMay: 'Letters, digits and . _ - @',
   password: 'Password',
@@ -172,4 +170,5 @@ export default {
   block: 'Block the login',
   unblock: 'Unblock the login',
   isBlocked: 'The login is blocked',
+  invite: 'Create a login',
 };

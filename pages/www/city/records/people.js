@@ -3,7 +3,7 @@ import { requestJson } from '../../shared/api.js';
 import { formatDate, localDate, commonTexts } from '../../shared/i18n.js';
 import { lazyView } from '../../shared/lazy.js';
 import { polledByKey } from '../../shared/polling.js';
-import { html, icon } from '../../shared/render.js';
+import { html } from '../../shared/render.js';
 import { dataTable, noValue, PAGE_ROWS, stateChip } from '../../shared/table/table.js';
 import { urlState } from '../../shared/url-state.js';
 import { cursorPager, cursorQuery } from '../cursor-pager.js';
@@ -51,51 +51,42 @@ export function peoplePage() {
       : users(`limit=${PAGE_ROWS}${filters}${cursorQuery()}`);
   return html`<main>
     <div class="page-actions">
-      ${logins(({ invite }) => html`<button class="go" @click=${() => invite({ role: 'operator' })}>${icon('plus')}${texts.inviteOperator}</button>`)}
+      ${logins(({ invite }) => invitations(m => contacts(({ findButton }) => [findButton(), m.addPersonButton(invite)])))}
     </div>
-    <div class="cols">
-      ${dataTable({
-        label: texts.sections.people,
-        source,
-        rows: source.value?.items,
-        pager: cursorPager(source.value),
-        key: user => user.id,
-        href: user => recordLink('people', user.id),
-        search: { label: texts.findPerson },
-        filters: [{ name: 'role', label: texts.role, options: ROLES }],
-        columns: [
-          {
-            label: texts.name,
-            cell: user =>
-              html`<span class="cut">${userName(user)}</span
-                ><small class="cut">${user.displayName ? loginOf(user) : ''}</small>`,
-          },
-          {
-            label: texts.role,
-            cell: ({ roles = [] }) =>
-              roles.length
-                ? html`<span class="cut short">${roles.map(each => texts.roles[each]).join(commonTexts.comma)}</span>`
-                : noValue,
-          },
-          {
-            label: texts.state,
-            cell: user => (user.disabled ? stateChip(texts.blocked, 'off') : stateChip(texts.active)),
-          },
-          {
-            label: texts.added,
-            cell: ({ createdAt }) =>
-              createdAt
-                ? formatDate(localDate(createdAt), { day: 'numeric', month: 'short', year: 'numeric' })
-                : noValue,
-          },
-        ],
-      })}
-      <div class="stack">
-        ${logins(
-          ({ invite }) =>
-            html`${invitations(m => m.cityInvitations(title => invite({ role: 'resident' }, title)))}${contacts(m => m.findButton())}`,
-        )}
-      </div>
-    </div>
+    ${dataTable({
+      label: texts.sections.people,
+      source,
+      rows: source.value?.items,
+      pager: cursorPager(source.value),
+      key: user => user.id,
+      href: user => recordLink('people', user.id),
+      search: { label: texts.findPerson },
+      filters: [{ name: 'role', label: texts.role, options: ROLES }],
+      columns: [
+        {
+          label: texts.name,
+          cell: user =>
+            html`<span class="cut">${userName(user)}</span
+              ><small class="cut">${user.displayName ? loginOf(user) : ''}</small>`,
+        },
+        {
+          label: texts.role,
+          cell: ({ roles = [] }) =>
+            roles.length
+              ? html`<span class="cut short">${roles.map(each => texts.roles[each]).join(commonTexts.comma)}</span>`
+              : noValue,
+        },
+        {
+          label: texts.state,
+          cell: user => (user.disabled ? stateChip(texts.blocked, 'off') : stateChip(texts.active)),
+        },
+        {
+          label: texts.added,
+          cell: ({ createdAt }) =>
+            createdAt ? formatDate(localDate(createdAt), { day: 'numeric', month: 'short', year: 'numeric' }) : noValue,
+        },
+      ],
+    })}
+    ${invitations(m => m.cityInvitations())}
   </main>`;
 }

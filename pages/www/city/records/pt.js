@@ -126,8 +126,6 @@ export default {
   whoLogsIn: 'Quem tem acesso',
   nobodyYet: 'Ainda ninguém',
   program: 'Uma aplicação',
-  invite: 'Convidar alguém',
-  inviteOperator: 'Convidar operador',
   username: 'Nome de utilizador',
   usernameMay: 'Letras, dígitos e . _ - @',
   password: 'Palavra-passe',
@@ -173,4 +171,5 @@ export default {
   block: 'Bloquear conta',
   unblock: 'Desbloquear conta',
   isBlocked: 'Conta bloqueada',
+  invite: 'Criar conta',
 };

@@ -120,8 +120,6 @@ export default {
   whoLogsIn: '登录账号',
   nobodyYet: '暂无账号',
   program: 'API 客户端',
-  invite: '邀请成员',
-  inviteOperator: '邀请运营人员',
   username: '用户名',
   usernameMay: '字母、数字和 . _ - @',
   password: '密码',
@@ -167,4 +165,5 @@ export default {
   block: '停用账号',
   unblock: '恢复账号',
   isBlocked: '账号已停用',
+  invite: '开通账号',
 };

@@ -1,6 +1,6 @@
 /// Lists the setup steps that bulky pickups and drop-offs need before residents are offered them.
 import { viewLink } from '../../shared/url-state.js';
-import { html, icon } from '../../shared/render.js';
+import { html, icon, nothing } from '../../shared/render.js';
 import { loadingOrError } from '../parts.js';
 import { linkTo } from './parts.js';
 import { services } from './sources.js';
@@ -31,20 +31,24 @@ const card = (title, isOffered, steps, missing) =>
       <h2 class="grow">${title}</h2>
       <span class="chip ${isOffered ? '' : 'off'}">${isOffered ? texts.offered : texts.notOffered}</span>
     </div>
-    <ol class="list">
-      ${steps.map(
-        step =>
-          html`<li>
-            ${icon(missing.includes(step) ? 'plus' : 'check')}
-            <span class="grow"
-              ><a href=${LINKS[step]}>${texts.steps[step]}</a><small>${texts.stepHints[step]}</small></span
-            >
-            <span class="chip ${missing.includes(step) ? 'hot' : ''}"
-              >${missing.includes(step) ? texts.toDo : texts.done}</span
-            >
-          </li>`,
-      )}
-    </ol>
+    ${
+      isOffered && !steps.some(step => missing.includes(step))
+        ? nothing
+        : html`<ol class="list">
+            ${steps.map(
+              step =>
+                html`<li>
+                  ${icon(missing.includes(step) ? 'plus' : 'check')}
+                  <span class="grow"
+                    ><a href=${LINKS[step]}>${texts.steps[step]}</a><small>${texts.stepHints[step]}</small></span
+                  >
+                  <span class="chip ${missing.includes(step) ? 'hot' : ''}"
+                    >${missing.includes(step) ? texts.toDo : texts.done}</span
+                  >
+                </li>`,
+            )}
+          </ol>`
+    }
   </section>`;
 
 export function checklist() {

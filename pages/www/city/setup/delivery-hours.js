@@ -64,7 +64,7 @@ export function deliveryHoursCard() {
   const { value } = source;
   if (!value) return loadingOrError(source);
   return html`<section class="card" aria-labelledby="delivery-hours">
-    <h3 id="delivery-hours">${texts.deliveryHours}</h3>
+    <h2 id="delivery-hours">${texts.deliveryHours}</h2>
     <p class="soft">${texts.deliveryHoursMean}</p>
     ${value.hours ? week(value.hours) : html`<p>${texts.anyTime}</p>`}
     ${city.demoUrl ? nothing : courierNote(value.needsCourier)}

@@ -141,10 +141,6 @@ export default {
   operatorsMean: 'A second operator can run the city, and restore your access, when you are away or locked out.',
   inviteOperator: 'Invite a second operator',
 
-  recycling: 'Recycling (optional)',
-  recyclingMeans: 'Residents are offered recycling and bulky pickups once you have set them up.',
-  setUpRecycling: 'Set up recycling',
-
   deliveryHours: 'Delivery hours',
   deliveryHoursMean:
     'The hours in which couriers deliver. Residents can schedule deliveries within them, even before a courier is on shift. Stores that deliver themselves follow their opening hours.',
@@ -257,5 +253,18 @@ export default {
     registrationPhoto: 'picture of the business licence',
     foodLicence: 'valid food licence or filing',
     foodPhoto: 'picture of the food licence',
+  },
+  checklist: 'Setup checklist',
+  checklistMeans: 'The map, payments, test messages and the help phone.',
+  showChecklist: 'Show the checklist',
+  moreFeatures: 'More features',
+  moreFeaturesMean: 'Your city does not use these yet. Each appears in the menu once it is set up.',
+  features: {
+    sharing: 'Shared rooms, tools and home services',
+    recycling: 'Recycling and bulky pickups',
+    programmes: 'Subsidies, coupons and festivals',
+    chains: 'Store chains',
+    fleets: 'Courier fleets',
+    bills: 'Bills of online payment providers',
   },
 };

@@ -1,8 +1,9 @@
-/// The operator's first page: a checklist, beside the delivery hours and the links to the editors of the city's site.
+/// The general settings. The setup checklist comes first while it has open steps, and is folded away afterwards.
 import { viewLink, urlState } from '../../shared/url-state.js';
 import { cityName } from '../../shared/i18n.js';
 import { lazyView } from '../../shared/lazy.js';
 import { html, icon, nothing } from '../../shared/render.js';
+import { unusedFeatures } from '../frame/features.js';
 import { deliveryHoursCard, deliveryHoursPage } from './delivery-hours.js';
 import { editorLink, steps } from './steps.js';
 import { texts } from './texts.js';
@@ -43,6 +44,63 @@ const stepRow = ({ name, isDone, hasFailed, summary, details }, index, isExpande
     ${isExpanded ? html`<div class="stack">${details()}</div>` : nothing}
   </li>`;
 
+/** The page on which each optional feature is set up. */
+const FEATURE_LINKS = /** @type {const} */ ([
+  ['sharing', '?view=facilities'],
+  ['recycling', '?view=recycling&section=checklist'],
+  ['programmes', '?view=programmes'],
+  ['chains', '?view=chains'],
+  ['fleets', '?view=fleets'],
+  ['bills', '?view=bills'],
+]);
+
+function featuresCard() {
+  const unused = FEATURE_LINKS.filter(([name]) => unusedFeatures().includes(name));
+  if (!unused.length) return nothing;
+  return html`<section class="card" aria-labelledby="features">
+    <h2 id="features">${texts.moreFeatures}</h2>
+    <p class="soft">${texts.moreFeaturesMean}</p>
+    <ul class="list">
+      ${unused.map(([name, href]) => html`<li><a class="grow" href=${href}>${texts.features[name]}</a></li>`)}
+    </ul>
+  </section>`;
+}
+
+const cityCards = () =>
+  html`<section class="card" aria-labelledby="site">
+      <h2 id="site">${texts.site}</h2>
+      <div class="row wrap">${editorLink('branding')}${editorLink('documents')}${editorLink('languages')}</div>
+    </section>
+    ${deliveryHoursCard()}
+    <section class="card" aria-labelledby="holidays">
+      <h2 id="holidays">${texts.holidays}</h2>
+      <p class="soft">${texts.holidaysMean}</p>
+      <div class="row">${editorLink('holidays')}</div>
+    </section>`;
+
+const otherCards = () =>
+  html`${featuresCard()}${staffEmail(card => card.staffEmailCard())}${notifications(card => card.notificationsCard('operator'))}`;
+
+/** @param {string} status */
+const foldedPage = status =>
+  html`<main class="setup">
+    <section class="stack">${cityCards()}</section>
+    <section class="stack">
+      <section class="card" aria-labelledby="checklist">
+        <h2 id="checklist">${texts.checklist}</h2>
+        <p class="soft">${texts.checklistMeans}</p>
+        <div class="row wrap">
+          <a class="button" href=${viewLink({ step: 'none' })}>${texts.showChecklist}</a
+          ><span class="soft" role="status">${status}</span>
+        </div>
+      </section>
+      ${otherCards()}
+    </section>
+  </main>`;
+
+/** Keeps the checklist on the screen when its last step is finished. */
+let hadOpenStep = false;
+
 export function checklistPage() {
   if (urlState().edit === 'hours') return deliveryHoursPage();
   if (urlState().edit === 'holidays') return holidays(({ holidaysPage }) => holidaysPage());
@@ -52,6 +110,8 @@ export function checklistPage() {
   const all = steps();
   const done = all.filter(step => step.isDone).length;
   const isLoading = all.some(step => step.isDone === undefined && !step.hasFailed);
+  hadOpenStep ||= all.some(step => step.isDone === false || step.hasFailed);
+  if (!hadOpenStep && !urlState().step) return foldedPage(isLoading ? texts.checking : texts.ready(cityName));
   const expanded = urlState().step ?? (isLoading ? '' : all.find(step => step.isDone === false)?.name);
   return html`<main class="setup">
     <section class="stack" aria-labelledby="checklist">
@@ -65,23 +125,6 @@ export function checklistPage() {
         ${all.map((step, index) => stepRow(step, index, step.name === expanded))}
       </ol>
     </section>
-    <section class="stack">
-      <section class="card" aria-labelledby="site">
-        <h3 id="site">${texts.site}</h3>
-        <div class="row wrap">${editorLink('branding')}${editorLink('documents')}${editorLink('languages')}</div>
-      </section>
-      ${deliveryHoursCard()}
-      <section class="card" aria-labelledby="holidays">
-        <h3 id="holidays">${texts.holidays}</h3>
-        <p class="soft">${texts.holidaysMean}</p>
-        <div class="row">${editorLink('holidays')}</div>
-      </section>
-      <section class="card" aria-labelledby="recycling">
-        <h3 id="recycling">${texts.recycling}</h3>
-        <p class="soft">${texts.recyclingMeans}</p>
-        <div class="row"><a class="button" href="?view=recycling&section=checklist">${texts.setUpRecycling}</a></div>
-      </section>
-      ${staffEmail(card => card.staffEmailCard())}${notifications(card => card.notificationsCard('operator'))}
-    </section>
+    <section class="stack">${cityCards()}${otherCards()}</section>
   </main>`;
 }

@@ -143,10 +143,6 @@ export default {
   operatorsMean: 'Um segundo operador pode gerir a cidade e repor o seu acesso quando estiver ausente ou bloqueado.',
   inviteOperator: 'Convidar um segundo operador',
 
-  recycling: 'Reciclagem (opcional)',
-  recyclingMeans: 'A reciclagem e a recolha de volumosos ficam disponíveis depois de configuradas.',
-  setUpRecycling: 'Configurar reciclagem',
-
   deliveryHours: 'Horário de entregas',
   deliveryHoursMean:
     'As horas em que os estafetas entregam. Os moradores podem agendar entregas neste horário, mesmo antes de haver estafetas de serviço. As lojas com entrega própria seguem o seu horário.',
@@ -261,5 +257,18 @@ export default {
     registrationPhoto: 'fotografia da licença comercial',
     foodLicence: 'licença ou registo alimentar válido',
     foodPhoto: 'fotografia da licença alimentar',
+  },
+  checklist: 'Passos de configuração',
+  checklistMeans: 'Mapa, pagamentos, mensagens de teste e telefone de apoio.',
+  showChecklist: 'Ver os passos',
+  moreFeatures: 'Mais funcionalidades',
+  moreFeaturesMean: 'A cidade ainda não as usa. Cada uma aparece no menu depois de configurada.',
+  features: {
+    sharing: 'Salas, ferramentas e serviços ao domicílio',
+    recycling: 'Reciclagem e recolha de volumosos',
+    programmes: 'Subsídios, cupões e festivais',
+    chains: 'Cadeias de lojas',
+    fleets: 'Frotas de estafetas',
+    bills: 'Faturas dos prestadores de pagamento',
   },
 };

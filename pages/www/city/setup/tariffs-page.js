@@ -1,4 +1,4 @@
-/// The page of the tariffs, under Money.
+/// The page of the tariffs, under Settings.
 import { html } from '../../shared/render.js';
 import { feeTaxCard } from './fee-tax.js';
 import { tariffCards } from './tariffs.js';

@@ -127,10 +127,6 @@ export default {
   operatorsMean: '您不在或无法登录时，第二位运营人员可以继续管理，并帮您恢复登录。',
   inviteOperator: '邀请第二位运营人员',
 
-  recycling: '回收（可选）',
-  recyclingMeans: '设置完成后，居民才会看到回收和大件上门收运。',
-  setUpRecycling: '设置回收',
-
   deliveryHours: '配送时段',
   deliveryHoursMean:
     '骑手配送的时段。即使骑手尚未上岗，居民也可以预约时段内的配送。自行配送的门店按各自的营业时间配送。',
@@ -235,5 +231,18 @@ export default {
     registrationPhoto: '营业执照照片',
     foodLicence: '有效的食品经营许可或备案',
     foodPhoto: '食品证照照片',
+  },
+  checklist: '开通清单',
+  checklistMeans: '地图、支付、测试消息和求助电话。',
+  showChecklist: '查看清单',
+  moreFeatures: '更多功能',
+  moreFeaturesMean: '本城区还没有用到以下功能，开通后会出现在菜单中。',
+  features: {
+    sharing: '共享房间、工具和上门服务',
+    recycling: '回收箱和大件上门回收',
+    programmes: '助餐保供、优惠券和节庆活动',
+    chains: '连锁门店',
+    fleets: '骑手车队',
+    bills: '在线支付对账',
   },
 };

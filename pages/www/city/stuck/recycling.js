@@ -34,7 +34,7 @@ const UNPLANNED_GRACE_MS = 3_600_000;
 
 const alarms = polled(() => fetchAll('/v1/alarms?open=true'), pollSeconds(5, 15));
 const weighIns = polled(() => fetchAll('/v1/weigh-ins?state=held'), pollSeconds(20));
-const jobs = polled(() => fetchAll('/v1/collection-jobs?state=open'), pollSeconds(30));
+export const jobs = polled(() => fetchAll('/v1/collection-jobs?state=open'), pollSeconds(30));
 
 /** @param {string} id */
 const pointName = id => nameIfLoaded(cachedResource(`/v1/recycling-points/${id}`));

@@ -1,42 +1,17 @@
-/// The items that need attention now: stuck items, and orders that are late or whose money did not move.
+/// The most urgent items of Needs attention.
 import { viewLink, urlState } from '../../shared/url-state.js';
 import { html, icon, nothing, repeat } from '../../shared/render.js';
 import { card, dayAndTime } from '../../shared/statement/parts.js';
-import { formatTime, formatMoney, commonTexts } from '../../shared/i18n.js';
-import { recordLink, storeNameOf } from '../lists.js';
+import { commonTexts } from '../../shared/i18n.js';
 import { SOURCES } from '../stuck/sources.js';
 import { actionButton, stuckItems } from '../stuck.js';
 import { texts as cityTexts } from '../texts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../stuck/item.js').StuckItem} StuckItem */
-/** @typedef {import('../../shared/statement/types.js').Attention} Attention */
 
 const ROWS = 6;
 const PICTURES = { deliveries: 'scooter', recycling: 'truck', money: 'card', stores: 'shop', messages: 'send' };
-/** The kinds that are also in the list of stuck items, where the operator can decide them. */
-const STUCK_KINDS = ['no_courier', 'refund_claim'];
-
-/**
- * @param {Attention} item
- * @returns {StuckItem}
- */
-const asStuck = ({ kind, orderId, since, amount, storeName, promiseAt }) => ({
-  key: `${kind} ${orderId} ${since}`,
-  group: kind === 'late' ? 'deliveries' : 'money',
-  urgency: kind === 'late' ? 2 : 4,
-  since,
-  title: [texts.kinds[kind], amount && formatMoney(amount)].filter(Boolean).join(commonTexts.comma),
-  details: () => ({
-    where: storeNameOf({ storeName }),
-    more: kind === 'late' && promiseAt ? texts.promised(formatTime(promiseAt)) : '',
-    actions: [
-      kind === 'cash_refund'
-        ? { name: texts.seeAccounts, href: '?view=refunds' }
-        : { name: texts.seeOrder, href: recordLink('orders', orderId) },
-    ],
-  }),
-});
 
 /** @param {StuckItem} item */
 function row(item) {
@@ -54,9 +29,7 @@ function row(item) {
 /** @param {import('../../shared/statement/types.js').Overview | null} overview */
 export function attentionCard(overview) {
   const { attention = [], attentionCount = 0 } = overview ?? {};
-  const items = [...stuckItems(), ...attention.filter(item => !STUCK_KINDS.includes(item.kind)).map(asStuck)].sort(
-    (a, b) => a.urgency - b.urgency || a.since.localeCompare(b.since),
-  );
+  const items = stuckItems();
   const shown = urlState().all === 'attention' ? items : items.slice(0, ROWS);
   const failed = SOURCES.filter(({ source }) => source().error);
   const isRead = overview && SOURCES.every(({ source }) => source().value);

@@ -12,7 +12,7 @@ import { cachedFullList, withFullList } from '../shared/cache.js';
 import { locate, userPlace } from '../shared/place.js';
 import { texts as residentTexts } from '../shared/texts.js';
 import { byWalk, walkText } from '../shared/walks.js';
-import { isOpen } from './hours.js';
+import { isOpen } from '../../shared/point-hours.js';
 import { MATERIALS, emptyCard, gauge, haveSettled, materialPicture, placeholder, priceOf, priceText } from './parts.js';
 import { texts } from './texts.js';
 

@@ -44,7 +44,6 @@ export default {
   moveMeans: 'The resident pays nothing for it, is notified, and can cancel for free.',
   newSlot: 'New slot',
   placesFree: count => `${count} free`,
-  noOpenSlot: 'Open a slot first, under Pickup slots.',
   exceed: 'Add a place if the slot is full',
   why: 'Reason',
   changeItems: 'Change items',
@@ -124,4 +123,7 @@ export default {
   changeBins: 'Change bins',
   binsMean: 'Enter each bin’s volume in litres. An empty field removes the bin and retires its device.',
   keepABin: 'Keep at least one bin.',
+  noOpenSlot: 'No other open slot has a crew for these items. Add a slot, or change a crew’s shift.',
+  crewSeesReason: 'A crew that has this pickup on its route sees the reason.',
+  more: 'More',
 };

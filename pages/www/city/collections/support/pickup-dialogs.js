@@ -18,25 +18,28 @@ import { texts } from './texts.js';
 /** @typedef {(pickup: Pickup, reload: () => Promise<unknown>) => Promise<void>} Dialog */
 
 /** @type {Field} */
-const reason = { name: 'reason', label: texts.why, min: 3, max: 200 };
+const reason = { name: 'reason', label: texts.why, hint: texts.crewSeesReason, min: 3, max: 200 };
 
 /**
- * @param {string} [exceptId]
+ * Offers the slots in which a crew can collect the items. A full one is never preselected if another has room.
+ * @param {string} pickupId
  * @returns {Promise<Field[]>}
  */
-async function slotFields(exceptId) {
+async function slotFields(pickupId) {
   /** @type {{items: import('../../../types.js').PickupSlot[]}} */
-  const { items } = await requestJson('GET', '/v1/pickup-slots');
-  const open = items.filter(slot => !slot.closed && slot.slotId !== exceptId);
+  const { items: open } = await requestJson('GET', `/v1/pickups/${pickupId}/slots`);
   if (!open.length) throw new UserError(texts.noOpenSlot);
   return [
     {
       name: 'slotId',
       label: texts.newSlot,
       kind: 'choice',
+      value: open.find(slot => slot.free)?.slotId,
       options: open.map(slot => [slot.slotId, `${windowText(slot.window)} · ${texts.placesFree(slot.free)}`]),
     },
-    { name: 'exceed', label: texts.exceed, kind: 'tick' },
+    ...(open.every(slot => slot.free)
+      ? []
+      : [/** @type {Field} */ ({ name: 'exceed', label: texts.exceed, kind: 'tick' })]),
   ];
 }
 
@@ -51,7 +54,7 @@ export const move = async (pickup, reload) =>
   openFormDialog({
     title: texts.move,
     text: () => html`<p class="soft">${texts.moveMeans}</p>`,
-    fields: [...(await slotFields(pickup.slotId)), reason],
+    fields: [...(await slotFields(pickup.pickupId)), reason],
     button: texts.move,
     successText: commonTexts.saved,
     run: values =>
@@ -212,7 +215,7 @@ export const rebook = async ({ pickupId }, reload) =>
   openFormDialog({
     title: texts.rebook,
     text: () => html`<p class="soft">${texts.rebookMeans}</p>`,
-    fields: [...(await slotFields()), { name: 'free', label: texts.makeFree, kind: 'tick' }, reason],
+    fields: [...(await slotFields(pickupId)), { name: 'free', label: texts.makeFree, kind: 'tick' }, reason],
     button: texts.rebook,
     successText: texts.changes.rebooked,
     async run(values) {

@@ -14,6 +14,7 @@ import { stateChip } from '../../../shared/table/table.js';
 import { viewLink } from '../../../shared/url-state.js';
 import { timeText } from '../../figures.js';
 import { recordLink, residentLink } from '../../lists.js';
+import { actionMenu } from '../../records/action-menu.js';
 import { callButton, factList, recordLayout, recordMap, recordPlaceholder, titledCard } from '../../records/layout.js';
 import { pickupChip, windowText } from '../pickup-parts.js';
 import { texts } from './texts.js';
@@ -70,11 +71,14 @@ function actions(pickup, reload) {
   return [
     callButton(phone, contact),
     dialog(isBooked, texts.move, 'move'),
-    dialog(isBooked, texts.changeItems, 'changeItems'),
-    dialog(isBooked, texts.changeAddress, 'changeAddress'),
+
     dialog(state === 'booked' && Date.parse(window.end) <= now(), texts.noCrewCame, 'reportMissed'),
-    dialog(isBooked && Date.parse(window.start) - EARLY_MS <= now(), texts.recordOutcome, 'recordOutcome'),
-    dialog(!pickup.endedAt, texts.cancelPickup, 'cancel'),
+    actionMenu(texts.more, [
+      dialog(isBooked, texts.changeItems, 'changeItems'),
+      dialog(isBooked, texts.changeAddress, 'changeAddress'),
+      dialog(isBooked && Date.parse(window.start) - EARLY_MS <= now(), texts.recordOutcome, 'recordOutcome'),
+      dialog(!pickup.endedAt, texts.cancelPickup, 'cancel'),
+    ]),
     dialog(canGoOn, reportTexts.correctReport, 'correct'),
     dialog(canGoOn && lines.some(line => line.state !== 'collected'), texts.rebook, 'rebook'),
     settlement && settlement.charged.amount > settlement.refunded.amount ? button(texts.refund, refund) : nothing,

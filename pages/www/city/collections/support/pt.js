@@ -46,7 +46,6 @@ export default {
   moveMeans: 'O residente não paga por isto, é avisado e pode cancelar sem custos.',
   newSlot: 'Novo horário',
   placesFree: count => `${count} livres`,
-  noOpenSlot: 'Abra primeiro um horário, em Horários.',
   exceed: 'Juntar uma vaga se o horário estiver cheio',
   why: 'Motivo',
   changeItems: 'Alterar artigos',
@@ -127,4 +126,7 @@ export default {
   binsMean:
     'Indique o volume de cada contentor em litros. Um campo vazio remove o contentor e desativa o seu dispositivo.',
   keepABin: 'Mantenha pelo menos um contentor.',
+  noOpenSlot: 'Nenhum outro horário aberto tem equipa para estes artigos. Crie um horário ou altere um turno.',
+  crewSeesReason: 'A equipa que tem esta recolha na rota vê o motivo.',
+  more: 'Mais',
 };

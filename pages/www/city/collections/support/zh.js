@@ -42,7 +42,6 @@ export default {
   moveMeans: '居民无需付费，会收到通知，并可免费取消。',
   newSlot: '新时段',
   placesFree: (/** @type {string | number} */ count) => `余 ${count}`,
-  noOpenSlot: '请先在“上门时段”中开放时段。',
   exceed: '时段已满时增加一个名额',
   why: '原因',
   changeItems: '修改物品',
@@ -115,4 +114,7 @@ export default {
   changeBins: '修改回收箱',
   binsMean: '请填写各回收箱的容积（升）。留空即移除该回收箱，并停用其设备。',
   keepABin: '请至少保留一个回收箱。',
+  noOpenSlot: '其他开放时段都没有能收运这些物品的清运队。请添加时段，或调整清运队的班次。',
+  crewSeesReason: '已排入路线的，清运队会看到这个原因。',
+  more: '更多',
 };

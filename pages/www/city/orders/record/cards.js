@@ -136,6 +136,10 @@ const goodsAndMoney = ({ order, money }) =>
  */
 export const moneyButtons = ({ order, money }, reload) => orderMoneyButtons(order, money, reload, partyName);
 
+/** @param {OrderRecord} record */
+export const deliveryMenu = ({ order }) =>
+  order.delivery && !order.sandbox ? delivery(m => m.deliveryMenu(order)) : nothing;
+
 /**
  * @param {OrderRecord} record
  * @param {() => Promise<unknown>} reload
@@ -249,7 +253,6 @@ export function sideCards({ order, timeline }) {
   const courierId = order.delivery?.handledBy ? undefined : order.delivery?.courierId;
   const courier = courierId && cachedResource(`/v1/couriers/${courierId}`, order.endedAt ? NAME_MS : POSITION_MS);
   return html`${orderMap(order, order.endedAt ? undefined : courier?.position?.point)}${peopleCard(order, courier)}
-  ${order.delivery && !order.sandbox ? delivery(m => m.deliveryCard(order)) : nothing}
   ${titledCard(
     texts.timeline,
     html`<ol class="steps">

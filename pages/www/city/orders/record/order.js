@@ -164,7 +164,7 @@ export function orderPage(id) {
     title: order.number ? texts.title(order.number) : listTexts.order,
     chip: orderChip(order),
     subtitle: subtitle(order),
-    actions: actions(record),
+    actions: [cards(m => m.deliveryMenu(record)), actions(record)],
     ids: [id],
     main: html`${source.error ? html`<p class="note hot" role="alert">${texts.outOfDate(formatTime(source.at))}</p>` : nothing}
     ${stateCard(record)}${cards(m => m.mainCards(record, () => reloadOrder(order)))}`,

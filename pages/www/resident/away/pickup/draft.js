@@ -111,7 +111,13 @@ export const requestedItems = () =>
 /** @returns {Address | undefined} the address chosen for this pickup, or else the resident's own */
 export const pickupPlace = () => pickupDraft().place ?? deliveryPlace();
 
-export const chosenSlot = () => offeredSlots().find(slot => slot.slotId === pickupDraft().slotId && slot.free);
+/** The slots in which a crew can collect the chosen items at the chosen address, according to the latest quote. */
+export function suitableSlots() {
+  const unsuitable = quoteState().quote?.slotsWithoutCrew ?? [];
+  return offeredSlots().filter(slot => !unsuitable.includes(slot.slotId));
+}
+
+export const chosenSlot = () => suitableSlots().find(slot => slot.slotId === pickupDraft().slotId && slot.free);
 
 /** The path of the resident's account, which may have a phone number; false for an agent or a visitor. */
 export const accountPath = () => Boolean(me.id) && !me.isAgent && `/v1/users/${me.subject}`;
@@ -139,7 +145,7 @@ let latest = { request: '', isCurrent: false };
  * There is none while a question about the items is open.
  */
 export function quoteState() {
-  const body = { items: requestedItems(), standing: standing() };
+  const body = { items: requestedItems(), standing: standing(), place: pickupPlace()?.point };
   const request = body.items.length && body.items.every(item => item.condition) ? JSON.stringify(body) : '';
   if (request === latest.request) return latest;
   const state = (latest = { request, quote: request ? latest.quote : undefined, isCurrent: false });

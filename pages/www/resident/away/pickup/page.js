@@ -13,7 +13,6 @@ import { dayAndSpan, minutesTo } from '../../shared/time-text.js';
 import { creditPath, haveSettled, placeholder } from '../parts.js';
 import { isOpen, pickupSummary } from '../pickups.js';
 import { journey } from '../records/history.js';
-import { offeredSlots } from '../services.js';
 import { texts as awayTexts } from '../texts.js';
 import { bothAmounts, linesList, standingText } from './amounts.js';
 import { cancellationText } from './cancellation.js';
@@ -275,7 +274,8 @@ const reportMissed = pickup =>
 /** @param {Pickup} pickup */
 function bookedPart(pickup) {
   const isPast = Date.parse(pickup.window.end) <= now();
-  const mayMove = Date.parse(pickup.changeableUntil ?? '') > now();
+  const mayChange = Date.parse(pickup.changeableUntil ?? '') > now();
+  const mayMove = mayChange || Date.parse(pickup.movableUntil ?? '') > now();
   const missedNote =
     pickup.state === 'missed'
       ? html`<p>${texts.replanned}</p>`
@@ -292,7 +292,7 @@ function bookedPart(pickup) {
     }
     <div class="actions">
       ${mayMove ? html`<a class="button" href="#/pickup/${pickup.pickupId}/time">${texts.changeTime}</a>` : nothing}
-      ${mayMove ? html`<a class="button" href="#/pickup/${pickup.pickupId}/items">${texts.changeItems}</a>` : nothing}
+      ${mayChange ? html`<a class="button" href="#/pickup/${pickup.pickupId}/items">${texts.changeItems}</a>` : nothing}
       <a class="button" href="#/pickup/${pickup.pickupId}/words">${texts.changeDetails}</a>
       ${isPast ? nothing : html`<button ?disabled=${actionState.isBusy} @click=${() => loadCancelTerms(pickup)}>${texts.cancel}</button>`}
     </div>
@@ -312,11 +312,11 @@ async function amend(pickup, amendment) {
 /** @param {Pickup} pickup */
 const timePart = pickup =>
   withData(
-    '/v1/pickup-slots',
-    () =>
+    `/v1/pickups/${pickup.pickupId}/slots`,
+    ({ items }) =>
       html`<form class="card snug" @submit=${submitHandler(() => amend(pickup, { slotId }))}>
         ${slotPicker(
-          offeredSlots().filter(slot => slot.slotId !== pickup.slotId),
+          items.filter((/** @type {{slotId: string}} */ slot) => slot.slotId !== pickup.slotId),
           slotId,
           next => {
             slotId = next;

@@ -1,11 +1,21 @@
 /// The second step: the address, where the items stand, and the time.
 import { html, icon, live, nothing } from '../../../shared/render.js';
 import { formatPhone } from '../../../shared/phone.js';
-import { formatMoney } from '../../../shared/i18n.js';
+import { commonTexts, formatMoney } from '../../../shared/i18n.js';
 import { withData } from '../../shared/cache.js';
-import { offeredSlots, services } from '../services.js';
+import { services } from '../services.js';
+import { placeholder } from '../parts.js';
 import { choices, stepper } from './controls.js';
-import { chosenSlot, contactName, knownPhone, pickupDraft, pickupPlace, updateDraft } from './draft.js';
+import {
+  chosenSlot,
+  contactName,
+  knownPhone,
+  pickupDraft,
+  pickupPlace,
+  quoteState,
+  suitableSlots,
+  updateDraft,
+} from './draft.js';
 import { slotPicker } from './slots.js';
 import { texts } from './texts.js';
 
@@ -86,11 +96,29 @@ export function openPlaceQuestion() {
   if (!where) return { text: texts.whereExactly, field: '[name=where]' };
   if (where !== 'kerbside' && floor === undefined) return { text: texts.chooseFloor, field: '#floor' };
   if (where !== 'kerbside' && floor && lift === undefined) return { text: texts.isThereALift, field: '[name=lift]' };
-  return chosenSlot() ? undefined : { text: texts.chooseTime, field: '[name=slot]:enabled' };
+  return chosenSlot() ? undefined : { text: refusalText() ?? texts.chooseTime, field: '[name=slot]:enabled' };
+}
+
+/** Why no crew can do this pickup at any time; undefined if one can. */
+function refusalText() {
+  const refusal = quoteState().quote?.refusal;
+  /** @type {Record<string, string>} */
+  const messages = commonTexts.problems;
+  return refusal && (messages[refusal] ?? texts.noSlots);
+}
+
+function slotsCard() {
+  const { quote, failure } = quoteState();
+  if (!quote) return failure ? nothing : placeholder();
+  return refusalText()
+    ? html`<p class="note hot" role="alert">${icon('warn')}<span>${refusalText()}</span></p>`
+    : html`<section class="card snug">
+        ${slotPicker(suitableSlots(), pickupDraft().slotId, slotId => updateDraft({ slotId }))}
+      </section>`;
 }
 
 export function placeStep() {
-  const { where, assisted, slotId } = pickupDraft();
+  const { where, assisted } = pickupDraft();
   const assistedFee = services()?.assistedFee;
   return html`<section class="card snug">
       ${addressRow()}${choices(
@@ -106,11 +134,5 @@ export function placeStep() {
         >${assistedFee?.amount ? html`<small>+${formatMoney(assistedFee)}</small>` : nothing}</label
       >
     </section>
-    ${withData(
-      '/v1/pickup-slots',
-      () =>
-        html`<section class="card snug">
-          ${slotPicker(offeredSlots(), slotId, next => updateDraft({ slotId: next }))}
-        </section>`,
-    )}`;
+    ${withData('/v1/pickup-slots', slotsCard)}`;
 }

@@ -65,7 +65,7 @@ async function hold() {
       ...me.bodyFields,
     });
   } catch (failure) {
-    if (failure instanceof ApiError && /^(slot_|item_unknown)/.test(failure.code)) {
+    if (failure instanceof ApiError && /^(slot_|item_unknown|no_crew_)/.test(failure.code)) {
       // With the new lists, the form returns to the step whose answer is no longer on offer.
       showToast(errorMessage(failure));
       await refresh('/v1/pickup-');

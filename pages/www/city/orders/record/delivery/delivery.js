@@ -1,10 +1,10 @@
-/// The card on which an operator corrects an order's delivery.
+/// The menu in which an operator corrects an order's delivery.
 import { now, requestJson, requestWithRetry } from '../../../../shared/api.js';
 import { openFormDialog } from '../../../../shared/forms.js';
 import { commonTexts, formatMoney } from '../../../../shared/i18n.js';
 import { polledByKey } from '../../../../shared/polling.js';
 import { html, nothing } from '../../../../shared/render.js';
-import { titledCard } from '../../../records/layout.js';
+import { actionMenu } from '../../../records/action-menu.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../../types.js').Delivery} Delivery */
@@ -104,7 +104,7 @@ function actionsOf(delivery) {
 }
 
 /** @param {import('../../../../types.js').Order} order */
-export function deliveryCard({ delivery, endedAt, payment }) {
+export function deliveryMenu({ delivery, endedAt, payment }) {
   const isPaidAtDoor = payment?.method === 'cash' || payment?.method === 'card_at_door';
   // An ended order's delivery is read only if it can still be corrected, because old ones are deleted.
   if (!delivery || (endedAt && delivery.state !== 'returning' && !(delivery.state === 'delivered' && isPaidAtDoor)))
@@ -124,12 +124,8 @@ export function deliveryCard({ delivery, endedAt, payment }) {
       },
       successText: texts.done,
     });
-  return actions.length
-    ? titledCard(
-        texts.title,
-        html`<div class="row wrap">
-          ${actions.map(action => html`<button @click=${() => open(action)}>${action.label}</button>`)}
-        </div>`,
-      )
-    : nothing;
+  return actionMenu(
+    texts.title,
+    actions.map(action => html`<button @click=${() => open(action)}>${action.label}</button>`),
+  );
 }

@@ -132,7 +132,9 @@ class JoiningPageTest extends PageTest {
         });
         Page page = open("/city/?view=book&kind=people", 390);
 
-        press(page, "Link for an operator");
+        press(page, "Add person");
+        page.locator("dialog [name=role]").selectOption("operator");
+        press(page, "Continue");
         assertThat(page.getByText(LINK)).isVisible();
         check(page);
         press(page, "Done");
@@ -153,7 +155,9 @@ class JoiningPageTest extends PageTest {
         });
         Page page = open("/city/?view=book&kind=people", 1280);
 
-        press(page, "Create a resident's login");
+        press(page, "Add person");
+        page.locator("dialog [name=way]").selectOption("Create a login");
+        press(page, "Continue");
         page.locator("dialog [name=displayName]").fill("Ana");
         page.locator("dialog [name=username]").fill("ana.silva");
         page.locator("dialog form button").click();

@@ -31,6 +31,28 @@ class OrdersPageTest extends PageTest {
     }
 
     @Test
+    void correctsADeliveryFromTheHeader() {
+        api.stub(
+                "GET " + ORDER,
+                order("accepted", "authorised", 0)
+                        .replace("'number'", "'delivery': {'deliveryId': 'd1', 'state': 'picked_up'}, 'number'"));
+        api.stub(
+                "GET /v1/deliveries/d1", "{'deliveryId': 'd1', 'state': 'picked_up', 'changedAt': '%s'}".formatted(AT));
+        api.stub("POST /v1/deliveries/d1/undo", "{}");
+        Page page = open("?view=orders&id=o1", 1280);
+
+        page.locator(".record-head").getByText("Correct the delivery").click();
+        screenshot(page, "order-corrections");
+        press(page, "Undo the pickup");
+        page.locator("dialog [name=note]").fill("Wrong bag");
+        page.keyboard().press("Enter");
+
+        assertThat(api.received("POST /v1/deliveries/d1/undo").path("note").asString())
+                .isEqualTo("Wrong bag");
+        assertThat(page.locator("dialog")).hasCount(0);
+    }
+
+    @Test
     void findsAnOrderByNumberAndCancelsItForTheChosenFault() {
         api.lists("/v1/orders?contacts=false&number=13&limit=5", order("accepted", "authorised", 0));
         api.stub("GET " + ORDER + "/cancellation-terms", terms("nobody", 0));

@@ -30,6 +30,10 @@ class PickupSupportPageTest extends PageTest {
         recycling = new FakeRecycling(platform);
         recycling.lists("/v1/pickup-items", FakeRecycling.item("sofa", "Sofá"));
         recycling.lists("/v1/pickup-slots", FakeRecycling.slot("later", Duration.ofDays(3)));
+        recycling.lists(
+                "/v1/pickups/p1/slots",
+                FakeRecycling.slot("full", Duration.ofDays(1)).replace("'free': 6", "'free': 0"),
+                FakeRecycling.slot("later", Duration.ofDays(3)));
         recycling.lists("/v1/pickups/p1/changes");
         recycling.lists("/v1/pickups/p1/adjustments");
     }
@@ -127,6 +131,8 @@ class PickupSupportPageTest extends PageTest {
         show("booked", "booked", "");
         recycling.stub(AMEND, money("{'price': €3750}"));
         Page page = open("/city/?view=pickups&id=p1", 390);
+        press(page, "More");
+        isAccessible(page);
         press(page, "Change items");
         field(page, "Sofá").first().fill("3");
         field(page, "Floors above").fill("2");
@@ -139,6 +145,7 @@ class PickupSupportPageTest extends PageTest {
         assertThat(recycling.received(AMEND).at("/maxPrice/amount").asInt()).isEqualTo(3750);
         assertThat(recycling.received(AMEND).at("/standing/where").asString()).isEqualTo("door");
 
+        press(page, "More");
         press(page, "Change address");
         field(page, "Latitude").fill("41.16");
         save(page, "Save");
@@ -292,6 +299,21 @@ class PickupSupportPageTest extends PageTest {
         var amendment = recycling.received(AMEND);
         assertThat(amendment.at("/items/0/quantity").asInt()).isEqualTo(3);
         assertThat(amendment.at("/maxPrice/amount").asInt()).isEqualTo(3750);
+    }
+
+    @Test
+    void aResidentMovesAPickupWhoseItemsCanNoLongerChange() {
+        platform.party = "resident:1";
+        show("booked", "booked", ", 'changeableUntil': '2020-01-01T00:00:00Z', 'movableUntil': '" + start + "'");
+        recycling.stub(AMEND, pickup("booked", "booked", ""));
+        Page page = open("/resident/away/#/pickup/p1", 390);
+
+        assertThat(page.locator(".actions a")).hasText(new String[] {"Change time", "Change details"});
+        page.getByText("Change time").click();
+        page.locator(".slot-times .pick").click();
+        press(page, "Confirm new time");
+
+        assertThat(recycling.received(AMEND)).isEqualTo(json("{'slotId': 'later'}"));
     }
 
     private void showEnded(String state, String lineState) {

@@ -214,6 +214,32 @@ class RecyclingOfferPageTest extends PageTest {
         assertThat(phone.locator(".both .cost")).hasText(new String[] {"€12.50"});
     }
 
+    @Test
+    void offersOnlyTheSlotsThatSuitTheItemsAndSaysWhyNoneDoes() {
+        offerPickups();
+        recycling.lists(
+                "/v1/pickup-slots",
+                FakeRecycling.slot("no-van", Duration.ofDays(1)),
+                FakeRecycling.slot("van", Duration.ofDays(3)));
+        recycling.stub("POST /v1/pickup-quotes", "{'slotsWithoutCrew': ['no-van'], %s}".formatted(priced(1250)));
+        Page phone = browsers.open(
+                platform.uri() + "/resident/away/?lat=41.15&lng=-8.61&address=Cedofeita&item=sofa#/fetch",
+                390,
+                "en-GB");
+        press(phone, "Next");
+        assertThat(phone.locator("[name=day]")).hasCount(1);
+        assertThat(recycling.received("POST /v1/pickup-quotes").at("/place/lat").asDouble())
+                .isEqualTo(41.15);
+
+        recycling.stub(
+                "POST /v1/pickup-quotes",
+                "{'slotsWithoutCrew': ['no-van', 'van'], 'refusal': 'no_crew_for_items', %s}".formatted(priced(1250)));
+        phone.locator(".tick input").check();
+
+        assertThat(phone.locator("main .note")).containsText("crew");
+        assertThat(phone.locator("[name=slot]")).hasCount(0);
+    }
+
     private void offerPickups() {
         recycling.offers("{'pickups': true, 'itemsWithoutCrew': ['piano'], 'slotsWithoutCrew': ['night']}");
         recycling.lists(

@@ -66,8 +66,11 @@ class SetupPageTest extends PageTest {
         get("/v1/branding", Map.of("name", "Bairro", "legalName", "Bairro CRL", "contact", "Rua 1", "legalVersion", 1));
         get("/v1/help-contact", Map.of("phone", "12345"));
         list("/v1/operators", List.of(Map.of("name", "Ana"), Map.of("name", "Rui")));
-        page.reload();
+        page.navigate(platform.uri() + "/city/?view=setup");
         assertThat(page.getByText("Porto is ready")).isVisible();
+        assertThat(page.locator(".checklist")).hasCount(0);
+        screenshot(page, "settings-ready");
+        link(page, "Show the checklist").click();
         assertThat(step(page, "Map")).containsText("1,240 streets · © OSM");
     }
 

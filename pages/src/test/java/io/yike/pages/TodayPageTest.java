@@ -79,6 +79,7 @@ class TodayPageTest extends PageTest {
         });
         Locator attention = card(page, "Needs attention · 2");
         assertThat(attention.locator("li").first()).containsText("An order is late");
+        assertThat(page.locator(".side .count-hot")).hasText("2");
         assertThat(Browsers.obstacles(page)).isEmpty();
 
         attention.locator("li").last().getByRole(AriaRole.BUTTON).first().click();
@@ -88,6 +89,9 @@ class TodayPageTest extends PageTest {
         page.keyboard().press("Escape");
         attention.locator("li").last().getByRole(AriaRole.BUTTON).last().click();
         assertThat(page.getByRole(AriaRole.DIALOG).locator("dt")).hasText("Milk × 2");
+        page.keyboard().press("Escape");
+        page.locator(".side .count-hot").click();
+        assertThat(page.locator(".stuck > li")).hasCount(2);
     }
 
     @Test
@@ -100,7 +104,7 @@ class TodayPageTest extends PageTest {
         assertThat(Browsers.obstacles(page)).isEmpty();
 
         page.navigate(platform.uri() + "/city/?as=table");
-        assertThat(page.locator(".side [aria-current]")).hasText("Mapa");
+        assertThat(page.locator(".sections [aria-current]")).hasText("Mapa");
     }
 
     @Test

@@ -163,7 +163,7 @@ public enum Setting {
             "YIKE_CARD_AT_DOOR",
             Check.BOOLEAN,
             "true",
-            "Whether a delivery can be paid by card at the door, until an operator saves the tariff under Money → Tariffs."),
+            "Whether a delivery can be paid by card at the door, until an operator saves the tariff under Settings → Tariffs."),
     SMTP_HOST(
             "smtp.host", "YIKE_SMTP_HOST", Check.HOST, "", "The mail server for verification codes and notifications."),
     SMTP_PORT("smtp.port", "YIKE_SMTP_PORT", Check.PORT, "", "Usually 587 with starttls, 465 with tls, 25 with none."),

@@ -36,7 +36,7 @@ public final class SettingsTemplate {
     }
 
     private void addAmounts(Currency currency) {
-        text.append("\n# Starting values in %s. Once an operator saves delivery or courier tariffs under Money,"
+        text.append("\n# Starting values in %s. Once an operator saves delivery or courier tariffs under Settings,"
                         .formatted(currency))
                 .append(" those apply.");
         for (var amount : Amount.values()) {

@@ -64,7 +64,7 @@ public record ComposeProject(Path root) {
             text.append(value == null ? line : name + "=" + quoted(value)).append('\n');
         }
         text.append(
-                "\n# The first tariffs, in minor units. Tariffs that an operator saves under Money replace them.\n");
+                "\n# The first tariffs, in minor units. Tariffs that an operator saves under Settings replace them.\n");
         for (var amount : Amount.values()) {
             String name = amount.property().toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
             text.append("# %s\n%s=%s\n".formatted(amount.description(), name, settings.minorUnits(amount)));

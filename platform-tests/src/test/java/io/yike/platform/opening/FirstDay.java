@@ -52,8 +52,7 @@ final class FirstDay {
     Person createOperator(String link) {
         Person operator = visit(link, 1280).createLogin("Ana", "ana");
         operator.sees("Set up " + city.name()).sees(progress(4));
-        operator.follow("Money")
-                .follow("Tariffs")
+        operator.follow("Tariffs")
                 .press("Edit: Delivery fee")
                 .fill("Base fee", city.typed("3.00"))
                 .fill("Night rate", "100")
@@ -184,7 +183,6 @@ final class FirstDay {
         visit(url + "/city/?view=setup", 1280)
                 .logIn("ana")
                 .sees(progress(7))
-                .follow("Money")
                 .follow("Tariffs")
                 .sees("Saved by Ana");
         Person resident = visit(url + "/resident/order/", 390).logIn(RESIDENT);

@@ -45,6 +45,9 @@ class CrewJourneyIT {
         }
         cab.locator("main [type=checkbox]").all().forEach(Locator::check);
         button(cab, "All collected").click();
+        if (button(cab, "Yes, it is right").isVisible()) {
+            button(cab, "Yes, it is right").click();
+        }
         assertThat(cab.locator(".chip").first()).containsText("to sync");
 
         cab.context().setOffline(false);

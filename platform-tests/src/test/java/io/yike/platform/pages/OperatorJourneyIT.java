@@ -46,12 +46,12 @@ class OperatorJourneyIT {
         link(city, "New courier").click();
         city.getByLabel("Name").fill(name);
         button(city, "Add it").click();
-        button(city, "Invite somebody").click();
+        button(city, "Create a login").click();
         var dialog = city.getByRole(AriaRole.DIALOG);
         dialog.getByLabel("Name", new Locator.GetByLabelOptions().setExact(true))
                 .fill(name);
         dialog.getByLabel("User name").fill(name.replace(' ', '.'));
-        dialog.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Invite somebody"))
+        dialog.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Create a login"))
                 .click();
 
         assertThat(dialog).containsText("Password: ");

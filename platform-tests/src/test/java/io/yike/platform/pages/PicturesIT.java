@@ -52,7 +52,7 @@ class PicturesIT {
             take(storePage, "store");
 
             var city = demo.visit("operator", DESKTOP, "en-GB");
-            city.locator(".side").getByText("Map").click();
+            city.locator(".sections").getByText("Map").click();
             assertThat(city.locator(".map canvas").first()).isVisible();
             take(city, "city");
         }

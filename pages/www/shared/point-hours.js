@@ -1,7 +1,7 @@
 /// Whether a recycling point is open, in the city's time zone.
-import { localTime, localDate } from '../../shared/i18n.js';
+import { localTime, localDate } from './i18n.js';
 
-/** @typedef {import('../../types.js').RecyclingPoint['hours']} Hours */
+/** @typedef {import('../types.js').RecyclingPoint['hours']} Hours */
 
 const WEEK = /** @type {const} */ (['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat']);
 
