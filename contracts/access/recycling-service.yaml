@@ -140,6 +140,7 @@ recycling-service:
     own: {resident: owns the pickup, agent: has a mandate from the resident}
     any: {operator: provides phone support}
   listPickupChanges:
+    own: {resident: owns the pickup, agent: has a mandate from the resident}
     any: {operator: provides phone support}
   rebookPickup:
     any: {operator: sends a crew again}

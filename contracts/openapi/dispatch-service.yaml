@@ -2381,6 +2381,7 @@ components:
         code: {$ref: '#/components/schemas/Code', description: The six-digit code that the courier must enter.}
         locked: {type: boolean, description: Whether too many wrong attempts have locked the code.}
         wrongTries: {type: integer, format: int32, description: Number of wrong attempts to enter the code.}
+        courierPhone: {type: string, description: "The courier's phone number, in E.164 format. Only with the recipient's code, while a courier is returning the bag and can still hand it over."}
     ReissuedCode:
       type: object
       required: [locked, wrongTries]

@@ -5226,6 +5226,15 @@ components:
         settledAt: {type: string, format: date-time, description: "When it was paid or refused."}
         creditPossible: {type: boolean, description: "Whether the resident can take it as credit now."}
         lines: {type: array, items: {type: integer, format: int32}, description: "Numbers of the order's lines that it is for. Empty if the refund names none."}
+        items: {type: array, items: {$ref: '#/components/schemas/RepaidItem'}, description: "The items that staff chose for the refund. Empty if they chose none."}
+    RepaidItem:
+      type: object
+      description: "The part of a refund that is for one item."
+      required: [itemId, quantity, amount]
+      properties:
+        itemId: {type: string, description: "The id of the item in the refund's preview, such as `2`, `2-substitute` or `delivery_fee`."}
+        quantity: {type: integer, format: int32, description: "The refunded pieces. Zero if only a part of their price is refunded."}
+        amount: {$ref: '#/components/schemas/Money', description: "The refunded amount, which excludes the item's share of a discount."}
     ResaleRequest:
       type: object
       additionalProperties: false

@@ -1856,7 +1856,8 @@ paths:
       operationId: listPickupChanges
       summary: List a pickup's changes
       description: >-
-        Role `operator`. Lists who moved, changed, cancelled, corrected or refunded the pickup, oldest first.
+        Lists who moved, changed, cancelled, corrected or refunded the pickup, oldest first. For operators, the
+        resident and their agent. Only operators get a login in `actor`; for the others it repeats `by`.
       responses:
         '200':
           description: The changes.

@@ -45,7 +45,7 @@ export default {
   newSlot: 'New slot',
   placesFree: count => `${count} free`,
   exceed: 'Add a place if the slot is full',
-  why: 'Reason',
+  why: 'Reason (the resident can read it)',
   changeItems: 'Change items',
   changeAddress: 'Change address',
   agreed: 'The resident has agreed to pay any price increase at the door',

@@ -47,7 +47,7 @@ export default {
   newSlot: 'Novo horário',
   placesFree: count => `${count} livres`,
   exceed: 'Juntar uma vaga se o horário estiver cheio',
-  why: 'Motivo',
+  why: 'Motivo (visível para o morador)',
   changeItems: 'Alterar artigos',
   changeAddress: 'Alterar morada',
   agreed: 'O residente aceitou pagar um aumento à porta',

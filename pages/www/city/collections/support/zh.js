@@ -43,7 +43,7 @@ export default {
   newSlot: '新时段',
   placesFree: (/** @type {string | number} */ count) => `余 ${count}`,
   exceed: '时段已满时增加一个名额',
-  why: '原因',
+  why: '原因（居民可见）',
   changeItems: '修改物品',
   changeAddress: '修改地址',
   agreed: '居民已同意上门补付差价',

@@ -105,6 +105,20 @@ class CouriersIT extends Journey {
     }
 
     @Test
+    void theBuyerCanCallTheCourierWhoIsReturningTheBag() {
+        UUID courierId = town.onShift();
+        UUID deliveryId = town.accepted();
+        String path = "/v1/deliveries/" + deliveryId + "/recipient-code";
+        town.assign(deliveryId, courierId);
+        town.step(courierId, deliveryId, "pick-up", Map.of("bagCode", town.bagCode(deliveryId)));
+        assertThat(town.platform().get(path).json().has("courierPhone")).isFalse();
+
+        town.step(courierId, deliveryId, "fail", Map.of("reason", "vehicle_broken"));
+
+        assertThat(town.platform().get(path).text("/courierPhone")).isEqualTo("+8613800000001");
+    }
+
+    @Test
     void theBuyerSeesTheBagComeFromThePickupToTheHandOver() {
         UUID courierId = town.onShift();
         UUID deliveryId = town.accepted();

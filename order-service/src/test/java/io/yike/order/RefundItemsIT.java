@@ -35,6 +35,12 @@ class RefundItemsIT extends ProgrammeJourney {
         assertThat(shares(orderId))
                 .isEqualTo(Map.of("provider", -2500L, SHOP, 2280L - 360, platformParty, 220L - 40, courierParty, 400L));
         assertThat(money(orderId).at("/refunds/0/lines").toString()).isEqualTo("[2]");
+        JsonNode item = money(orderId).at("/refunds/0/items/0");
+        assertThat(List.of(
+                        item.path("itemId").asString(),
+                        item.path("quantity").asString(),
+                        item.at("/amount/amount").asString()))
+                .containsExactly("2", "2", "400");
         assertThat(items(preview(orderId, DAMAGED).json())).contains("2: 4 for 800");
         assertThat(asPlatform().get("/v1/orders/" + orderId + "/events").json().findValues("actor"))
                 .last()

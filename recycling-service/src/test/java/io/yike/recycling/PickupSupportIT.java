@@ -107,6 +107,9 @@ class PickupSupportIT extends WithBookedPickups {
                 .singleElement()
                 .satisfies(
                         change -> assertThat(change.path("reason").asString()).isEqualTo("No driver"));
+        var residentsView = city.resident(resident).get(path(pickup) + "/changes");
+        assertThat(residentsView.text("/items/0/reason")).isEqualTo("No driver");
+        assertThat(residentsView.text("/items/0/actor")).isEqualTo("operator");
     }
 
     @Test

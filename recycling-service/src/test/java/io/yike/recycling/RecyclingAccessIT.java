@@ -366,6 +366,7 @@ class RecyclingAccessIT {
                 (call, id) -> call.get("/v1/pickups?limit=200").shows(id));
         walk.on("listPickups").free("residentId", "a filter of what the caller sees anyway");
         ofPickup(walk, city, "getPickup", (call, id) -> call.get("/v1/pickups/" + id));
+        ofPickup(walk, city, "listPickupChanges", (call, id) -> call.get("/v1/pickups/" + id + "/changes"));
         walk.on("getPickup")
                 .as(
                         Role.SERVICE,
@@ -436,7 +437,6 @@ class RecyclingAccessIT {
         Map<String, Object> refund = Map.of("reason", "goodwill");
         Map.<String, Supplier<OwnersCall>>of(
                         "searchPickups", () -> by(OPERATOR).post("/v1/pickups/search", Map.of("text", "Lane 88")),
-                        "listPickupChanges", () -> by(OPERATOR).get(ended.get() + "/changes"),
                         "previewPickupRefund", () -> by(OPERATOR).post(ended.get() + "/refund-previews", refund),
                         "refundPickup", () -> by(OPERATOR).post(ended.get() + "/refunds", refund),
                         "listPickupAdjustments", () -> by(OPERATOR).get(ended.get() + "/adjustments"),

@@ -9,6 +9,7 @@ import io.yike.contracts.order.model.OrderRepaymentJson.ToEnum;
 import io.yike.contracts.order.model.PaymentMethodJson;
 import io.yike.contracts.order.model.RefundReasonJson;
 import io.yike.contracts.order.model.RefundStatusJson;
+import io.yike.contracts.order.model.RepaidItemJson;
 import io.yike.contracts.order.model.TaxLineJson;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.OrderParties;
@@ -90,7 +91,15 @@ class OrderMoneyViews {
                 .toList();
         List<CashRefund> inCash = cashRefunds.of(orderId);
         List<OrderRepaymentJson> repayments = repayments(order, granted, inCash, resale);
-        repayments.forEach(repayment -> repayment.lines(history.linesOf(repayment.getRefundId())));
+        repayments.forEach(repayment -> repayment
+                .lines(history.linesOf(repayment.getRefundId()))
+                .items(history.itemsOf(repayment.getRefundId()).stream()
+                        .map(item -> new RepaidItemJson(
+                                item.id(),
+                                item.quantity(),
+                                Wire.money(
+                                        new Money(item.amount(), order.total().currency()))))
+                        .toList()));
         if (payment != null && payment.method() == PaymentMethod.CHECKOUT) {
             List<UUID> owed = checkoutRefunds.owedRefundIds(orderId);
             repayments.stream()

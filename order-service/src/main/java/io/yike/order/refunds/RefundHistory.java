@@ -9,6 +9,7 @@ import io.yike.order.settlement.RefundScopes;
 import io.yike.order.settlement.Resales;
 import io.yike.order.settlement.Resales.Resale;
 import io.yike.payments.Money;
+import io.yike.payments.refund.RefundedItem;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -61,6 +62,11 @@ record RefundHistory(
 
     List<Integer> linesOf(UUID refundId) {
         return lines.getOrDefault(refundId, List.of());
+    }
+
+    List<RefundedItem> itemsOf(UUID refundId) {
+        RefundScope scope = scopes.get(refundId);
+        return scope == null ? List.of() : scope.items();
     }
 
     boolean forgivesDebt(Refund refund) {

@@ -20,6 +20,7 @@ import io.yike.recycling.pickups.CancelSlots;
 import io.yike.recycling.pickups.PickupChanges;
 import io.yike.recycling.pickups.Pickups;
 import io.yike.recycling.pickups.RebookPickup;
+import io.yike.recycling.pickups.domain.Actor;
 import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.PickupChange;
 import io.yike.recycling.pickups.domain.PickupRefusal;
@@ -82,8 +83,10 @@ class PickupSupportController implements PickupSupportApi {
 
     @Override
     public ResponseEntity<PickupChangeListJson> listPickupChanges(UUID pickupId) {
-        return ResponseEntity.ok(new PickupChangeListJson(changes.list(access.forOperator(pickupId)).stream()
+        boolean showsLogins = access.actor().kind() == Actor.Kind.OPERATOR;
+        return ResponseEntity.ok(new PickupChangeListJson(changes.list(access.readable(pickupId)).stream()
                 .map(PickupSupportController::json)
+                .map(change -> showsLogins ? change : change.actor(change.getBy()))
                 .toList()));
     }
 

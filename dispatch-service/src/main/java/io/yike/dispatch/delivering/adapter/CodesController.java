@@ -3,11 +3,13 @@ package io.yike.dispatch.delivering.adapter;
 import io.yike.contracts.dispatch.api.CodesApi;
 import io.yike.contracts.dispatch.model.HandOverCodeJson;
 import io.yike.contracts.dispatch.model.ReissuedCodeJson;
+import io.yike.dispatch.couriers.Couriers;
 import io.yike.dispatch.delivering.ChangeDelivery;
 import io.yike.dispatch.delivering.Codes;
 import io.yike.dispatch.delivering.DeliveryAccess;
 import io.yike.dispatch.delivering.domain.Decision;
 import io.yike.dispatch.delivering.domain.Delivery;
+import io.yike.dispatch.delivering.domain.DeliveryState.Returning;
 import io.yike.dispatch.delivering.domain.HandOverCode;
 import io.yike.dispatch.wire.Access;
 import io.yike.kit.idempotency.Idempotency;
@@ -29,14 +31,21 @@ class CodesController implements CodesApi {
     private final DeliveryAccess access;
     private final ChangeDelivery changeDelivery;
     private final Codes codes;
+    private final Couriers couriers;
     private final Idempotency idempotency;
     private final Clock clock;
 
     CodesController(
-            DeliveryAccess access, ChangeDelivery changeDelivery, Codes codes, Idempotency idempotency, Clock clock) {
+            DeliveryAccess access,
+            ChangeDelivery changeDelivery,
+            Codes codes,
+            Couriers couriers,
+            Idempotency idempotency,
+            Clock clock) {
         this.access = access;
         this.changeDelivery = changeDelivery;
         this.codes = codes;
+        this.couriers = couriers;
         this.idempotency = idempotency;
         this.clock = clock;
     }
@@ -53,10 +62,19 @@ class CodesController implements CodesApi {
 
     @Override
     public ResponseEntity<HandOverCodeJson> getRecipientCode(UUID deliveryId) {
-        HandOverCode code = deliveryId.toString().startsWith(TEST_DELIVERY_PREFIX) && access.mayPlaceTestOrders()
-                ? TEST_CODE
-                : access.requireBuyerAccess(deliveryId).recipientCode();
-        return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(toJson(code));
+        HandOverCodeJson code = deliveryId.toString().startsWith(TEST_DELIVERY_PREFIX) && access.mayPlaceTestOrders()
+                ? toJson(TEST_CODE)
+                : recipientCode(access.requireBuyerAccess(deliveryId));
+        return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(code);
+    }
+
+    /// A returning bag is no longer tracked, but its recipient can still call the courier back.
+    private HandOverCodeJson recipientCode(Delivery delivery) {
+        HandOverCodeJson json = toJson(delivery.recipientCode());
+        if (delivery.state() instanceof Returning returning && !delivery.isHandledByStore()) {
+            couriers.find(returning.assignment().courierId()).ifPresent(courier -> json.courierPhone(courier.phone()));
+        }
+        return json;
     }
 
     @Override
