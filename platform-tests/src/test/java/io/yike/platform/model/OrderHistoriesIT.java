@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Runs `yike.histories` random histories, whose seeds count from `yike.seed`.
+/// Runs `yike.histories` random histories, whose seeds count from `yike.seed`, and then [RandomCarts].
 class OrderHistoriesIT {
 
     private static final int QUICK_RUN = 4;
@@ -43,6 +43,10 @@ class OrderHistoriesIT {
                 System.out.printf(
                         "Seed %d: %d orders, checksum %08x%n", seed, district.sales.size(), district.log.hashCode());
                 covered.addAll(district.covered);
+            }
+            if (failures.isEmpty()) {
+                advanceToMondayMorning(services);
+                new RandomCarts(services, FIRST_SEED).run();
             }
         }
 
