@@ -44,6 +44,7 @@ export default {
 
   cashOnly: 'Payment at the door only',
   cashAndOnline: 'Payment at the door and through the online provider',
+  scanAtDoor: 'Can customers pay by card or by scanning a code at the door? Set “Card or phone” here:',
   paymentsMean:
     'Residents can pay the courier or the store, which is enough to open. Online payment needs an account at WeChat Pay, Alipay or Stripe; its secrets go in secrets.properties.',
   providers: { wechat: 'WeChat Pay', alipay: 'Alipay', stripe: 'Stripe' },

@@ -45,6 +45,7 @@ export default {
 
   cashOnly: 'Só pagamento na entrega',
   cashAndOnline: 'Pagamento na entrega e online',
+  scanAtDoor: 'Os clientes podem pagar à porta com cartão ou código QR? Defina “Cartão ou telemóvel” aqui:',
   paymentsMean:
     'Os moradores podem pagar ao estafeta ou à loja, o que basta para abrir. O pagamento online exige uma conta Stripe, WeChat Pay ou Alipay, cujas chaves ficam em secrets.properties.',
   providers: { wechat: 'WeChat Pay', alipay: 'Alipay', stripe: 'Stripe' },

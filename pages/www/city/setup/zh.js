@@ -40,6 +40,7 @@ export default {
 
   cashOnly: '仅支持货到付款',
   cashAndOnline: '支持货到付款和在线支付',
+  scanAtDoor: '顾客收货时可以扫码或刷卡吗？请在这里设置“刷卡或扫码”：',
   paymentsMean:
     '居民可以当面付款给骑手或门店，只用货到付款也能开业。在线支付需要微信支付、支付宝或 Stripe 的账户，密钥写在 secrets.properties 中。',
   providers: { wechat: '微信支付', alipay: '支付宝', stripe: 'Stripe' },

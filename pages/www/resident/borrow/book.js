@@ -19,10 +19,13 @@ import { texts } from './texts.js';
 
 const HOUR = 3_600_000;
 
-/** @param {Pick<Wish, 'resource' | 'minutes' | 'quantity'>} wish */
-export function costs({ resource: { pricing }, minutes, quantity }) {
+/**
+ * @param {Pick<Wish, 'resource' | 'minutes' | 'quantity'>} wish
+ * @param {number} [dates] of a weekly series
+ */
+export function costs({ resource: { pricing }, minutes, quantity }, dates = 1) {
   const currency = (pricing?.perBooking ?? pricing?.perHour ?? pricing?.deposit)?.currency ?? city.currency;
-  const all = (/** @type {number} */ amount) => ({ amount: amount * quantity, currency });
+  const all = (/** @type {number} */ amount) => ({ amount: amount * quantity * dates, currency });
   const fee = (pricing?.perBooking?.amount ?? 0) + Math.round(((pricing?.perHour?.amount ?? 0) * minutes) / 60);
   const deposit = pricing?.deposit?.amount ?? 0;
   return { fee: all(fee), deposit: all(deposit), total: all(fee + deposit) };
@@ -175,13 +178,13 @@ export const suggestedSpans = () =>
     .map(each => /** @type {{message?: string}} */ (each).message?.split('/').map(at => Date.parse(at)) ?? []);
 
 /**
- * The refund terms, as dates once a start is chosen.
+ * The sentences of the refund terms, with dates once a start is chosen. The first one applies now.
  * @param {Resource} resource
  * @param {number} [start]
  */
-function refundTerms({ pricing }, start) {
-  if (!pricing?.perBooking?.amount && !pricing?.perHour?.amount) return '';
-  if (!pricing.refunds?.length) return texts.freeToCancel;
+export function refundTerms({ pricing }, start) {
+  if (!pricing?.perBooking?.amount && !pricing?.perHour?.amount) return [];
+  if (!pricing.refunds?.length) return [texts.freeToCancel];
   const tiers = pricing.refunds
     .filter(tier => !start || start - tier.untilHoursBefore * HOUR > now())
     .sort((one, other) => other.untilHoursBefore - one.untilHoursBefore)
@@ -191,30 +194,47 @@ function refundTerms({ pricing }, start) {
   return [
     ...tiers,
     tiers.length ? texts.afterThatNothing : texts.noRefund,
-    pricing.deposit?.amount && texts.depositSafe,
-  ]
-    .filter(Boolean)
-    .join(' ');
+    ...(pricing.deposit?.amount ? [texts.depositSafe] : []),
+  ];
 }
 
 /**
- * The fee, the deposit, their sum and the refund terms. It is empty for a free resource.
- * @param {Pick<Wish, 'resource' | 'minutes' | 'quantity'> & {time?: Time}} wish
+ * The fee, the deposit and their sum, for one date or for all dates of a series.
+ * @param {string} label what the fee is for
+ * @param {Record<'fee' | 'deposit' | 'total', import('../../types.js').Money>} amounts only `total` is for all dates
+ * @param {number} dates
  */
-export function priceBill(wish) {
-  const { fee, deposit, total } = costs(wish);
-  if (!total.amount) return nothing;
-  const row = (/** @type {string} */ label, /** @type {typeof fee} */ sum, classes = '') =>
-    html`<div class=${classes}>
-      <dt>${label}</dt>
-      <dd>${sum.amount ? formatMoney(sum) : texts.free}</dd>
+export function billOf(label, { fee, deposit, total }, dates) {
+  const row = (/** @type {string} */ name, /** @type {typeof fee} */ sum) =>
+    html`<div>
+      <dt>${name}</dt>
+      <dd>${sum.amount ? `${dates > 1 ? `${dates} × ` : ''}${formatMoney(sum)}` : texts.free}</dd>
     </div>`;
   return html`<dl class="bill">
-      ${row(`${formatDuration(wish.minutes)}${wish.quantity > 1 ? ` × ${wish.quantity}` : ''}`, fee)}${
-        deposit.amount ? html`${row(texts.deposit, deposit)}${row(texts.total, total, 'sum')}` : nothing
+      ${row(label, fee)}${deposit.amount ? row(texts.deposit, deposit) : nothing}${
+        deposit.amount || dates > 1
+          ? html`<div class="sum">
+              <dt>${texts.total}</dt>
+              <dd>${formatMoney(total)}</dd>
+            </div>`
+          : nothing
       }
     </dl>
-    <small>${refundTerms(wish.resource, wish.time?.start)}</small>`;
+    ${deposit.amount && dates > 1 ? html`<small>${texts.depositPerDate}</small>` : nothing}`;
+}
+
+/**
+ * The bill and the refund terms. It is empty for a free resource.
+ * @param {Pick<Wish, 'resource' | 'minutes' | 'quantity'> & {time?: Time}} wish
+ * @param {number} [dates] of a weekly series
+ */
+export function priceBill(wish, dates = 1) {
+  const { total } = costs(wish, dates);
+  if (!total.amount) return nothing;
+  const label = `${formatDuration(wish.minutes)}${wish.quantity > 1 ? ` × ${wish.quantity}` : ''}`;
+  return html`${billOf(label, { ...costs(wish), total }, dates)}<small
+      >${refundTerms(wish.resource, dates > 1 ? undefined : wish.time?.start).join(' ')}</small
+    >`;
 }
 
 /**

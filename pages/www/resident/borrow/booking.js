@@ -5,6 +5,7 @@ import { countdownDial, html, icon, nothing } from '../../shared/render.js';
 import { lazyView } from '../../shared/lazy.js';
 import { nameOf } from '../../shared/names.js';
 import { localDate, formatMoney, commonTexts } from '../../shared/i18n.js';
+import { changeNote } from '../changes/notices.js';
 import { receiptLink } from '../receipt/link.js';
 import { tryAction, actionState, actionError } from '../shared/action.js';
 import { agentScript, me } from '../shared/frame.js';
@@ -334,7 +335,7 @@ export function bookingView(id, subview) {
     layout: 'snug',
     title: subview === 'time' ? texts.changeTime : booking ? bookingSummary(booking) : texts.mine,
     subtitle: subview === 'time' && booking ? bookingSummary(booking) : undefined,
-    back: subview === 'time' ? `#/booking/${id}` : '#/mine',
+    back: subview === 'time' ? `#/booking/${id}` : '/resident/order/',
     content: withData(`/v1/bookings/${id}`, (/** @type {Booking} */ loaded) =>
       subview === 'time'
         ? movePart(loaded, resourceIdOf(loaded))
@@ -345,7 +346,7 @@ export function bookingView(id, subview) {
               facility ? nameOf(facility) : '',
               hasCode(loaded) ? accessOf(loaded) : undefined,
             ),
-          )}${unpaidChange(loaded)}${stateCard(loaded)}${
+          )}${unpaidChange(loaded)}${stateCard(loaded)}${changeNote(id)}${
             loaded.state === 'held'
               ? loaded.visit
                 ? detailsCard(loaded)
@@ -354,7 +355,7 @@ export function bookingView(id, subview) {
                 ? html`${detailsCard(loaded)}${actionButtons(loaded)}`
                 : nothing
           }${moneyPart(loaded)}${helpPart(loaded, facility?.phone)}
-          ${!me.isAgent && !loaded.visit && ['in_use', 'overdue', 'completed'].includes(loaded.state) ? damagePart(loaded) : nothing}
+          ${!me.isAgent && (loaded.visit ? ['completed', 'no_show'] : ['in_use', 'overdue', 'completed']).includes(loaded.state) ? damagePart(loaded) : nothing}
           ${cancelDialog(loaded)}`,
     ),
   };

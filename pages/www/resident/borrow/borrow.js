@@ -30,6 +30,7 @@ const resource = lazyView(() => import('./resource.js'), blankView);
 const booking = lazyView(() => import('./booking.js'), blankView);
 const myBookings = lazyPage(() => import('./my-bookings.js'));
 const series = lazyPage(() => import('./weekly/series.js'));
+const services = lazyPage(() => import('./services.js'));
 const market = lazyPage(() => import('./market.js'));
 const medicine = lazyPage(() => import('./medicine.js'));
 const parcels = lazyPage(() => import('./parcels.js'));
@@ -54,13 +55,14 @@ function view() {
   if (name === 'booking') return booking(module => module.bookingView(id, more));
   if (name === 'series') return series(module => module.seriesView(id));
   if (name === 'mine') return myBookings(module => module.myBookingsView());
+  if (name === 'visits') return services(module => module.servicesView());
   if (name === 'markets') return market(module => module.marketsView());
   if (name === 'market') return market(module => module.marketView(id, more));
   if (name === 'medicine') return medicine(module => (id ? module.boxView(id) : module.medicineView()));
   if (name === 'lockers') return parcels(module => module.parcelsView());
   if (name === 'collector') return parcels(module => module.collectorView(id, more));
   if (name === 'send') return sendParcel(module => module.sendView(id, more));
-  return findView(name === 'rooms' || name === 'tools' || name === 'care' || name === 'visits' ? name : undefined);
+  return findView(name === 'rooms' || name === 'tools' || name === 'care' ? name : undefined);
 }
 
 /** @returns {import('../../types.js').Booking | undefined} the booking on the screen */

@@ -108,6 +108,8 @@ function refundText(booking) {
   const current = cachedGet(bookingPath(booking, '/cancellation-terms'));
   // A space keeps the line's height while the terms load.
   if (!current) return '\u00a0';
+  if (current.kept.amount && !current.refund.amount)
+    return `${texts.noRefund} ${current.deposit.amount ? texts.depositSafe : ''}`;
   const sum = formatMoney({ ...current.refund, amount: current.refund.amount + current.deposit.amount });
   return texts.refundOf(sum, dayAndTime(current.changesAt ?? booking.start), !current.kept.amount);
 }

@@ -1,4 +1,4 @@
-/// The form with which a borrower reports damage or a missing part, with photos.
+/// The form with which a borrower reports damage or a missing part, or a problem with a visit, with photos.
 import { requestWithRetry } from '../../shared/api.js';
 import { redraw, html, icon, nothing, showToast } from '../../shared/render.js';
 import { formatMoney } from '../../shared/i18n.js';
@@ -40,14 +40,14 @@ const report = booking => async () => {
 
 /** @param {Booking} booking */
 function form(booking) {
-  const units = booking.lines.flatMap(line =>
+  const units = (booking.visit ? [] : booking.lines).flatMap(line =>
     (cachedGet(`/v1/resources/${line.resourceId}`)?.units ?? []).filter((/** @type {{unitId: string}} */ unit) =>
       line.units.some(each => each.unitId === unit.unitId),
     ),
   );
   if (units.length === 1) unitId = units[0].unitId;
   return html`<form class="card" @submit=${submitHandler(report(booking))}>
-    <h2>${texts.whatIsBroken}</h2>
+    <h2>${booking.visit ? texts.whatWentWrong : texts.whatIsBroken}</h2>
     ${
       units.length > 1
         ? radioGroup(
@@ -129,7 +129,7 @@ export const damagePart = booking =>
                 redraw();
               }}
             >
-              ${icon('camera')}${texts.somethingBroken}
+              ${icon('camera')}${booking.visit ? texts.reportProblem : texts.somethingBroken}
             </button>`
       }`,
   );

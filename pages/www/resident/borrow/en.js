@@ -249,4 +249,9 @@ export default {
   parcelNumber: 'Tracking number (optional)',
   holdCell: 'Reserve a locker',
   sendMeans: 'You will get a drop-off code.',
+  services: 'Services',
+  searchVisits: 'Search services at home',
+  reportProblem: 'Report a problem',
+  whatWentWrong: 'What went wrong?',
+  depositPerDate: 'Each deposit is refunded after its date.',
 };

@@ -30,6 +30,7 @@ import { texts } from './texts.js';
 const OTHER_SERVICES = /** @type {const} */ ([
   ['markets', 'stall', 'pine'],
   ['care', 'chair', 'rose'],
+  ['visits', 'ladder', 'sky'],
   ['medicine', 'medicine', 'navy'],
   ['lockers', 'locker', 'sky'],
 ]);
@@ -75,12 +76,13 @@ export const placeNote = () =>
         ><button @click=${locate}>${icon('pin')}${residentTexts.nearMe}</button>
       </p>`;
 
-const controls = () =>
+/** @param {Kind} [only] */
+const controls = only =>
   html`<label class="find round"
       >${icon('search')}<input
         type="search"
-        aria-label=${texts.search}
-        placeholder=${texts.searchExamples}
+        aria-label=${only === 'visits' ? texts.searchVisits : texts.search}
+        placeholder=${only === 'visits' ? texts.searchVisits : texts.searchExamples}
         maxlength="60"
         .value=${live(search.typed)}
         @input=${search.onInput}
@@ -194,7 +196,7 @@ const emptyCard = (iconName, title, hint) =>
  */
 function results(items, only) {
   /** @type {Kind[]} */
-  const kinds = only ? [only] : search.query ? ['rooms', 'tools', 'visits', 'care'] : ['rooms', 'tools', 'visits'];
+  const kinds = only ? [only] : search.query ? ['rooms', 'tools', 'visits', 'care'] : ['rooms', 'tools'];
   const found = items.filter(
     each => kinds.some(kind => kind === kindOf(each)) && (filter !== 'now' || isFreeNow(each)),
   );
@@ -211,7 +213,10 @@ function results(items, only) {
 }
 
 function otherServices() {
-  const offered = OTHER_SERVICES.filter(([kind]) => canBorrow([kind]));
+  // Services at home have their own tile. They are listed here only so that an old link never opens an empty page.
+  const offered = OTHER_SERVICES.filter(
+    ([kind]) => canBorrow([kind]) && (kind !== 'visits' || !canBorrow(['rooms', 'tools'])),
+  );
   return offered.length
     ? html`<section class="card snug" aria-labelledby="also">
         <h2 id="also">${texts.alsoNear}</h2>
@@ -236,8 +241,8 @@ function content(only) {
   const { items, failure } = findResources(search.query, wantedRange());
   if (canBorrow() === undefined) return placeholder();
   if (!canBorrow()) return emptyCard('pot', texts.nothingShared, texts.nothingSharedWhy);
-  if (!only && !canBorrow(['rooms', 'tools', 'visits'])) return otherServices();
-  return html`${controls()}${
+  if (!only && !search.query && !canBorrow(['rooms', 'tools'])) return otherServices();
+  return html`${controls(only)}${
     items ? results(items, only) : failure ? errorNote(failure, () => refresh('/v1/resources')) : placeholder()
   }${!only && (items || failure) ? otherServices() : nothing}`;
 }

@@ -252,4 +252,9 @@ export default {
   parcelNumber: 'Número de envio, se tiver',
   holdCell: 'Reservar compartimento',
   sendMeans: 'Recebe um código para a depositar.',
+  services: 'Serviços',
+  searchVisits: 'Procurar serviços em casa',
+  reportProblem: 'Comunicar um problema',
+  whatWentWrong: 'O que correu mal?',
+  depositPerDate: 'Cada caução é devolvida após a sua data.',
 };

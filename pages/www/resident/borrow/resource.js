@@ -11,7 +11,7 @@ import { goTo, me } from '../shared/frame.js';
 import { cachedGet, loadErrorOf, withData } from '../shared/cache.js';
 import { dayAndSpan, timeSpan } from '../shared/time-text.js';
 import { NO_LIMIT, aboutParts, part, placePart, withWalk } from './about.js';
-import { bookButton, costs, priceBill, suggestedSpans } from './book.js';
+import { bookButton, costs, priceBill, refundTerms, suggestedSpans } from './book.js';
 import { pictureOf, priceText } from './listing/listing.js';
 import { selectionAfter, timePicker, useFacilityClock } from './time-picker.js';
 import { MINUTE, defaultDuration, openings } from './times.js';
@@ -99,14 +99,15 @@ const nextFreeTimes = selection =>
  * @param {import('../../shared/render.js').Template} [firstStep] replaces the button that books
  */
 function dock(wish, selection, beforeLogin, firstStep) {
-  const { deposit } = costs(wish);
+  const { deposit } = costs(wish, datesOf(wish));
+  const [terms] = wish.time.isFree ? refundTerms(wish.resource, wish.time.start) : [];
   return html`<footer class="dock">
     <p class="title" role="status">
       <b>${dayAndSpan(wish.time.start, wish.time.end)}</b>${
         deposit.amount && wish.time.isFree ? html`<small>${texts.inclDeposit(formatMoney(deposit))}</small>` : nothing
       }
     </p>
-    ${actionError()}${nextFreeTimes(selection)}${firstStep ?? (datesOf(wish) > 1 ? seriesButton(wish) : bookButton(wish, beforeLogin))}
+    ${terms ? html`<p class="soft">${terms}</p>` : nothing}${actionError()}${nextFreeTimes(selection)}${firstStep ?? (datesOf(wish) > 1 ? seriesButton(wish) : bookButton(wish, beforeLogin))}
   </footer>`;
 }
 
@@ -132,7 +133,7 @@ function bookingForm(resource, facility) {
     visit: home?.request,
     minutes: choice?.minutes ?? defaultDuration(resource.rules),
   };
-  const bill = priceBill({ ...wish, time });
+  const bill = priceBill({ ...wish, time }, time && datesOf({ ...wish, time }));
   const below = () =>
     html`${home?.view ?? nothing}${
       most > 1 && most < NO_LIMIT
@@ -195,7 +196,10 @@ export function resourceView(id) {
   return {
     title,
     header: html`<header class="cover">
-      ${pictureOf(resource, 'scene')}<a class="button square" href="#/" aria-label=${commonTexts.back}
+      ${pictureOf(resource, 'scene')}<a
+        class="button square"
+        href=${isHomeService(resource) ? '#/visits' : '#/'}
+        aria-label=${commonTexts.back}
         >${icon('back')}</a
       >
     </header>`,

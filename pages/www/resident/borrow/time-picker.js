@@ -56,6 +56,15 @@ export function selectionAfter(base) {
   };
 }
 
+/**
+ * @param {Resource} resource
+ * @param {number} start
+ */
+const isFreeToCancel = ({ pricing }, start) =>
+  !(pricing?.perBooking?.amount || pricing?.perHour?.amount) ||
+  !pricing.refunds?.length ||
+  pricing.refunds.some(tier => tier.percent === 100 && start - tier.untilHoursBefore * 60 * MINUTE > now());
+
 /** The start that the last tap chose, while the next tap may still choose the end. */
 let firstTap = 0;
 
@@ -166,7 +175,7 @@ function fineControls(query, day, time, minutes, choose) {
  * @param {PickerOptions} options
  * @returns {{view: import('../../shared/render.js').Template, isLoading: boolean, time?: Time, choice?: Selection}}
  *   `choice` is the selection that `time` comes from. For a tool it is the earliest free time until the resident
- *   chooses another
+ *   chooses another, if that time can be cancelled for free
  */
 export function timePicker({ resource, facility, selection, quantity, moving }) {
   const { rules } = resource;
@@ -207,7 +216,8 @@ export function timePicker({ resource, facility, selection, quantity, moving }) 
   const wanted = [selection.minutes, movingMinutes].find(each => each && isAllowedLength(rules, each));
   // A first tap on a room begins a new range. A loan and a move keep their length.
   const preferred = ((moving ?? isLoan(rules)) && wanted) || defaultDuration(rules);
-  const earliest = resource.kind === 'items' && !moving && cells.find(cell => cell.isFree);
+  const firstFree = resource.kind === 'items' && !rules.visitMetres && !moving && cells.find(cell => cell.isFree);
+  const earliest = firstFree && isFreeToCancel(resource, firstFree.start) && firstFree;
   const chosen =
     wanted && selection.start >= now() + (rules.leadMinutes ?? 0) * MINUTE
       ? { start: selection.start, minutes: wanted }

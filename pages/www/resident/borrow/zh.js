@@ -248,4 +248,9 @@ export default {
   parcelNumber: '快递单号（选填）',
   holdCell: '预留格口',
   sendMeans: '预留后凭存件码存入包裹。',
+  services: '生活服务',
+  searchVisits: '搜索上门服务',
+  reportProblem: '申请售后',
+  whatWentWrong: '遇到了什么问题？',
+  depositPerDate: '每次用完后退还当次押金。',
 };

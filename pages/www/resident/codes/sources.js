@@ -1,6 +1,6 @@
 /// Collects the resident's codes from orders, bookings and lockers. Offline, it uses the stored ones.
 import { ApiError, now } from '../../shared/api.js';
-import { inLanguage, nameOf } from '../../shared/names.js';
+import { inLanguage, lineNameOf, nameOf } from '../../shared/names.js';
 import { opensLock } from '../borrow/code-kind.js';
 import { saveStored, loadStored } from '../offline.js';
 import { expectedAt, formatMoment } from '../orders.js';
@@ -27,7 +27,7 @@ import { texts } from './texts.js';
  */
 
 const HOUR = 3_600_000;
-const ACTIVE_DELIVERY_STATES = ['assigned', 'at_pickup', 'picked_up', 'at_dropoff'];
+const ACTIVE_DELIVERY_STATES = ['assigned', 'at_pickup', 'picked_up', 'at_dropoff', 'returning'];
 
 /**
  * @param {string} path
@@ -43,7 +43,7 @@ function orderCode(order) {
   const path = `/resident/order/?id=${order.orderId}`;
   const goods = order.lines
     .slice(0, 2)
-    .map(line => line.name ?? '')
+    .map(line => line.name && lineNameOf(line))
     .filter(Boolean)
     .join(texts.comma);
   if (order.fulfilment === 'pickup') {
@@ -63,7 +63,7 @@ function orderCode(order) {
   const { delivery } = order;
   if (!delivery || !ACTIVE_DELIVERY_STATES.includes(delivery.state) || order.locker?.state === 'stored') return null;
   const response = codeResponse(`/v1/deliveries/${delivery.deliveryId}/recipient-code`);
-  const at = expectedAt(order);
+  const at = delivery.state === 'returning' ? 0 : expectedAt(order);
   return (
     response && {
       kind: 'delivery',

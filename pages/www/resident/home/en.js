@@ -7,8 +7,8 @@ export default {
   services: 'Services',
   borrow: { name: 'Borrow', what: 'Tools, rooms' },
   buy: { name: 'Shop', what: 'Groceries' },
-  help: { name: 'Get help', what: 'Support, services' },
   away: { name: 'Recycle', what: 'Pickups, bins', pickupsOnly: 'Bulky pickups' },
+  visits: { name: 'Services', what: 'At home, nearby', nearbyOnly: 'Nearby' },
   orderAgain: 'Order again',
   addAll: 'Reorder all',
   seeAll: 'See all',
@@ -16,7 +16,6 @@ export default {
   nearbyWhy: 'Repairs, hairdressers, pharmacies and more.',
 
   underWay: 'In progress',
-  booked: 'Booked',
   requested: 'Awaiting approval',
   returnBy: time => `On loan · return by ${time}`,
   inUseUntil: time => `In use until ${time}`,
@@ -24,4 +23,7 @@ export default {
   unconfirmed: 'Not confirmed',
   missed: 'Missed',
   pickupOf: things => `Recycling pickup: ${things}`,
+  weekly: 'Every week',
+  datesLeft: count => `Every week, ${count} dates left`,
+  moreInOrders: count => `${count} more in Orders`,
 };

@@ -40,8 +40,8 @@ import { texts } from './texts.js';
 const SERVICES = /** @type {const} */ ([
   ['borrow', '/resident/borrow/', 'drill', 'gold'],
   ['buy', '/resident/shop/', 'greens', 'leaf'],
-  ['help', '/resident/me/#/help', 'ladder', 'sky'],
   ['away', '/resident/away/', 'chair', 'rose'],
+  ['visits', '/resident/borrow/#/visits', 'ladder', 'sky'],
 ]);
 const MAX_CATEGORIES = 10;
 const MAX_TILES = 6;
@@ -104,7 +104,8 @@ const header = () =>
     </header>`;
 
 function services() {
-  const isOffered = { borrow: canBorrow(), away: canRecycle(), buy: true, help: true };
+  const borrow = canBorrow(['rooms', 'tools', 'medicine', 'lockers', 'markets', 'care']);
+  const isOffered = { borrow, away: canRecycle(), buy: true, visits: true };
   // Waits until all tiles are known, because a late tile would shift the others as the user taps.
   if (isOffered.borrow === undefined || isOffered.away === undefined) return null;
   return html`<nav class="services" aria-label=${texts.services}>
@@ -114,7 +115,7 @@ function services() {
           ><span class="grow"
             ><b>${texts[name].name}</b
             ><small
-              >${name === 'away' && !canRecycle(['points']) ? texts.away.pickupsOnly : texts[name].what}</small
+              >${name === 'away' && !canRecycle(['points']) ? texts.away.pickupsOnly : name === 'visits' && !canBorrow(['visits']) ? texts.visits.nearbyOnly : texts[name].what}</small
             ></span
           >${illustration(shape, colour)}</a
         >`,

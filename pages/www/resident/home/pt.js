@@ -9,8 +9,8 @@ export default {
   services: 'Serviços',
   borrow: { name: 'Reservar', what: 'Ferramentas, salas' },
   buy: { name: 'Comprar', what: 'Mercearia' },
-  help: { name: 'Ajuda', what: 'Apoio, serviços' },
   away: { name: 'Reciclar', what: 'Recolhas, ecopontos', pickupsOnly: 'Recolha em casa' },
+  visits: { name: 'Serviços', what: 'Em casa, perto de si', nearbyOnly: 'Perto de si' },
   orderAgain: 'Repetir encomenda',
   addAll: 'Repetir tudo',
   seeAll: 'Ver tudo',
@@ -18,7 +18,6 @@ export default {
   nearbyWhy: 'Reparações, cabeleireiros, farmácias e mais.',
 
   underWay: 'Em curso',
-  booked: 'Reservado',
   requested: 'A aguardar aprovação',
   returnBy: time => `Emprestado · devolver até ${time}`,
   inUseUntil: time => `Em uso até ${time}`,
@@ -26,4 +25,7 @@ export default {
   unconfirmed: 'Por confirmar',
   missed: 'Não realizada',
   pickupOf: things => `Recolha: ${things}`,
+  weekly: 'Todas as semanas',
+  datesLeft: count => `Semanal, faltam ${count} datas`,
+  moreInOrders: count => `Mais ${count} em Encomendas`,
 };

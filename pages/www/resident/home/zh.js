@@ -5,8 +5,8 @@ export default {
   services: '服务',
   borrow: { name: '借用预约', what: '工具、厨房' },
   buy: { name: '买东西', what: '生鲜、日用' },
-  help: { name: '找人帮忙', what: '客服、代办' },
   away: { name: '旧物回收', what: '上门来收', pickupsOnly: '上门来收' },
+  visits: { name: '生活服务', what: '上门、附近', nearbyOnly: '附近网点' },
   orderAgain: '再来一单',
   addAll: '全部再买',
   seeAll: '查看全部',
@@ -14,7 +14,6 @@ export default {
   nearbyWhy: '修鞋、理发、药店等身边的服务。',
 
   underWay: '进行中',
-  booked: '已预约',
   requested: '待审核',
   returnBy: (/** @type {string} */ time) => `借用中 · ${time} 前归还`,
   inUseUntil: (/** @type {string} */ time) => `使用中 · ${time} 结束`,
@@ -22,4 +21,7 @@ export default {
   unconfirmed: '待确认',
   missed: '未上门',
   pickupOf: (/** @type {string} */ things) => `上门回收：${things}`,
+  weekly: '每周',
+  datesLeft: (/** @type {number} */ count) => `每周，还有 ${count} 次`,
+  moreInOrders: (/** @type {number} */ count) => `还有 ${count} 项，见“订单”`,
 };

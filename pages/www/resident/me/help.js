@@ -33,9 +33,8 @@ export function helpView() {
   const number = city.helpPhone ?? loadStored('person')?.helpPhone;
   return {
     title: texts.help,
-    back: '/resident/',
-    content: html`${menuLink('/resident/nearby/', 'pin', texts.services, texts.servicesWhy)}
-      ${
+    back: me.id ? '#/' : '/resident/',
+    content: html`${
         number
           ? html`<section class="card">
               <p>${texts.callUsWhy}<small class="line">${formatPhone(number)}</small></p>
@@ -50,11 +49,9 @@ export function helpView() {
       </section>`,
     aside: html`<h2>${texts.whatIsWrong}</h2>
       ${menuLink('/resident/order/', 'bag', texts.wrongOrder, texts.wrongOrderWhy)}${
-        me.id && canBorrow()
-          ? menuLink('/resident/borrow/#/mine', 'pot', texts.wrongThing, texts.wrongThingWhy)
-          : nothing
+        me.id && canBorrow() ? menuLink('/resident/order/', 'pot', texts.wrongThing, texts.wrongThingWhy) : nothing
       }${
-        me.id && canRecycle() ? menuLink('/resident/away/', 'chair', texts.wrongPickup, texts.wrongPickupWhy) : nothing
+        me.id && canRecycle() ? menuLink('/resident/order/', 'chair', texts.wrongPickup, texts.wrongPickupWhy) : nothing
       }`,
   };
 }

@@ -141,8 +141,6 @@ function entries() {
   return html`<ul class="card list">
     ${entry('/resident/shop/#/door/me', 'pin', texts.addresses, texts.addressesWhy)}
     ${myCoupons().length ? entry('#/coupons', 'card', texts.coupons, '', String(availableCoupons().length)) : nothing}
-    ${canBorrow() ? entry('/resident/borrow/#/mine', 'pot', texts.bookings) : nothing}
-    ${canRecycle(['pickups']) ? entry('/resident/away/', 'chair', texts.pickups) : nothing}
     ${
       !me.isAgent && canRecycle()
         ? entry('/resident/away/#/credit', 'till', texts.credit, texts.creditWhy, balance && formatMoney(balance))

@@ -2,6 +2,8 @@
 import { ApiError, requestJson } from '../../shared/api.js';
 import { loading, redraw, html, nothing } from '../../shared/render.js';
 import { onWake } from '../../shared/wake.js';
+import { hasEnded } from '../orders.js';
+import { cachedGet } from '../shared/cache.js';
 import { courierPart, waitDial, waitText } from './courier.js';
 import { texts } from './texts.js';
 
@@ -50,7 +52,9 @@ const roundedMetres = (from, to) =>
 
 /** @param {string} id */
 async function pollPosition(id) {
-  if (document.hidden || !tracking.isRiding) return;
+  /** @type {Order | undefined} */
+  const order = cachedGet(`/v1/orders/${id}`);
+  if (document.hidden || !tracking.isRiding || (order && (hasEnded(order) || !hasCarrier(order)))) return;
   try {
     tracking.details = await requestJson('GET', `/v1/orders/${id}/courier-position`);
     const point = tracking.details?.point;

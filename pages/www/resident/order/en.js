@@ -6,7 +6,6 @@ export default {
   orders: 'Orders',
   order: 'Order details',
   none: 'No orders yet',
-  noneWhy: 'Track your orders and order again from here.',
   codeForCourier: 'tell the courier at the door',
   codeForStaff: 'tell the store’s staff at the door',
   codeForStore: store => `show it at ${store || 'the store'}`,
@@ -136,4 +135,8 @@ export default {
   waitOver: 'The waiting time is over. Call the courier now.',
   thenReturned: 'After that, the order goes back to the store and the delivery fee is not refunded.',
   thenLeft: 'If nobody answers, the order is left at your door, as you asked.',
+  noneWhy: 'Your orders, bookings and recycling pickups appear here.',
+  current: 'Current',
+  past: 'Past',
+  passedOn: store => `${store} passed it on`,
 };

@@ -7,7 +7,6 @@ export default {
   orders: 'Encomendas',
   order: 'Detalhes da encomenda',
   none: 'Ainda sem encomendas',
-  noneWhy: 'Acompanhe e repita aqui as suas encomendas.',
   codeForCourier: 'diga-o ao estafeta na entrega',
   codeForStaff: 'diga-o à pessoa da loja na entrega',
   codeForStore: store => `mostre-o ${store ? `em ${store}` : 'na loja'}`,
@@ -136,4 +135,8 @@ export default {
   waitOver: 'O tempo de espera terminou. Ligue já ao estafeta.',
   thenReturned: 'Depois, a encomenda volta à loja e a taxa de entrega não é devolvida.',
   thenLeft: 'Se ninguém atender, a encomenda fica à porta, como pediu.',
+  noneWhy: 'As suas encomendas, reservas e recolhas aparecem aqui.',
+  current: 'Em curso',
+  past: 'Anteriores',
+  passedOn: store => `${store} passou-a a outra loja`,
 };

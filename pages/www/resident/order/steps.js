@@ -1,7 +1,9 @@
 /// An order's timeline: past and upcoming steps, with their times.
 import { html, nothing } from '../../shared/render.js';
 import { formatTime, localDate, formatMoney } from '../../shared/i18n.js';
+import { nameOf, storeNameIn } from '../../shared/names.js';
 import { expectedAt, hasEnded, formatMoment, isDeliveredByStore, stageOf } from '../orders.js';
+import { cachedGet } from '../shared/cache.js';
 import { storeNameOf } from '../shared/order-store.js';
 import { texts } from './texts.js';
 
@@ -10,16 +12,42 @@ import { texts } from './texts.js';
 /** @typedef {{text: string, at?: string, isBad?: boolean}} Step */
 
 /**
+ * Whether a store gave up an order that it had accepted.
+ * @param {Entry} entry
+ * @param {Entry[]} entries
+ */
+export const isPassOn = ({ type, storeId, sequence }, entries) =>
+  type === 'order.offer_declined' &&
+  entries.some(each => each.type === 'order.accepted' && each.storeId === storeId && each.sequence < sequence);
+
+/**
+ * The name of an entry's store, which may no longer be the order's.
  * @param {Entry} entry
  * @param {Order} order
+ * @param {Entry[]} entries
+ */
+export function storeNameAt({ storeId, storeName }, order, entries) {
+  if (!storeId || storeId === order.storeId) return storeNameOf(order, storeName);
+  const named = entries.filter(each => each.storeId === storeId && each.storeName).pop();
+  const seller = !named?.storeSecondName && cachedGet(`/v1/sellers/${storeId}`);
+  return seller ? nameOf(seller) : storeNameIn(named);
+}
+
+/**
+ * @param {Entry} entry
+ * @param {Order} order
+ * @param {Entry[]} entries
  * @returns {Step | null} null for entries that are not shown to the buyer
  */
-function stepOf({ type, at, storeName, amount, reason }, order) {
+function stepOf(entry, order, entries) {
+  const { type, at, amount, reason } = entry;
   switch (type) {
     case 'order.placed':
       return { text: texts.steps.placed, at };
     case 'order.accepted':
-      return { text: texts.steps.accepted(storeNameOf(order, storeName)), at };
+      return { text: texts.steps.accepted(storeNameAt(entry, order, entries)), at };
+    case 'order.offer_declined':
+      return isPassOn(entry, entries) ? { text: texts.passedOn(storeNameAt(entry, order, entries)), at } : null;
     case 'order.ready':
       return { text: order.unattended ? texts.dispensed : texts.steps.ready, at };
     case 'order.redirected':
@@ -108,7 +136,7 @@ function upcomingSteps(order) {
  */
 export function timeline(order, entries) {
   const past = entries.flatMap((entry, index) =>
-    isUndone(entry, entries.slice(index + 1)) ? [] : (stepOf(entry, order) ?? []),
+    isUndone(entry, entries.slice(index + 1)) ? [] : (stepOf(entry, order, entries) ?? []),
   );
   const next = upcomingSteps(order);
   // Packing has begun, although the timeline has no entry for it.

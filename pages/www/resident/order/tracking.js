@@ -191,6 +191,7 @@ const activeCard = ({ order, entries, code, path }) => {
       ${order.payment?.status === 'due' ? amountDue(order, isAtDoor) : nothing}
       ${isAtDoor ? deliveryParts?.waitingNote(order) : nothing}
       ${stageOf(order) === 'returning' && code ? html`<p>${texts.notTooLate}</p>` : nothing}
+      ${stageOf(order) === 'returning' ? moneyParts(({ returningPart }) => returningPart(order, entries, path && cachedGet(path)?.courierPhone)) : nothing}
       ${collectBy ? html`<p class="soft">${(order.unattended ? texts.atMachine : texts.collectBy)(formatMoment(collectBy))}</p>` : nothing}
       ${order.ageRestricted ? html`<p class="row">${icon('user')}<span>${texts.showId}</span></p>` : nothing}
       ${
@@ -205,10 +206,10 @@ const activeCard = ({ order, entries, code, path }) => {
 };
 
 /** @param {TrackedOrder} tracked */
-const endedCard = ({ order, code }) =>
+const endedCard = ({ order, entries, code }) =>
   html`<section class="card">
       <h2 class="say">${stageText(order)}</h2>
-      ${moneyParts(({ endReason }) => endReason(order))}
+      ${moneyParts(({ endReason }) => endReason(order, entries))}
       ${code ? html`<p><small>${codeLabel(order)}</small><b class="digits">${formatCode(code)}</b></p>` : nothing}
       ${moneyParts(({ outcome }) => outcome(order))}${checkoutRefunds(order)}
     </section>
@@ -251,12 +252,12 @@ function activeSections(tracked) {
   return [
     () => atOnce || (trackedOrder(order.orderId) && top()),
     () =>
-      html`${restOfCart(order.orderId)}${parts()?.slowStoreNote(order, entries)}${parts()?.carrierAndMap(order)}${changeNotes(order)}${joinedRound(order)}`,
+      html`${restOfCart(order.orderId)}${parts()?.slowStoreNote(order, entries)}${parts()?.carrierAndMap(order)}${changeNotes(tracked)}${joinedRound(order)}`,
   ];
 }
 
-/** @param {Order} order */
-const changeNotes = order => moneyParts(({ changes }) => changes(order));
+/** @param {TrackedOrder} tracked */
+const changeNotes = ({ order, entries }) => moneyParts(({ changes }) => changes(order, entries));
 
 /** @param {Order} order */
 const joinedRound = order => (order.roundId ? round(({ joinedPart }) => joinedPart(order)) : nothing);
@@ -266,7 +267,7 @@ const joinedRound = order => (order.roundId ? round(({ joinedPart }) => joinedPa
  * @returns {(() => unknown)[]}
  */
 const endedSections = tracked => [
-  () => html`${endedCard(tracked)}${joinedRound(tracked.order)}${changeNotes(tracked.order)}`,
+  () => html`${endedCard(tracked)}${joinedRound(tracked.order)}${changeNotes(tracked)}`,
   () => afterSales(({ claimsPart, ratingPart }) => html`${claimsPart(tracked.order)}${ratingPart(tracked.order)}`),
 ];
 
@@ -291,6 +292,10 @@ export function trackingView(id) {
   }
   const { order, entries } = tracked;
   const isDone = hasEnded(order);
+  moneyParts(({ markRead }) => {
+    markRead(id);
+    return nothing;
+  });
   const [top, middle, steps, ...details] = sections(
     ...(isDone ? endedSections(tracked) : activeSections(tracked)),
     () => trackedOrder(id) && detailParts(({ timeline }) => timeline(order, entries)),

@@ -7,7 +7,6 @@ export default {
   orders: '订单',
   order: '订单详情',
   none: '暂无订单',
-  noneWhy: '下单后可在这里查看进度、再来一单。',
   codeForCourier: '收货时告诉骑手',
   codeForStaff: '收货时告诉门店配送员',
   codeForStore: (/** @type {string} */ store) => `到${store || '门店'}出示`,
@@ -136,4 +135,8 @@ export default {
   waitOver: '等候时间已到，请立即联系骑手。',
   thenReturned: '超时无人收货，商品将退回门店，配送费不退。',
   thenLeft: '超时无人收货，商品将按您的要求放在门口。',
+  noneWhy: '购物、借用预约和上门回收都会显示在这里。',
+  current: '进行中',
+  past: '已结束',
+  passedOn: (/** @type {string} */ store) => `${store}已转单`,
 };

@@ -16,7 +16,7 @@ import { errorMessage, commonTexts } from '../../shared/i18n.js';
 
 /** @typedef {import('../../shared/render.js').Template} Template */
 /**
- * @typedef {{body?: any, failure?: unknown, requestCount: number, lastView: number, at: number}} Entry `requestCount` keeps a
+ * @typedef {{body?: any, failure?: unknown, requestCount: number, lastView: number, at: number, isStale?: boolean}} Entry `requestCount` keeps a
  *   late response from overwriting a newer one
  */
 
@@ -30,6 +30,10 @@ const entries = new Map();
  * @type {Set<string>}
  */
 const fullListPaths = new Set();
+/** These exist only in some states of their record. They reload after it, and only if the view still uses them. */
+const DEPENDENT = /-(code|terms)$/;
+/** The number of refreshes under way. */
+let refreshes = 0;
 /** Counts view changes. Entries that the current view does not use are not refreshed. */
 let viewCounter = 0;
 addEventListener('hashchange', () => {
@@ -43,6 +47,7 @@ addEventListener('hashchange', () => {
 async function load(path, entry) {
   const requestNumber = ++entry.requestCount;
   entry.at = performance.now();
+  entry.isStale = false;
   try {
     const body = fullListPaths.has(path) ? { items: await fetchAll(path) } : await requestJson('GET', path);
     if (requestNumber !== entry.requestCount) return;
@@ -64,7 +69,7 @@ function entryOf(path) {
     entry = { requestCount: 0, lastView: viewCounter, at: 0 };
     entries.set(path, entry);
     load(path, entry);
-  } else if (entry.lastView < viewCounter && performance.now() - entry.at > MAX_AGE_MS) {
+  } else if (entry.isStale ? !refreshes : entry.lastView < viewCounter && performance.now() - entry.at > MAX_AGE_MS) {
     load(path, entry);
   }
   entry.lastView = viewCounter;
@@ -92,7 +97,11 @@ export async function refresh(pathPart = '') {
   const due = [...entries].filter(
     ([path, entry]) => path.includes(pathPart) && (entry.lastView >= viewCounter || !entries.delete(path)),
   );
-  await Promise.all(due.map(([path, entry]) => load(path, entry)));
+  refreshes++;
+  for (const [path, entry] of due) entry.isStale = DEPENDENT.test(path);
+  await Promise.all(due.map(([path, entry]) => entry.isStale || load(path, entry)));
+  refreshes--;
+  redraw();
 }
 
 /**

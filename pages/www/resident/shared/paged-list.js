@@ -12,31 +12,41 @@ import { texts } from './texts.js';
 const pageCounts = new Map();
 
 /**
- * Renders a list, with a button that loads older items.
+ * Returns the items of the pages that the user has opened.
  * @param {string} path the list's API path, which must already have a query string
+ * @returns {{items: any[], hasMore: boolean}}
+ */
+export function openedPages(path) {
+  const first = cachedGet(path);
+  const items = [...(first?.items ?? [])];
+  let cursor = first?.nextCursor;
+  for (let page = 1; cursor && page < (pageCounts.get(path) ?? 1); page++) {
+    const next = cachedGet(`${path}&cursor=${encodeURIComponent(cursor)}`);
+    if (!next) break;
+    items.push(...next.items);
+    cursor = next.nextCursor;
+  }
+  return { items, hasMore: Boolean(cursor) };
+}
+
+/** @param {string} path */
+export const moreButton = path =>
+  html`<button
+    @click=${() => {
+      pageCounts.set(path, (pageCounts.get(path) ?? 1) + 1);
+      redraw();
+    }}
+  >
+    ${texts.older}
+  </button>`;
+
+/**
+ * Renders a list, with a button that loads older items.
+ * @param {string} path
  * @param {(items: any[], more: Template) => Template} renderList
  */
 export const withPagedList = (path, renderList) =>
-  withData(path, first => {
-    const items = [...first.items];
-    let cursor = first.nextCursor;
-    for (let page = 1; cursor && page < (pageCounts.get(path) ?? 1); page++) {
-      const next = cachedGet(`${path}&cursor=${encodeURIComponent(cursor)}`);
-      if (!next) break;
-      items.push(...next.items);
-      cursor = next.nextCursor;
-    }
-    return renderList(
-      items,
-      cursor
-        ? html`<button
-            @click=${() => {
-              pageCounts.set(path, (pageCounts.get(path) ?? 1) + 1);
-              redraw();
-            }}
-          >
-            ${texts.older}
-          </button>`
-        : nothing,
-    );
+  withData(path, () => {
+    const { items, hasMore } = openedPages(path);
+    return renderList(items, hasMore ? moreButton(path) : nothing);
   });

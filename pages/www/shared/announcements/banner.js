@@ -1,4 +1,4 @@
-/// Shows announcements above an app, as plain text, until the reader closes them on this device.
+/// Shows announcements above an app, as plain text with links, until the reader closes them on this device.
 import { render } from '../../lib/lit/lit-html.js';
 import { language } from '../i18n.js';
 import { html, icon } from '../render.js';
@@ -30,6 +30,15 @@ const closed = () => JSON.parse(localStorage.getItem(STORED) ?? '[]');
  */
 const keyOf = ({ announcementId, version }) => `${announcementId} ${version}`;
 
+/** Chinese text follows a web address without a space, and a sentence's punctuation is not part of it. */
+const WEB_ADDRESS = /(https?:\/\/[\w\-.~:/?#@!$&*+,;=%]*[\w/=-])/;
+
+/** @param {string} text */
+const withLinks = text =>
+  text
+    .split(WEB_ADDRESS)
+    .map((part, at) => (at % 2 ? html`<a href=${part} target="_blank" rel="noreferrer">${part}</a>` : part));
+
 /**
  * @param {Announcement} announcement
  * @param {() => void} close
@@ -37,7 +46,9 @@ const keyOf = ({ announcementId, version }) => `${announcementId} ${version}`;
 function view({ texts: translations }, close) {
   const wording = translations.find(each => each.language === language) ?? translations[0];
   return html`<aside class="note announcement" aria-label="${texts.announcement}: ${wording?.title}">
-    ${icon('bell')}<span lang=${wording?.language ?? language}><b>${wording?.title}</b>${wording?.text}</span>
+    ${icon('bell')}<span lang=${wording?.language ?? language}
+      ><b>${wording?.title}</b>${withLinks(wording?.text ?? '')}</span
+    >
     <button @click=${close}>${texts.close}</button>
   </aside>`;
 }

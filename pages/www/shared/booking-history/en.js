@@ -25,4 +25,11 @@ export default {
   pending: 'On its way',
   failed: 'Refused by the payment provider',
   otherBooking: 'Open the other booking',
+  reasons: {
+    faulty: 'The item was faulty',
+    not_usable: 'The room could not be used',
+    charged_by_mistake: 'Charged by mistake',
+    goodwill: 'Goodwill',
+    other: 'Another reason',
+  },
 };

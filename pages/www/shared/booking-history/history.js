@@ -6,6 +6,9 @@ import { texts } from './texts.js';
 /** @type {(names: Record<string, string>, key: string, otherwise: string) => string} */
 const nameIn = (names, key, otherwise) => names[key] ?? otherwise;
 
+/** @param {string} reason */
+export const refundReason = reason => nameIn({ ...texts.kinds, ...texts.reasons }, reason, '');
+
 /**
  * Renders the card; nothing if there is no entry.
  * @param {import('../../types.js').BookingCorrections | null | undefined} history
@@ -19,10 +22,10 @@ export function historyCard(history, linkTo) {
       note,
       end: otherBookingId ? html`<a href=${linkTo(otherBookingId)}>${texts.otherBooking}</a>` : nothing,
     })),
-    ...(history?.refunds ?? []).map(({ to, status, amount, at }) => ({
+    ...(history?.refunds ?? []).map(({ to, status, amount, reason, at }) => ({
       at,
       title: nameIn(texts.to, to, texts.to.original_payment),
-      note: status === 'done' ? '' : texts[status],
+      note: [refundReason(reason), status !== 'done' && texts[status]].filter(Boolean).join(' · '),
       end: html`<b>${formatMoney(amount)}</b>`,
     })),
   ].sort((one, other) => Date.parse(one.at) - Date.parse(other.at));

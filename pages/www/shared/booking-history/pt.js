@@ -27,4 +27,11 @@ export default {
   pending: 'Em curso',
   failed: 'Recusado pelo prestador de pagamentos',
   otherBooking: 'Abrir a outra reserva',
+  reasons: {
+    faulty: 'O artigo estava avariado',
+    not_usable: 'Não foi possível usar a sala',
+    charged_by_mistake: 'Cobrado por engano',
+    goodwill: 'Cortesia',
+    other: 'Outro motivo',
+  },
 };

@@ -23,4 +23,11 @@ export default {
   pending: '处理中',
   failed: '支付机构拒绝了退款',
   otherBooking: '打开另一条预约',
+  reasons: {
+    faulty: '物品有故障',
+    not_usable: '场地无法使用',
+    charged_by_mistake: '误收费',
+    goodwill: '善意补偿',
+    other: '其他原因',
+  },
 };

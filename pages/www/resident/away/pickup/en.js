@@ -81,6 +81,7 @@ export default {
   cancel: 'Cancel pickup',
   replanned: 'We will reschedule you first.',
   nobodyCame: 'The crew did not come',
+  more: 'More',
   changeTime: 'Change time',
   changeItems: 'Change items',
   otherAddress: 'Pick up at another address',

@@ -4,6 +4,7 @@ import { countdownDial, redraw, html, icon, nothing, modal, showToast } from '..
 import { lazyView } from '../../../shared/lazy.js';
 import { formatPhone, readPhone } from '../../../shared/phone.js';
 import { formatMoney, commonTexts } from '../../../shared/i18n.js';
+import { changeNote } from '../../changes/notices.js';
 import { receiptLink } from '../../receipt/link.js';
 import { tryAction, actionState, submitHandler, actionError } from '../../shared/action.js';
 import { textField } from '../../shared/form.js';
@@ -128,7 +129,7 @@ const stateCard = (pickup, title, more = nothing) =>
       <span class="badge">${icon(pickup.state === 'booked' || pickup.state === 'collected' ? 'check' : 'clock')}</span>
       <h2 class="grow">${title}<span class="line">${dayAndSpan(pickup.window.start, pickup.window.end)}</span></h2>
     </div>
-    ${more}
+    ${changeNote(pickup.pickupId)}${more}
   </section>`;
 
 /** @param {Pickup} pickup */
@@ -292,10 +293,15 @@ function bookedPart(pickup) {
     }
     <div class="actions">
       ${mayMove ? html`<a class="button" href="#/pickup/${pickup.pickupId}/time">${texts.changeTime}</a>` : nothing}
-      ${mayChange ? html`<a class="button" href="#/pickup/${pickup.pickupId}/items">${texts.changeItems}</a>` : nothing}
-      <a class="button" href="#/pickup/${pickup.pickupId}/words">${texts.changeDetails}</a>
       ${isPast ? nothing : html`<button ?disabled=${actionState.isBusy} @click=${() => loadCancelTerms(pickup)}>${texts.cancel}</button>`}
     </div>
+    <details>
+      <summary>${texts.more}</summary>
+      <div class="actions">
+        ${mayChange ? html`<a class="button" href="#/pickup/${pickup.pickupId}/items">${texts.changeItems}</a>` : nothing}
+        <a class="button" href="#/pickup/${pickup.pickupId}/words">${texts.changeDetails}</a>
+      </div>
+    </details>
     ${mayMove || isPast ? nothing : html`<small class="centred">${texts.tooLateToChange}</small>`}`;
 }
 

@@ -83,6 +83,7 @@ export default {
   cancel: 'Cancelar recolha',
   replanned: 'A sua recolha tem agora prioridade.',
   nobodyCame: 'Ninguém veio',
+  more: 'Mais',
   changeTime: 'Alterar horário',
   changeItems: 'Alterar artigos',
   otherAddress: 'Recolher noutra morada',

@@ -77,6 +77,7 @@ export default {
   cancel: '取消预约',
   replanned: '已为您优先安排。',
   nobodyCame: '回收员未上门',
+  more: '更多',
   changeTime: '修改时间',
   changeItems: '修改物品',
   otherAddress: '改为其他地址',

@@ -1,6 +1,6 @@
 /// Booking the chosen time every week until a date.
 import { now, requestWithRetry } from '../../../shared/api.js';
-import { addDays, commonTexts, formatDay, localDate } from '../../../shared/i18n.js';
+import { addDays, commonTexts, formatDay, formatMoney, localDate } from '../../../shared/i18n.js';
 import { html, nothing, redraw } from '../../../shared/render.js';
 import { weeklyCount, weeklyRule } from '../../../shared/weekly.js';
 import { actionState, tryAction } from '../../shared/action.js';
@@ -71,7 +71,10 @@ const hold = wish =>
   });
 
 /** @param {Wish} wish */
-export const seriesButton = wish =>
-  html`<button class="go big" ?disabled=${actionState.isBusy} @click=${() => hold(wish)}>
-      ${actionState.isBusy ? commonTexts.sending : (costs(wish).total.amount ? texts.hold : texts.book)(datesOf(wish))}</button
+export function seriesButton(wish) {
+  const { total } = costs(wish, datesOf(wish));
+  const label = actionState.isBusy ? commonTexts.sending : (total.amount ? texts.hold : texts.book)(datesOf(wish));
+  return html`<button class="go big" ?disabled=${actionState.isBusy} @click=${() => hold(wish)}>
+      <span class=${total.amount ? 'grow' : ''}>${label}</span> ${total.amount ? formatMoney(total) : ''}</button
     >${consentNote()}`;
+}

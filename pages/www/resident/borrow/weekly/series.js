@@ -5,7 +5,15 @@ import { html, icon, nothing, showToast } from '../../../shared/render.js';
 import { actionError, actionState, tryAction } from '../../shared/action.js';
 import { cachedGet, refresh, withData } from '../../shared/cache.js';
 import { dayAndSpan } from '../../shared/time-text.js';
-import { confirmation, isPaidOnArrival, needsOtherBrowser, payLaterLabel, showOrPay } from '../book.js';
+import {
+  amountDue,
+  billOf,
+  confirmation,
+  isPaidOnArrival,
+  needsOtherBrowser,
+  payLaterLabel,
+  showOrPay,
+} from '../book.js';
 import { paymentsOf } from '../booking-facts.js';
 import { termsSheet } from '../cancel.js';
 import { bookingSummary } from '../my-bookings.js';
@@ -64,7 +72,13 @@ function payPart({ seriesId, occurrences, due }) {
   const isLater = isPaidOnArrival(held);
   if (!isLater && needsOtherBrowser(held))
     return html`<p class="note" role="status">${icon('card')}<span>${borrowTexts.payElsewhere}</span></p>`;
-  return html`${isRefused ? html`<p class="wrong" role="alert">${icon('warn')}${borrowTexts.notPaid}</p>` : nothing}
+  const dates = occurrences.filter(each => each.state === 'held').length;
+  // A date can cost more or less than the others, as when the clocks change.
+  const bill =
+    held.charges && amountDue(held) * dates === due.amount
+      ? html`<section class="card">${billOf(borrowTexts.fee, { ...held.charges, total: due }, dates)}</section>`
+      : nothing;
+  return html`${bill}${isRefused ? html`<p class="wrong" role="alert">${icon('warn')}${borrowTexts.notPaid}</p>` : nothing}
     <button class="go big" ?disabled=${actionState.isBusy || isPaying} @click=${() => pay(seriesId, held, isLater)}>
       ${isPaying ? borrowTexts.paying : isLater ? payLaterLabel(held) : borrowTexts.pay(formatMoney(due))}
     </button>
@@ -97,7 +111,7 @@ export function seriesView(id) {
   return {
     title: texts.title,
     subtitle: first ? bookingSummary(first) : undefined,
-    back: '#/mine',
+    back: '/resident/order/',
     content: withData(`/v1/booking-series/${id}`, (/** @type {Series} */ series) => {
       const dates = [...series.occurrences, ...(skippedDates.get(id) ?? [])].sort((one, other) =>
         one.start.localeCompare(other.start),

@@ -5,6 +5,7 @@ import { formatMoney } from '../../../shared/i18n.js';
 import { lineNameOf } from '../../../shared/names.js';
 import { expectedAt, hasEnded, formatMoment, stageOf } from '../../orders.js';
 import { lineTotal, totalOf } from '../lines.js';
+import { setbacks } from './reason.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Order} Order */
@@ -43,12 +44,16 @@ function delay(order) {
     : '';
 }
 
-/** @param {Order} order */
-export function changes(order) {
+/**
+ * @param {Order} order
+ * @param {import('../../../types.js').TimelineEntry[]} entries
+ */
+export function changes(order, entries) {
   if (hasEnded(order) && order.state !== 'completed') return nothing;
   const lines = order.lines.filter(change);
   const saved = lines.reduce((sum, line) => sum + totalOf(line) - lineTotal(line), 0);
   const notes = [
+    ...setbacks(order, entries),
     delay(order),
     ...lines.map(change),
     saved > 0 ? texts.payLess(formatMoney({ ...order.total, amount: saved })) : '',

@@ -89,4 +89,25 @@ export default {
     vehicle_broken: 'The courier’s vehicle broke down.',
     bag_lost: 'The order was lost on the way.',
   },
+  cancelledBy: {
+    store: 'The store cancelled the order.',
+    operator: 'The city’s staff cancelled the order.',
+  },
+  passedOn: store => `${store} passed the order on.`,
+  noOtherStore: 'No other store could take it.',
+  noHigherPrice: 'You will not pay more.',
+  setbacks: {
+    picked_up_undone: 'The pickup was recorded by mistake. Your order is still at the store, at the same price.',
+    at_dropoff_undone: 'The arrival was recorded by mistake. Your order is still on its way, at the same price.',
+    sent_again: 'The first delivery failed, so your order goes out again.',
+  },
+  returnCosts: 'If it stays at the store, you pay the delivery fee and any goods that cannot be sold again.',
+  returnIsFree: 'If it is not delivered, you pay nothing.',
+  refundCauses: {
+    goodwill: 'Goodwill',
+    other: 'Another reason',
+    resale: 'The store can sell it again',
+    overpayment: 'You paid more than was due',
+  },
+  lessCoupon: sum => `less ${sum} of the coupon`,
 };

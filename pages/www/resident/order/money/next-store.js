@@ -49,6 +49,22 @@ const cartOf = ({ fulfilment, lines, window }) => ({
   ...me.bodyFields,
 });
 
+/** As in store-service, which leaves out the ranges for a store's own use. */
+const MANUFACTURERS_BARCODE = /^([3-9]\d{7}|[3-9]\d{12}|0?(?!000)[016-8]\d{11})$/;
+
+/**
+ * Two stores may use one item number for different goods.
+ * @param {Order} order
+ * @param {Quote} quote
+ */
+const hasSameGoods = (order, { lines = [] }) =>
+  lines.every(
+    ({ sku, name }) =>
+      !name ||
+      MANUFACTURERS_BARCODE.test(sku) ||
+      order.lines.some(line => line.sku === sku && line.name?.toLowerCase() === name.toLowerCase()),
+  );
+
 /**
  * Requests a quote from the next store, skipping stores that cannot be paid online on this device if the order was.
  * @param {Order} order
@@ -62,7 +78,8 @@ async function findNext(order) {
       key: newIdempotencyKey(),
       body: { ...cartOf(order), destination: order.destination?.point, exceptStoreIds: except },
     });
-    if (!quote.serviceable || !order.payment?.checkout || usableWays(quote.checkoutWays).length) return quote;
+    const canPay = !order.payment?.checkout || usableWays(quote.checkoutWays).length;
+    if (!quote.serviceable || (canPay && hasSameGoods(order, quote))) return quote;
     if (except.push(quote.storeId) > MOST_STORES) return { ...quote, serviceable: false };
   }
 }
@@ -160,8 +177,9 @@ function offerCard(order, quote) {
 
 /** @param {Order} order */
 export function nextStorePart(order) {
-  // The page itself has restricted such orders to one store. Otherwise the buyer chose it.
-  if (!(order.payment?.checkout || order.coupon) || !order.destination) return nothing;
+  if (!order.payment || !order.destination) return nothing;
+  // Another store would not apply the subsidy.
+  if (order.programmeId && !order.payment.checkout) return nothing;
   /** @type {Order[] | undefined} */
   const placed = cachedGet(successors(order))?.items;
   if (placed?.[0]) return html`<a class="button go" href="?id=${placed[0].orderId}">${texts.orderedAgain}</a>`;

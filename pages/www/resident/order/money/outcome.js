@@ -7,6 +7,7 @@ import { refundSubject } from '../../../shared/refund-subject.js';
 import { tryAction, actionState, actionError } from '../../shared/action.js';
 import { me } from '../../shared/frame.js';
 import { refresh, withData } from '../../shared/cache.js';
+import { refundedFor } from './refunded.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Order} Order */
@@ -101,9 +102,27 @@ const keptFor = ({ lines }, { kept, unpaid, keptFor: parts }) =>
 
 /**
  * @param {Order} order
- * @param {OrderMoney} account
+ * @param {Refund[]} refunds
  */
-function sums(order, account) {
+const refundedList = (order, refunds) =>
+  refunds.length
+    ? html`<dl class="bill refunded">
+        ${refunds.map(
+          refund =>
+            html`<div>
+              <dt>${refundedFor(order, refund)}</dt>
+              <dd>${formatMoney(refund.amount)}</dd>
+            </div>`,
+        )}
+      </dl>`
+    : nothing;
+
+/**
+ * @param {Order} order
+ * @param {OrderMoney} money
+ */
+function sums(order, money) {
+  const account = order.payment?.checkout ? paidFirst(money) : money;
   const { paid, kept, refunded, refundDue, released, unpaid, refunds, resalePossible } = account;
   const returned = { ...refunded, amount: refunded.amount + refundDue.amount };
   if (resalePossible || refundDue.amount) pollSoon(order.orderId);
@@ -141,7 +160,10 @@ function sums(order, account) {
   ${order.state !== 'completed' && account.keptFor.length ? keptFor(order, account) : nothing}
   ${resalePossible ? html`<p class="soft">${texts.resale}</p>` : nothing}
   ${released.amount ? html`<p class="soft">${texts.released(formatMoney(released))}</p>` : nothing}
-  ${refunds.map(refund => refundNote(order, refund))}${actionState.error ? actionError() : nothing}`;
+  ${refundedList(
+    order,
+    money.refunds.filter(({ status }) => status !== 'refused'),
+  )}${refunds.map(refund => refundNote(order, refund))}${actionState.error ? actionError() : nothing}`;
 }
 
 /**
@@ -167,7 +189,5 @@ function paidFirst(account) {
  */
 export const outcome = order =>
   order.payment && !order.sandbox
-    ? withData(`/v1/orders/${order.orderId}/money`, account =>
-        sums(order, order.payment?.checkout ? paidFirst(account) : account),
-      )
+    ? withData(`/v1/orders/${order.orderId}/money`, account => sums(order, account))
     : nothing;

@@ -95,4 +95,25 @@ export default {
     vehicle_broken: 'O veículo do estafeta avariou.',
     bag_lost: 'A encomenda perdeu-se pelo caminho.',
   },
+  cancelledBy: {
+    store: 'A loja cancelou a encomenda.',
+    operator: 'O apoio ao cliente cancelou a encomenda.',
+  },
+  passedOn: store => `${store} passou a encomenda a outra loja.`,
+  noOtherStore: 'Nenhuma outra loja a pôde aceitar.',
+  noHigherPrice: 'Não paga mais por isso.',
+  setbacks: {
+    picked_up_undone: 'A recolha foi registada por engano. A encomenda continua na loja, ao mesmo preço.',
+    at_dropoff_undone: 'A chegada foi registada por engano. A encomenda continua a caminho, ao mesmo preço.',
+    sent_again: 'A primeira entrega falhou, por isso a encomenda volta a sair.',
+  },
+  returnCosts: 'Se ficar na loja, paga a entrega e os artigos que não possam ser revendidos.',
+  returnIsFree: 'Se não for entregue, não paga nada.',
+  refundCauses: {
+    goodwill: 'Cortesia',
+    other: 'Outro motivo',
+    resale: 'A loja pode revender',
+    overpayment: 'Pagou mais do que o devido',
+  },
+  lessCoupon: sum => `menos ${sum} do cupão`,
 };

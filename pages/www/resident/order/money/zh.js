@@ -86,4 +86,25 @@ export default {
     vehicle_broken: '骑手的车辆发生故障。',
     bag_lost: '商品在配送途中丢失。',
   },
+  cancelledBy: {
+    store: '门店取消了订单。',
+    operator: '客服取消了订单。',
+  },
+  passedOn: (/** @type {string} */ store) => `${store}转出了订单。`,
+  noOtherStore: '没有其他门店能接单。',
+  noHigherPrice: '您不会多付钱。',
+  setbacks: {
+    picked_up_undone: '“已取货”是误操作，商品还在门店，金额不变。',
+    at_dropoff_undone: '“已到达”是误操作，商品还在路上，金额不变。',
+    sent_again: '第一次配送未成功，将为您再送一次。',
+  },
+  returnCosts: '如最终退回门店，您需承担配送费和无法再售的商品。',
+  returnIsFree: '如最终未送达，您无需付款。',
+  refundCauses: {
+    goodwill: '善意补偿',
+    other: '其他原因',
+    resale: '门店可再次销售',
+    overpayment: '多收的款项',
+  },
+  lessCoupon: (/** @type {string} */ sum) => `已扣除优惠券分摊的 ${sum}`,
 };

@@ -94,7 +94,7 @@ class BorrowPageTest extends PageTest {
         assertThat(phone.locator(".dock")).containsText("13:30–14:30");
         hour(phone, "15:00").click();
         assertThat(phone.locator(".dock button")).containsText("¥137.50");
-        assertThat(phone.getByText("Cancel for free until")).containsText("11:30");
+        assertThat(phone.locator(".dock").getByText("Cancel for free until")).containsText("11:30");
         assertThat(Browsers.obstacles(phone)).isEmpty();
         phone.locator(".dock button").click();
 

@@ -306,7 +306,7 @@ final class FakePlatform implements AutoCloseable {
         if (stubbed != null) {
             return stubbed;
         } else if (path.equals("/v1/events")) {
-            return FakeEvents.after(Duration.ofSeconds(1));
+            return FakeEvents.after(Duration.ofSeconds(request.query().contains("waitSeconds") ? 1 : 0));
         } else if (path.startsWith("/v1/payment-methods/stores/")) {
             return Map.of("paidDirectly", false, "checkoutWays", List.of(), "merchants", List.of());
         } else if (isForCourier) {

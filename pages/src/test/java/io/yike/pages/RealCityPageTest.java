@@ -92,7 +92,7 @@ class RealCityPageTest extends PageTest {
         get("/v1/booking-services", Map.of("rooms", false));
         get("/v1/recycling-services", Map.of("points", false));
         Page phone = open("/resident/");
-        assertThat(phone.locator(".services b")).hasText(new String[] {"Shop", "Get help"});
+        assertThat(phone.locator(".services b")).hasText(new String[] {"Shop", "Services"});
         checkAppearance(phone, "empty-city");
         phone.navigate(platform.uri() + "/resident/borrow/");
         assertThat(phone.getByText("Nothing to borrow yet")).isVisible();
@@ -103,7 +103,7 @@ class RealCityPageTest extends PageTest {
         assertThat(phone.locator(".others a")).hasText(new String[] {"Lockers"});
         assertThat(phone.getByLabel("Search rooms and tools")).isVisible();
         phone.navigate(platform.uri() + "/resident/");
-        assertThat(phone.locator(".services b")).hasText(new String[] {"Borrow", "Shop", "Get help"});
+        assertThat(phone.locator(".services b")).hasText(new String[] {"Borrow", "Shop", "Services"});
         checkAppearance(phone, "no-recycling");
     }
 

@@ -59,6 +59,7 @@ class ResidentPageTest extends PageTest {
                         "helpPhone",
                         "+8613800138000"));
         Page phone = browsers.open(platform.uri() + "/resident/", 390, "zh-CN", "size=elder");
+        phone.getByText("生活服务").click();
         phone.getByText("找人帮忙").click();
 
         assertThat(phone.getByText("138 0013 8000")).isVisible();

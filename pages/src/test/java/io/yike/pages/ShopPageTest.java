@@ -436,7 +436,8 @@ class ShopPageTest extends PageTest {
                 "{'pickupId': 'p', 'state': 'booked', 'lines': [{'name': '沙发'}], 'window': %s}".formatted(period(50)));
         Page phone = open("/resident/", DOOR);
 
-        assertThat(phone.locator(".mine li b")).hasText(new String[] {"电钻", "共享厨房", "上门回收：沙发"});
+        assertThat(phone.locator(".mine li b")).hasText(new String[] {"电钻", "共享厨房"});
+        assertThat(phone.locator(".mine li").last()).containsText("还有 1 项");
         assertThat(phone.locator(".mine .chip")).hasText("已逾期");
         assertThat(phone.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("查看全部 附近")))
                 .hasAttribute("href", "/resident/nearby/");

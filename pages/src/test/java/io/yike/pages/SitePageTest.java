@@ -57,7 +57,7 @@ class SitePageTest extends PageTest {
 
         assertThat(page.locator("aside.bar")).hasText("<b>HarborHola");
         assertThat(page).hasTitle("<b>Harbor");
-        assertThat(page.locator(".services b")).hasText(new String[] {"Shop", "Get help", "Recycle"});
+        assertThat(page.locator(".services b")).hasText(new String[] {"Shop", "Recycle", "Services"});
         assertThat(page.getByText("沪公网安备2号")).hasAttribute("href", "https://beian.mps.gov.cn/");
         assertThat(page.getByText("沪ICP备1号")).hasAttribute("href", "https://beian.miit.gov.cn/");
         assertThat(Browsers.obstacles(page)).isEmpty();

@@ -192,6 +192,24 @@ class StoreShopPageTest extends PageTest {
         assertThat(open("?store=s9").locator("main")).containsText("There is no store at this link");
     }
 
+    @Test
+    void aDeclinedOrderOffersTheNextStoreThatHasTheSameGoods() {
+        api.stub("GET /v1/orders/o0", """
+                {'orderId': 'o0', 'state': 'unfulfilled', 'fulfilment': 'pickup', 'onlyStoreId': 's1', 'endedAt': '%s',
+                 'destination': {'point': {'lat': 31.23, 'lng': 121.47}}, 'payment': {'method': 'cash'},
+                 'lines': [{'sku': '1001', 'name': 'Gourd', 'quantity': 1}]}""".formatted(Instant.now()));
+        platform.stubs.put(
+                "POST /v1/quotes",
+                request -> json(
+                        String.valueOf(request.get("exceptStoreIds")).contains("s3")
+                                ? quote("s2", "1001", 1300).replace("'sku'", "'name': 'Gourd', 'sku'")
+                                : quote("s3", "1001", 300).replace("'sku'", "'name': 'Noodles', 'sku'")));
+
+        press(open("../order/?id=o0"), "Order there for ¥17.00");
+
+        assertOrdered("s2", "1001");
+    }
+
     private void assertOrdered(String onlyStoreId, String sku) {
         var order = api.received("POST /v1/orders");
         assertThat(order.path("onlyStoreId").asString("")).isEqualTo(onlyStoreId);

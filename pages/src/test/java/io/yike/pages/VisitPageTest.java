@@ -57,6 +57,9 @@ class VisitPageTest extends PageTest {
         assertThat(phone.locator("main")).containsText("within 3 km");
         assertThat(phone.locator("main")).not().containsText("Waiting list");
 
+        assertThat(phone.locator(".dock")).hasCount(0);
+        phone.locator(".hours button:enabled").first().click();
+        assertThat(phone.locator(".dock")).containsText("Free cancellation until the start.");
         press(phone, "Enter the address");
         press(phone, "Use my location");
         phone.getByLabel("Address", new Page.GetByLabelOptions().setExact(true)).fill("12 Lake Road");
@@ -94,6 +97,16 @@ class VisitPageTest extends PageTest {
         api.stub("GET " + BOOKING, visit("cancelled", FEE, ", 'workerAbsent': true"));
         phone.reload();
         assertThat(phone.locator("main")).containsText("You pay nothing");
+
+        api.stub("GET " + BOOKING, visit("completed", FEE, ""));
+        api.lists(BOOKING + "/damages");
+        api.stub("POST " + BOOKING + "/damages", "{}");
+        phone.reload();
+        press(phone, "Report a problem");
+        phone.getByLabel("Description").fill("Left early");
+        press(phone, "Send report");
+        assertThat(api.received("POST " + BOOKING + "/damages").toString())
+                .isEqualTo("{\"description\":\"Left early\"}");
     }
 
     @Test

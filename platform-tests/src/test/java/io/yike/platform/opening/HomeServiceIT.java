@@ -151,6 +151,7 @@ class HomeServiceIT {
         look(resident, "search");
         resident.follow("Home cleaning").sees("within 3 km");
         look(resident, "service-page");
+        page.locator(".hours button:enabled").first().click();
         resident.press("Enter the address").press("Use my location").sees("The worker comes to this address");
         type(page.getByLabel("Address", new Page.GetByLabelOptions().setExact(true)), ADDRESS);
         type(resident.field("Phone for the worker"), CITY.phone() + "3");

@@ -108,7 +108,7 @@ class DeskJourneyIT {
                 "/resident/borrow/#/thing/" + room + "/" + LocalDate.now(ZONE).plusDays(3) + "/60");
         resident.locator(".hours button:enabled").first().click();
         resident.getByText("Repeat every week").click();
-        press(resident, "Continue with 4 dates");
+        press(resident, "Continue with 4 dates ¥250.00");
         press(resident, "Pay ¥250.00 and book");
         resident.getByLabel("Alipay").check();
         press(resident, "Pay ¥250.00");

@@ -1,0 +1,95 @@
+/// Shows changes by others as notices, and on the page of the changed record.
+import { commonTexts } from '../../shared/i18n.js';
+import { html, icon, nothing, redraw, repeat } from '../../shared/render.js';
+import { bookingTitle, pickupTitle } from '../home/entries.js';
+import { goodsSummary, shortNumber } from '../orders.js';
+import { cachedGet } from '../shared/cache.js';
+import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
+import { explain } from './explain.js';
+import { markRead, recordOf } from './feed.js';
+import { texts } from './texts.js';
+
+/** @typedef {import('./feed.js').Change} Change */
+
+/** Older notices appear as these are read. */
+const MAX_NOTICES = 2;
+
+/** The page of a booking or pickup explains these types and reasons from the record itself. */
+const ON_THE_RECORD = new Set([
+  'booking.corrected.v1',
+  'booking.refunded.v1',
+  'booking.no_show.v1',
+  'recycling.pickup_collected.v1',
+  'recycling.pickup_not_collected.v1',
+  'changed_by_keeper',
+  'move_refused',
+  'worker_absent',
+]);
+
+/**
+ * @param {Change} change
+ * @returns {[string, string | undefined]} the record's page and, once it has loaded, its name
+ */
+function subjectOf({ data: { orderId, bookingId, pickupId, weighInId } }) {
+  if (orderId) {
+    const order = cachedGet(`/v1/orders/${orderId}`);
+    return [`/resident/order/?id=${orderId}`, order && `${shortNumber(order)} ${goodsSummary(order)}`];
+  }
+  if (bookingId) {
+    const booking = cachedGet(`/v1/bookings/${bookingId}`);
+    return [
+      `/resident/borrow/#/booking/${bookingId}`,
+      booking && `${bookingTitle(booking)} · ${dayAndSpan(booking.start, booking.end)}`,
+    ];
+  }
+  if (pickupId) {
+    const pickup = cachedGet(`/v1/pickups/${pickupId}`);
+    return [`/resident/away/#/pickup/${pickupId}`, pickup && pickupTitle(pickup)];
+  }
+  return weighInId ? ['/resident/away/#/history', texts.dropOff] : ['/resident/borrow/#/mine', texts.waitingList];
+}
+
+/**
+ * @param {Change} latest
+ * @param {Change[]} unread
+ */
+function notice(latest, unread) {
+  const id = recordOf(latest);
+  const [path, title = texts.changed] = subjectOf(latest);
+  const read = () => {
+    markRead(id);
+    redraw();
+  };
+  return html`<section class="card warn notice" role="status">
+    <b>${title}</b>
+    ${unread.filter(change => recordOf(change) === id).map(change => html`<p class="written">${explain(change)}</p>`)}
+    <div class="pair">
+      <a class="button" href=${path} @click=${() => markRead(id)}>${texts.details}</a
+      ><button @click=${read}>${commonTexts.seen}</button>
+    </div>
+  </section>`;
+}
+
+/** @param {Change[]} unread oldest first */
+export function notices(unread) {
+  const latest = [...unread]
+    .reverse()
+    .filter((change, at, all) => all.findIndex(other => recordOf(other) === recordOf(change)) === at);
+  return html`${repeat(latest.slice(0, MAX_NOTICES), recordOf, change => notice(change, unread))}`;
+}
+
+/**
+ * @param {string} recordId
+ * @param {Change[]} changes
+ */
+export function noteOnPage(recordId, changes) {
+  markRead(recordId);
+  return html`${changes.map(change =>
+    change.data.reason !== 'available_again' &&
+    (ON_THE_RECORD.has(change.type) || ON_THE_RECORD.has(change.data.reason))
+      ? nothing
+      : html`<p class="note">
+          ${icon('bell')}<span>${explain(change)}<small class="line">${dayAndTime(change.time)}</small></span>
+        </p>`,
+  )}`;
+}
