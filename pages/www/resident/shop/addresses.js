@@ -68,6 +68,7 @@ export async function importAddresses() {
   if (!me.id || savedAddresses().length) return;
   /** @type {{items: import('../../types.js').Order[]}} */
   const { items } = await requestJson('GET', `/v1/orders?limit=50${me.query}`);
+  if (savedAddresses().length) return;
   saveAddresses(
     items.flatMap(({ destination, recipient }) =>
       destination?.address && recipient

@@ -114,9 +114,10 @@ async function loadReorder() {
         .catch(() => false)
     : false;
   if (await placed) return;
-  const id = new URLSearchParams(location.search).get('again');
-  if (!id) return;
-  fillFromOrder(await requestJson('GET', `/v1/orders/${encodeURIComponent(id)}`));
+  const { again, tour } = Object.fromEntries(new URLSearchParams(location.search));
+  if (again) fillFromOrder(await requestJson('GET', `/v1/orders/${encodeURIComponent(again)}`));
+  else if (tour) (await import('./tour-cart.js')).fillForTour(tour);
+  else return;
   // Removes `?again=`, so that a reload does not fill the cart again.
   history.replaceState(null, '', `${location.pathname}${location.hash}`);
 }

@@ -87,7 +87,7 @@ final class GuidedOrder implements GuidedTour.Script {
         }
         TourCandidates.sellOutAtRivals(
                 town, resident.home().point(), resident.breakfast().getLast());
-        earlierOrderId = resident.ensureEarlierOrder(language);
+        earlierOrderId = resident.newestOrder().map(OrderJson::getOrderId).orElse(null);
         return true;
     }
 
@@ -114,8 +114,10 @@ final class GuidedOrder implements GuidedTour.Script {
 
     @Override
     public View view() {
+        // The earlier order makes the URL of each run different, so that the frame loads it.
         var residentPage = orderId == null
-                ? "/resident/shop/?again=" + earlierOrderId + "#/basket"
+                ? "/resident/shop/?after=%s&tour=%s#/basket"
+                        .formatted(earlierOrderId, Players.encoded(resident.cart(language)))
                 : "/resident/order/?id=" + orderId;
         return new View(
                 orderId,

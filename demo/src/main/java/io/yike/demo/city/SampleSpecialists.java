@@ -41,7 +41,7 @@ record SampleSpecialists(Workloads city, Registry registry) {
             核桃欧包,Walnut loaf,300 g,烘焙,bread/cocoa,1800
             菠萝包,Pineapple bun,80 g,烘焙,bun/gold,650
             肉松小贝,Pork floss puffs,4 个,烘焙,bun/orange,1500
-            葡式蛋挞,Custard tarts,4 个,烘焙,box/gold,1600
+            葡式蛋挞,Custard tarts,4 个,烘焙,cake/orange,1600
             蝴蝶酥,Palmiers,150 g,零食,bag/gold,1380
             桃酥,Walnut shortbread,250 g,零食,box/cocoa,1280
             """;

@@ -208,18 +208,26 @@ final class SampleVisits {
         Address office = homeAt(-0.003);
         ObjectNode firm = JsonMapper.shared()
                 .valueToTree(Map.of(
-                        "name", FIRM_NAME.zh(),
-                        "secondName", FIRM_NAME.en(),
-                        "address", office.text(),
-                        "secondAddress", office.english(),
+                        "name",
+                        FIRM_NAME.zh(),
+                        "secondName",
+                        FIRM_NAME.en(),
+                        "phone",
+                        "+8619900700100",
+                        "address",
+                        office.text(),
+                        "secondAddress",
+                        office.english(),
                         "location",
-                                Map.of(
-                                        "lat",
-                                        office.point().latitude(),
-                                        "lng",
-                                        office.point().longitude()),
-                        "zone", StoreRequests.ZONE.getId(),
-                        "hours", Map.of("weekly", week, "exceptions", List.of())));
+                        Map.of(
+                                "lat",
+                                office.point().latitude(),
+                                "lng",
+                                office.point().longitude()),
+                        "zone",
+                        StoreRequests.ZONE.getId(),
+                        "hours",
+                        Map.of("weekly", week, "exceptions", List.of())));
         CommunityCentre.extend(firm.withObject("hours"), town.clock());
         return firm;
     }

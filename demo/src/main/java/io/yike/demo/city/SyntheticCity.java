@@ -257,11 +257,7 @@ public final class SyntheticCity implements DemoCity {
         if (!player.name().equals(Players.RESIDENT_LOGIN)) {
             return player.page();
         }
-        var resident = visitor().resident();
-        if (sampleData != null && !resident.isInUse()) {
-            resident.ensureEarlierOrder(language);
-        }
-        return player.page() + Players.homeQuery(resident.home(), language);
+        return player.page() + Players.homeQuery(Players.home(district), language);
     }
 
     @Override

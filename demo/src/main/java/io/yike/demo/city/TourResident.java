@@ -1,7 +1,6 @@
 package io.yike.demo.city;
 
 import io.yike.contracts.order.model.OrderJson;
-import io.yike.contracts.order.model.OrderLineJson;
 import io.yike.contracts.order.model.OrderPageJson;
 import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.BrowserSession;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The resident that a visitor plays, acting with her own login. Her name and address are in the
 /// visitor's language.
@@ -66,33 +66,39 @@ final class TourResident {
                 .findFirst();
     }
 
-    /// Makes sure that her newest order is a breakfast for her home, by placing and cancelling one if necessary. The
-    /// resident's app takes her address and phone number from that order, and can fill the cart from it.
-    synchronized UUID ensureEarlierOrder(String language) {
-        return newestOrder()
-                .filter(this::isEndedBreakfast)
-                .filter(order -> order.getDestination() != null
-                        && home.in(language).equals(order.getDestination().getAddress()))
-                .map(OrderJson::getOrderId)
-                .orElseGet(() -> {
-                    var orderId = order(language);
-                    cancel(orderId);
-                    return orderId;
-                });
+    /// Returns the JSON from which the resident's app fills her cart and her address.
+    String cart(String language) {
+        var shop = Players.shop(town.district());
+        var lines = breakfast.stream()
+                .flatMap(item ->
+                        shop.stock().stream().filter(stocked -> stocked.item().equals(item)))
+                .map(stocked -> cartLine(stocked.item(), stocked.priceFen()))
+                .toList();
+        var door = Map.of(
+                "point",
+                        Map.of(
+                                "lat",
+                                home.point().latitude(),
+                                "lng",
+                                home.point().longitude()),
+                "address", home.in(language),
+                "name", Players.RESIDENT.in(language),
+                "phone", PHONE,
+                "note", "");
+        return JsonMapper.shared()
+                .writeValueAsString(
+                        Map.of("fulfilment", "delivery", "storeId", town.storeId(shop), "lines", lines, "door", door));
     }
 
-    /// Whether a visitor has placed an order of their own as her, or her breakfast is on its way.
-    boolean isInUse() {
-        return newestOrder().filter(order -> !isEndedBreakfast(order)).isPresent();
-    }
-
-    private boolean isEndedBreakfast(OrderJson order) {
-        return order.getEndedAt() != null
-                && order.getFulfilment().getValue().equals("delivery")
-                && order.getLines().stream()
-                        .map(OrderLineJson::getSku)
-                        .toList()
-                        .equals(breakfast.stream().map(Item::sku).toList());
+    private Map<String, Object> cartLine(Item item, long priceFen) {
+        return Map.of(
+                "sku", item.sku(),
+                "name", item.label(),
+                "secondName", item.name().en() + " " + item.size(),
+                "picture", item.picture(),
+                "quantity", 1,
+                "unitPrice", Map.of("amount", priceFen, "currency", StoreRequests.CURRENCY),
+                "substitution", item.equals(breakfast.getLast()) ? "refused" : "allowed");
     }
 
     /// Orders breakfast, and pays with the demo's card. The last item allows no substitute, so that only a store
