@@ -5122,138 +5122,18 @@ components:
         kept: {$ref: '#/components/schemas/Price', description: 'The part of the price of the removed time that the refund terms keep; send it as `keptAtMost`.'}
         nonRefundable: {$ref: '#/components/schemas/Price', description: The part of the fee that is kept if the resident cancels at any time after this change.}
 
-    LedgerParty:
-      type: string
-      description: >-
-        `facility:ID`, `crew:ID`, or an internal account: `city` (recycling income and costs), `provider` (residents' money held there), `treasury` (money
-        that the city has received or paid).
-      maxLength: 60
-      pattern: '^(city|provider|treasury|(facility|crew):[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})$'
-
-    LedgerAccount:
-      type: object
-      description: "A party's balance."
-      required: [party, settlesWith, balance, cashHeld, payable]
-      properties:
-        party: {type: string, description: "The party's kind and ID, or an internal account."}
-        settlesWith: {type: string, description: "Always `city`."}
-        balance: {$ref: '#/components/schemas/Money', description: "The sum of all entries. Positive if owed to the party."}
-        cashHeld: {$ref: '#/components/schemas/Money', description: "Collected by a crew and not yet handed in. Zero for other parties: a facility keeps its cash, which is set off against its fees."}
-        payable: {$ref: '#/components/schemas/Money', description: "`balance` plus `cashHeld`: the next payout. Negative if the party owes this amount."}
-
-    LedgerAccountPage:
-      type: object
-      description: "A page of results."
-      required: [items]
-      properties:
-        items: {type: array, items: {$ref: '#/components/schemas/LedgerAccount'}, description: "The results on this page."}
-        nextCursor: {type: string, description: "The cursor of the next page. Absent on the last page."}
-
-    LedgerStatement:
-      type: object
-      description: "A party's entries within a range of days."
-      required: [party, from, to, zone, currency, opening, closing, totals, days, lines]
-      properties:
-        party: {type: string, description: "The party's kind and ID, or an internal account."}
-        from: {type: string, format: date, description: "The first day."}
-        to: {type: string, format: date, description: "The last day."}
-        zone: {type: string, description: "The time zone that defines the days: the facility's, or else the city's."}
-        currency: {type: string, description: "The ISO 4217 currency of all `amounts`."}
-        opening: {$ref: '#/components/schemas/Money', description: "The balance before the first day."}
-        closing: {$ref: '#/components/schemas/Money', description: "The balance after the last day."}
-        totals: {$ref: '#/components/schemas/LedgerSums', description: "The sums of the whole range."}
-        taxes: {type: array, items: {$ref: '#/components/schemas/TaxLine'}, description: "The party's sales and refunds in the whole range, by kind and rate. Only on the first page."}
-        days: {type: array, items: {$ref: '#/components/schemas/LedgerDay'}, description: "The sums of each day that has entries, oldest first."}
-        lines: {type: array, items: {$ref: '#/components/schemas/LedgerLine'}, description: "The lines on this page, newest first."}
-        nextCursor: {type: string, description: "The cursor of the next page. Absent on the last page."}
-
-    LedgerSums:
-      type: object
-      description: "Sums of entries."
-      required: [orders, refunds, earned, amounts]
-      properties:
-        orders: {type: integer, format: int64, description: "The number of bookings or pickups for which money was taken."}
-        refunds: {type: integer, format: int64, description: "The number of refunds. A hold that is released is not a refund, because it was never charged."}
-        earned: {$ref: '#/components/schemas/Money', description: "The sum of earnings and costs, without movements of money."}
-        amounts: {type: object, additionalProperties: {type: integer, format: int64}, description: "Minor units by code; positive if owed to the party. Codes with a sum of zero are absent, and more may be added. Earnings and costs: `booking_fee`, `kept_deposit`, `pickups`, `recycled_material`, `orders` (credit spent on orders). Movements of money: `collected_cash` (by a keeper), `cash` (by a crew), `captured` (by the provider), `payout`, `cash_hand_in`, `payment_received`."}
-
-    LedgerDay:
-      type: object
-      description: "The sums of one day."
-      required: [day, totals]
-      properties:
-        day: {type: string, format: date, description: "The day."}
-        totals: {$ref: '#/components/schemas/LedgerSums', description: "Its sums."}
-
-    LedgerLine:
-      type: object
-      description: "The entries of one booking, pickup or transfer."
-      required: [day, at, kind, amounts, net]
-      properties:
-        reference: {type: string, format: uuid, description: "The ID of the booking, pickup, weigh-in or credit movement. Absent for a transfer."}
-        transferId: {type: string, format: uuid, description: "The transfer. Absent on other lines."}
-        transferParty: {type: string, description: "Only for a transfer: the party that paid or was paid."}
-        transferReference: {type: string, description: "The bank's reference or the receipt number of a transfer or repayment."}
-        inCash: {type: boolean, description: "True for a transfer that was recorded as paid in cash. Otherwise absent."}
-        day: {type: string, format: date, description: "The day of the line's first entry."}
-        at: {type: string, format: date-time, description: "The time of the line's first entry."}
-        kind: {type: string, description: "What caused the first entry, such as `booking_paid`, `pickup_paid_at_door` or the kind of a transfer. More may be added."}
-        amounts: {type: object, additionalProperties: {type: integer, format: int64}, description: "Minor units by code; positive if owed to the party. Codes with a sum of zero are absent, and more may be added. Earnings and costs: `booking_fee`, `kept_deposit`, `pickups`, `recycled_material`, `orders` (credit spent on orders). Movements of money: `collected_cash` (by a keeper), `cash` (by a crew), `captured` (by the provider), `payout`, `cash_hand_in`, `payment_received`."}
-        adjustmentReasons: {type: array, items: {type: string}, description: "The operator's reasons for the adjustments in `amounts`, oldest first."}
-        net: {$ref: '#/components/schemas/Money', description: "The sum of `amounts`."}
-        taxes: {type: array, items: {$ref: '#/components/schemas/TaxLine'}, description: "The line's sales and refunds, by kind and rate."}
-
-    LedgerTransferKind:
-      type: string
-      description: >-
-        `payout`: the party was paid. `cash_hand_in`: a crew handed in what it collected at the door. `payment_received`: the party paid a debt,
-        or the provider paid out the money that it held.
-      enum: [payout, cash_hand_in, payment_received]
-
-    NewLedgerTransfer:
-      type: object
-      additionalProperties: false
-      description: "Money that has changed hands."
-      required: [party, kind, amount]
-      properties:
-        party: {type: string, maxLength: 60, pattern: '^(provider|(facility|crew):[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})$', description: "The party's kind and ID, or `provider`."}
-        kind: {$ref: '#/components/schemas/LedgerTransferKind', description: "The direction of the transfer."}
-        amount: {$ref: '#/components/schemas/LedgerAmount', description: "The amount."}
-        reference: {type: string, minLength: 1, maxLength: 100, description: "The bank's reference, or a receipt number. Required, except for `cash_hand_in` and with `inCash`."}
-        inCash: {type: boolean, description: "Whether the money changed hands in cash. Default: false."}
-
-    LedgerAmount:
-      type: object
-      additionalProperties: false
-      description: A positive amount in minor units.
-      required: [amount, currency]
-      properties:
-        amount: {type: integer, format: int64, minimum: 1, maximum: 1000000000000, description: 'The amount, in minor units of the currency.'}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: ISO 4217 currency code.}
-
-    TransferReversal:
-      type: object
-      additionalProperties: false
-      description: "The correction of a transfer that was recorded by mistake."
-      required: [reason]
-      properties:
-        reason: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$', description: "What was wrong. The party can read it."}
-    LedgerTransfer:
-      type: object
-      description: "A recorded transfer."
-      required: [transferId, party, kind, amount, day, recordedAt]
-      properties:
-        transferId: {type: string, format: uuid, description: "The ID."}
-        party: {type: string, description: "The party's kind and ID, or an internal account."}
-        kind: {$ref: '#/components/schemas/LedgerTransferKind', description: "The direction of the transfer."}
-        amount: {$ref: '#/components/schemas/Money', description: "The amount."}
-        reference: {type: string, description: "The bank's reference, or a receipt number."}
-        inCash: {type: boolean, description: "True if it was recorded as paid in cash. Otherwise absent."}
-        day: {type: string, format: date, description: "The day on which it was recorded, in the city's time zone."}
-        recordedAt: {type: string, format: date-time, description: "When it was recorded."}
-        reversedAt: {type: string, format: date-time, description: "When it was reversed. Absent if the transfer still counts."}
-        reversalReason: {type: string, description: "Why it was reversed. Present only with `reversedAt`."}
-
+    LedgerParty: {$ref: 'common.yaml#/components/schemas/LedgerParty'}
+    LedgerAccount: {$ref: 'common.yaml#/components/schemas/LedgerAccount'}
+    LedgerAccountPage: {$ref: 'common.yaml#/components/schemas/LedgerAccountPage'}
+    LedgerStatement: {$ref: 'common.yaml#/components/schemas/LedgerStatement'}
+    LedgerSums: {$ref: 'common.yaml#/components/schemas/LedgerSums'}
+    LedgerDay: {$ref: 'common.yaml#/components/schemas/LedgerDay'}
+    LedgerLine: {$ref: 'common.yaml#/components/schemas/LedgerLine'}
+    LedgerTransferKind: {$ref: 'common.yaml#/components/schemas/LedgerTransferKind'}
+    NewLedgerTransfer: {$ref: 'common.yaml#/components/schemas/NewLedgerTransfer'}
+    LedgerAmount: {$ref: 'common.yaml#/components/schemas/LedgerAmount'}
+    TransferReversal: {$ref: 'common.yaml#/components/schemas/TransferReversal'}
+    LedgerTransfer: {$ref: 'common.yaml#/components/schemas/LedgerTransfer'}
     FacilityCashRefund:
       type: object
       description: "Cash that a facility owes a resident."
@@ -5273,14 +5153,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/FacilityCashRefund'}, description: "The results on this page."}
         nextCursor: {type: string, description: "The cursor of the next page. Absent on the last page."}
 
-    LedgerTransferPage:
-      type: object
-      description: "A page of results."
-      required: [items]
-      properties:
-        items: {type: array, items: {$ref: '#/components/schemas/LedgerTransfer'}, description: "The results on this page."}
-        nextCursor: {type: string, description: "The cursor of the next page. Absent on the last page."}
-
+    LedgerTransferPage: {$ref: 'common.yaml#/components/schemas/LedgerTransferPage'}
     CheckoutWay: {$ref: 'common.yaml#/components/schemas/CheckoutWay'}
     CheckoutRequest: {$ref: 'common.yaml#/components/schemas/CheckoutRequest'}
     CheckoutAction: {$ref: 'common.yaml#/components/schemas/CheckoutAction'}

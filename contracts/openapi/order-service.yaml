@@ -5364,13 +5364,7 @@ components:
         reference: {type: string, minLength: 1, maxLength: 100, description: "The bank's reference, or a receipt number. Required, except for `cash_hand_in` and with `inCash`."}
         inCash: {type: boolean, description: "Whether the money changed hands in cash. Default: false."}
         keptPay: {$ref: '#/components/schemas/RefundAmount', description: "Only for `cash_hand_in`: the part of `amount` that the party keeps as its pay. It is recorded as a payout in cash, in the same transaction, and cannot exceed `amount` or `payable`."}
-    TransferReversal:
-      type: object
-      additionalProperties: false
-      description: "The correction of a transfer that was recorded by mistake."
-      required: [reason]
-      properties:
-        reason: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$', description: "What was wrong. The party can read it."}
+    TransferReversal: {$ref: 'common.yaml#/components/schemas/TransferReversal'}
     AccountTransfer:
       type: object
       description: "A recorded transfer."

@@ -1,14 +1,14 @@
 package io.yike.booking.settlement;
 
 import io.yike.contracts.booking.api.FacilityAccountsApi;
-import io.yike.contracts.booking.model.LedgerAccountJson;
-import io.yike.contracts.booking.model.LedgerAccountPageJson;
-import io.yike.contracts.booking.model.LedgerStatementJson;
-import io.yike.contracts.booking.model.LedgerTransferJson;
-import io.yike.contracts.booking.model.LedgerTransferKindJson;
-import io.yike.contracts.booking.model.LedgerTransferPageJson;
-import io.yike.contracts.booking.model.NewLedgerTransferJson;
-import io.yike.contracts.booking.model.TransferReversalJson;
+import io.yike.contracts.common.model.LedgerAccountJson;
+import io.yike.contracts.common.model.LedgerAccountPageJson;
+import io.yike.contracts.common.model.LedgerStatementJson;
+import io.yike.contracts.common.model.LedgerTransferJson;
+import io.yike.contracts.common.model.LedgerTransferKindJson;
+import io.yike.contracts.common.model.LedgerTransferPageJson;
+import io.yike.contracts.common.model.NewLedgerTransferJson;
+import io.yike.contracts.common.model.TransferReversalJson;
 import io.yike.payments.ledger.AccountEndpoints;
 import java.time.LocalDate;
 import java.util.UUID;
@@ -31,48 +31,37 @@ class AccountsController implements FacilityAccountsApi {
 
     @Override
     public ResponseEntity<LedgerAccountPageJson> listFacilityAccounts(@Nullable String cursor, Integer limit) {
-        return accounts.listAccounts(cursor, limit, LedgerAccountPageJson.class);
+        return accounts.listAccounts(cursor, limit);
     }
 
     @Override
     public ResponseEntity<LedgerAccountJson> getFacilityAccount(String party) {
         access.require(party);
-        return accounts.getAccount(party, LedgerAccountJson.class);
+        return accounts.getAccount(party);
     }
 
     @Override
     public ResponseEntity<LedgerStatementJson> getFacilityAccountStatement(
             String party, LocalDate from, LocalDate to, @Nullable String cursor, Integer limit) {
-        return accounts.getStatement(party, access.require(party), from, to, cursor, limit, LedgerStatementJson.class);
+        return accounts.getStatement(party, access.require(party), from, to, cursor, limit);
     }
 
     @Override
     public ResponseEntity<LedgerTransferPageJson> listFacilityTransfers(
             @Nullable String party, @Nullable LedgerTransferKindJson kind, @Nullable String cursor, Integer limit) {
-        return accounts.listTransfers(
-                access.listableParty(party),
-                kind == null ? null : kind.getValue(),
-                cursor,
-                limit,
-                LedgerTransferPageJson.class);
+        return accounts.listTransfers(access.listableParty(party), kind, cursor, limit);
     }
 
     @Override
     public ResponseEntity<LedgerTransferJson> recordFacilityTransfer(
             String idempotencyKey, NewLedgerTransferJson request) {
-        return accounts.recordTransfer(
-                "recordFacilityTransfer", idempotencyKey, request, access::require, LedgerTransferJson.class);
+        return accounts.recordTransfer("recordFacilityTransfer", idempotencyKey, request, access::require);
     }
 
     @Override
     public ResponseEntity<LedgerTransferJson> reverseFacilityTransfer(
             UUID transferId, String idempotencyKey, TransferReversalJson request) {
         return accounts.reverseTransfer(
-                "reverseFacilityTransfer",
-                idempotencyKey,
-                transferId,
-                request,
-                access::require,
-                LedgerTransferJson.class);
+                "reverseFacilityTransfer", idempotencyKey, transferId, request, access::require);
     }
 }

@@ -5,7 +5,7 @@ import io.yike.booking.payments.CashRefunds.CashRefund;
 import io.yike.contracts.booking.api.FacilityRefundsApi;
 import io.yike.contracts.booking.model.FacilityCashRefundJson;
 import io.yike.contracts.booking.model.FacilityCashRefundPageJson;
-import io.yike.contracts.booking.model.MoneyJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;

@@ -1,6 +1,6 @@
 package io.yike.city.wire;
 
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.mandates.Mandates;

@@ -1,6 +1,6 @@
 package io.yike.city.wire;
 
-import io.yike.contracts.city.model.GeoPointJson;
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.kit.wire.WireValues;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;

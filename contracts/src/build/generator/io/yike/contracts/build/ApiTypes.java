@@ -1,5 +1,8 @@
 package io.yike.contracts.build;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,9 +30,16 @@ import org.openapitools.codegen.config.GlobalSettings;
  */
 public final class ApiTypes {
 
-    /** The contracts that also get a client. */
-    private static final Set<String> WITH_CLIENT =
-            Set.of("order", "store", "dispatch", "identity", "recycling", "booking");
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    /** The tags that also get a client, by contract. Add a tag when another service calls one of its operations. */
+    private static final Map<String, List<String>> CLIENTS = Map.of(
+            "booking", List.of("Cells"),
+            "dispatch",
+                    List.of("Codes", "Couriers", "Deliveries", "DeliveryStops", "Positions", "SharedPhotos", "Supply"),
+            "identity", List.of("PartyReach", "ResidentContacts"),
+            "order", List.of("Orders", "Recipients"),
+            "store", List.of("Catalogue", "Routings", "Serviceability", "Stores"));
 
     private static final Map<String, Object> OPTIONS = Map.ofEntries(
             Map.entry("interfaceOnly", "true"),
@@ -67,7 +78,7 @@ public final class ApiTypes {
         try (Stream<Path> files = Files.list(types.module.resolve("openapi"))) {
             List<Future<?>> running = new ArrayList<>();
             for (Path contract : files.sorted().toList()) {
-                if (contract.toString().endsWith(".yaml") && !contract.endsWith("common.yaml")) {
+                if (contract.toString().endsWith(".yaml")) {
                     running.add(threads.submit(() -> types.update(contract)));
                 }
             }
@@ -88,9 +99,11 @@ public final class ApiTypes {
             }
             Files.deleteIfExists(marker);
             delete(output.resolve("java/io/yike/contracts").resolve(name));
-            generate(contract, name, false);
-            if (WITH_CLIENT.contains(name)) {
-                generate(contract, name, true);
+            Path merged = output.resolve(name + ".json");
+            Set<String> shared = mergeWithCommon(contract, merged);
+            generate(merged, name, shared, false);
+            if (CLIENTS.containsKey(name)) {
+                generate(merged, name, shared, true);
             }
             Files.createFile(marker);
         } catch (IOException e) {
@@ -114,8 +127,34 @@ public final class ApiTypes {
         return true;
     }
 
+    /**
+     * Writes a copy of the contract that has the components of common.yaml as its own, and returns the names of the
+     * classes among them. The parser would replace each reference to another file with a schema without a name.
+     */
+    private Set<String> mergeWithCommon(Path contract, Path merged) throws IOException {
+        JsonNode document = YAML.readTree(Files.readString(contract).replace("common.yaml#", "#"));
+        JsonNode common = YAML.readTree(module.resolve("openapi/common.yaml").toFile());
+        Set<String> shared = new HashSet<>();
+        for (Map.Entry<String, JsonNode> kind : common.get("components").properties()) {
+            ObjectNode own = document.withObject("/components/" + kind.getKey());
+            for (Map.Entry<String, JsonNode> component : kind.getValue().properties()) {
+                String name = component.getKey();
+                if (!own.has(name) || own.get(name).has("$ref")) {
+                    own.set(name, component.getValue());
+                    if (component.getValue().has("properties")
+                            || component.getValue().has("enum")) {
+                        shared.add(name);
+                    }
+                }
+            }
+        }
+        Files.createDirectories(output);
+        Files.writeString(merged, document.toString());
+        return shared;
+    }
+
     /** Generates the server's interfaces with the models, or only the client's interfaces. */
-    private void generate(Path contract, String name, boolean isClient) {
+    private void generate(Path contract, String name, Set<String> shared, boolean isClient) {
         String base = "io.yike.contracts." + name;
         Map<String, Object> options = new HashMap<>(OPTIONS);
         Map<String, String> parts = new HashMap<>(Map.of(
@@ -123,13 +162,18 @@ public final class ApiTypes {
         CodegenConfigurator configuration = new CodegenConfigurator()
                 .setGeneratorName("spring")
                 // The parser fails on a space in the path, and resolves references differently for a file URI.
-                .setInputSpec("./openapi/" + contract.getFileName())
+                .setInputSpec("./" + module.relativize(contract))
                 .setOutputDir(output.toString())
                 .setApiPackage(base + (isClient ? ".client" : ".api"))
                 .setModelPackage(base + ".model")
                 // Keeps API types distinct from domain types of the same name.
                 .setModelNameSuffix("Json");
+        for (String schema : shared) {
+            configuration.addSchemaMapping(schema, schema + "Json");
+            configuration.addImportMapping(schema + "Json", "io.yike.contracts.common.model." + schema + "Json");
+        }
         if (isClient) {
+            parts.put("apis", String.join(",", CLIENTS.get(name)));
             configuration.setLibrary("spring-http-interface");
             options.put("configPackage", base + ".client");
             options.put("springHttpClientAdapter", "rest-client");

@@ -2,12 +2,12 @@ package io.yike.demo.city;
 
 import io.yike.contracts.city.model.CircleEditJson;
 import io.yike.contracts.city.model.CircleJson;
-import io.yike.contracts.city.model.GeoPointJson;
 import io.yike.contracts.city.model.NewSpaceJson;
 import io.yike.contracts.city.model.OutletImportJson;
 import io.yike.contracts.city.model.PopulationJson;
 import io.yike.contracts.city.model.SpaceJson;
 import io.yike.contracts.city.model.WordsJson;
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.district.Address;
 import io.yike.demo.city.district.District;

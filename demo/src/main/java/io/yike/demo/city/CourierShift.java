@@ -1,5 +1,6 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.dispatch.model.BagReturnJson;
 import io.yike.contracts.dispatch.model.CourierDeclineReasonJson;
 import io.yike.contracts.dispatch.model.CourierJson;
@@ -9,7 +10,6 @@ import io.yike.contracts.dispatch.model.DeliveryCellJson;
 import io.yike.contracts.dispatch.model.DeliveryJson;
 import io.yike.contracts.dispatch.model.FailureJson;
 import io.yike.contracts.dispatch.model.FailureReasonJson;
-import io.yike.contracts.dispatch.model.GeoPointJson;
 import io.yike.contracts.dispatch.model.HandOverCodeJson;
 import io.yike.contracts.dispatch.model.HandOverJson;
 import io.yike.contracts.dispatch.model.HandOverProofJson;

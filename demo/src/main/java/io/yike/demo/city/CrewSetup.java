@@ -1,9 +1,10 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.MoneyJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.identity.model.RoleJson;
 import io.yike.contracts.recycling.model.CrewJson;
-import io.yike.contracts.recycling.model.GeoPointJson;
-import io.yike.contracts.recycling.model.MoneyJson;
 import io.yike.contracts.recycling.model.NewCrewJson;
 import io.yike.contracts.recycling.model.NewPickupItemJson;
 import io.yike.contracts.recycling.model.NewPickupSlotJson;
@@ -14,7 +15,6 @@ import io.yike.contracts.recycling.model.PickupSlotJson;
 import io.yike.contracts.recycling.model.PickupSlotListJson;
 import io.yike.contracts.recycling.model.PickupTermsJson;
 import io.yike.contracts.recycling.model.PlantJson;
-import io.yike.contracts.recycling.model.TimeWindowJson;
 import io.yike.demo.city.RecyclingCrews.PickupItem;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.district.District;

@@ -4,7 +4,6 @@ import io.yike.contracts.booking.model.CellJson;
 import io.yike.contracts.booking.model.CellSizeJson;
 import io.yike.contracts.booking.model.DayOpeningJson;
 import io.yike.contracts.booking.model.FacilityJson;
-import io.yike.contracts.booking.model.GeoPointJson;
 import io.yike.contracts.booking.model.HoursJson;
 import io.yike.contracts.booking.model.LotJson;
 import io.yike.contracts.booking.model.MedicineJson;
@@ -19,6 +18,8 @@ import io.yike.contracts.booking.model.ResourceJson;
 import io.yike.contracts.booking.model.SpecialDayJson;
 import io.yike.contracts.booking.model.UnitJson;
 import io.yike.contracts.booking.model.WeeklyOpeningJson;
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.identity.model.NewOrganisationJson;
 import io.yike.contracts.identity.model.OrganisationJson;
 import io.yike.contracts.identity.model.OrganisationKindJson;
@@ -27,7 +28,6 @@ import io.yike.contracts.recycling.model.CurrentMaterialPriceJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.MaterialPriceJson;
 import io.yike.contracts.recycling.model.MaterialPriceListJson;
-import io.yike.contracts.recycling.model.MoneyJson;
 import io.yike.contracts.recycling.model.NewDeviceJson;
 import io.yike.contracts.recycling.model.NewPointJson;
 import io.yike.contracts.recycling.model.NewStreamJson;
@@ -155,8 +155,7 @@ final class FacilitySetup {
                 point -> operator.replace(
                         "/v1/recycling-points/" + registry.getId(point.key()),
                         new PointEditJson(
-                                        point.name().zh(),
-                                        pointPlace(point.address().point()))
+                                        point.name().zh(), place(point.address().point()))
                                 .secondName(point.name().en())));
     }
 
@@ -276,7 +275,7 @@ final class FacilitySetup {
                                     key(point.key()),
                                     new NewPointJson(
                                                     point.name().zh(),
-                                                    pointPlace(point.address().point()),
+                                                    place(point.address().point()),
                                                     point.materials().stream()
                                                             .map(material -> new NewStreamJson(material, BIN_LITRES))
                                                             .toList())
@@ -343,10 +342,6 @@ final class FacilitySetup {
 
     private static GeoPointJson place(Coordinate coordinate) {
         return new GeoPointJson(coordinate.latitude(), coordinate.longitude());
-    }
-
-    private static io.yike.contracts.recycling.model.GeoPointJson pointPlace(Coordinate coordinate) {
-        return new io.yike.contracts.recycling.model.GeoPointJson(coordinate.latitude(), coordinate.longitude());
     }
 
     private String key(String name) {

@@ -1,6 +1,6 @@
 package io.yike.demo.city;
 
-import io.yike.contracts.order.model.MoneyJson;
+import io.yike.contracts.common.model.MoneyJson;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -1,9 +1,10 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.BasketLineJson;
 import io.yike.contracts.order.model.DestinationJson;
 import io.yike.contracts.order.model.FulfilmentJson;
-import io.yike.contracts.order.model.GeoPointJson;
 import io.yike.contracts.order.model.KindJson;
 import io.yike.contracts.order.model.PaymentInstructionJson;
 import io.yike.contracts.order.model.PaymentMethodJson;
@@ -12,7 +13,6 @@ import io.yike.contracts.order.model.PriceJson;
 import io.yike.contracts.order.model.QuoteRequestJson;
 import io.yike.contracts.order.model.RecipientJson;
 import io.yike.contracts.order.model.SubstitutionJson;
-import io.yike.contracts.order.model.TimeWindowJson;
 import io.yike.contracts.order.model.UnreachableJson;
 import io.yike.demo.city.PlannedOrder.Fulfilment;
 import io.yike.demo.city.PlannedOrder.Line;

@@ -1,9 +1,9 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.NewRoundJson;
 import io.yike.contracts.order.model.OrderJson;
 import io.yike.contracts.order.model.RoundJson;
-import io.yike.contracts.order.model.TimeWindowJson;
 import io.yike.demo.city.PlannedOrder.Fulfilment;
 import io.yike.demo.city.PlannedOrder.Line;
 import io.yike.demo.city.PlannedOrder.Payment;

@@ -2,14 +2,14 @@ package io.yike.demo.city;
 
 import io.yike.contracts.booking.model.DayOpeningJson;
 import io.yike.contracts.booking.model.FacilityJson;
-import io.yike.contracts.booking.model.GeoPointJson;
 import io.yike.contracts.booking.model.HoursJson;
 import io.yike.contracts.booking.model.NewFacilityJson;
 import io.yike.contracts.booking.model.SpecialDayJson;
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.PositiveAmountJson;
 import io.yike.contracts.order.model.CampaignJson;
 import io.yike.contracts.order.model.CampaignPageJson;
 import io.yike.contracts.order.model.NewCampaignJson;
-import io.yike.contracts.order.model.PositiveAmountJson;
 import io.yike.demo.city.district.Name;
 import java.time.LocalDate;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.yike.demo.city;
 
-import io.yike.contracts.city.model.GeoPointJson;
 import io.yike.contracts.city.model.NewNeedJson;
 import io.yike.contracts.city.model.NewWishJson;
 import io.yike.contracts.city.model.ProjectJson;
@@ -8,6 +7,7 @@ import io.yike.contracts.city.model.ProjectStepJson;
 import io.yike.contracts.city.model.SpaceJson;
 import io.yike.contracts.city.model.SpaceListJson;
 import io.yike.contracts.city.model.WishJson;
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.demo.city.district.Name;
 import java.time.LocalDate;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.BasketLineJson;
 import io.yike.contracts.order.model.FulfilmentJson;
 import io.yike.contracts.order.model.NewRoundJson;
@@ -11,7 +12,6 @@ import io.yike.contracts.order.model.PriceJson;
 import io.yike.contracts.order.model.RoundJson;
 import io.yike.contracts.order.model.RoundPageJson;
 import io.yike.contracts.order.model.RoundStateJson;
-import io.yike.contracts.order.model.TimeWindowJson;
 import io.yike.demo.city.api.ApiResult;
 import io.yike.demo.city.district.Name;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.recycling.model.BinSensorJson;
-import io.yike.contracts.recycling.model.GeoPointJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.NewDeviceJson;
 import io.yike.contracts.recycling.model.NewPointJson;

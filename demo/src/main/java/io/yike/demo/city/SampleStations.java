@@ -1,11 +1,11 @@
 package io.yike.demo.city;
 
 import io.yike.contracts.city.model.DayJson;
-import io.yike.contracts.city.model.GeoPointJson;
 import io.yike.contracts.city.model.HoursJson;
 import io.yike.contracts.city.model.OutletEditJson;
 import io.yike.contracts.city.model.OutletJson;
 import io.yike.contracts.city.model.WeeklyOpeningJson;
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.Name;

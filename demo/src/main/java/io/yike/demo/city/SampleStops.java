@@ -1,9 +1,9 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.recycling.model.CrewJson;
 import io.yike.contracts.recycling.model.CrewRouteJson;
 import io.yike.contracts.recycling.model.CrewSkillJson;
-import io.yike.contracts.recycling.model.GeoPointJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.NewPickupJson;
 import io.yike.contracts.recycling.model.PickupConditionJson;

@@ -1,8 +1,8 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.store.model.CapabilityJson;
 import io.yike.contracts.store.model.DayJson;
-import io.yike.contracts.store.model.GeoPointJson;
 import io.yike.contracts.store.model.HeldLicenceJson;
 import io.yike.contracts.store.model.HoursJson;
 import io.yike.contracts.store.model.LicenceJson;

@@ -1,11 +1,11 @@
 package io.yike.demo.city;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.dispatch.model.CourierDeclineReasonJson;
 import io.yike.contracts.dispatch.model.CourierOfferDeclineJson;
 import io.yike.contracts.dispatch.model.CourierOfferJson;
 import io.yike.contracts.dispatch.model.DeliveryJson;
 import io.yike.contracts.dispatch.model.DeliveryStateJson;
-import io.yike.contracts.dispatch.model.GeoPointJson;
 import io.yike.contracts.dispatch.model.HandOverCodeJson;
 import io.yike.contracts.dispatch.model.HandOverJson;
 import io.yike.contracts.dispatch.model.HandOverProofJson;

@@ -2,8 +2,8 @@ package io.yike.demo.city;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.store.model.FulfilmentJson;
-import io.yike.contracts.store.model.MoneyJson;
 import io.yike.contracts.store.model.OfferJson;
 import io.yike.contracts.store.model.OfferLineJson;
 import io.yike.contracts.store.model.OfferStateJson;

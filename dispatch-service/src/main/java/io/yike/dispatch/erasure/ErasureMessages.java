@@ -3,7 +3,7 @@ package io.yike.dispatch.erasure;
 import io.yike.contracts.event.ResidentErased;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

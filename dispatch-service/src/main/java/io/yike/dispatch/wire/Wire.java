@@ -1,7 +1,7 @@
 package io.yike.dispatch.wire;
 
-import io.yike.contracts.dispatch.model.GeoPointJson;
-import io.yike.contracts.dispatch.model.MoneyJson;
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;

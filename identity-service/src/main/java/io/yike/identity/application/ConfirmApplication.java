@@ -4,7 +4,7 @@ import io.yike.identity.membership.GrantRole;
 import io.yike.identity.membership.domain.GrantResult;
 import io.yike.identity.membership.domain.SubjectKind;
 import io.yike.identity.organisation.domain.Authority;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package io.yike.mandates;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

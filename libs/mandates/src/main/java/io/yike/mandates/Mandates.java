@@ -1,7 +1,7 @@
 package io.yike.mandates;
 
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import java.util.List;

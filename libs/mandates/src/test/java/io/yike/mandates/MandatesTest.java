@@ -3,7 +3,7 @@ package io.yike.mandates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.mandates.MandateClient.Page;

@@ -1,11 +1,11 @@
 package io.yike.order.api;
 
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.BasketLineJson;
 import io.yike.contracts.order.model.FulfilmentJson;
-import io.yike.contracts.order.model.GeoPointJson;
 import io.yike.contracts.order.model.KindJson;
 import io.yike.contracts.order.model.PriceJson;
-import io.yike.contracts.order.model.TimeWindowJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.wire.WireValues;

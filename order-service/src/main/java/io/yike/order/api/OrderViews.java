@@ -1,5 +1,6 @@
 package io.yike.order.api;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.ContactJson;
 import io.yike.contracts.order.model.DeliveryProgressJson;
 import io.yike.contracts.order.model.DestinationJson;
@@ -14,7 +15,6 @@ import io.yike.contracts.order.model.ShownRecipientJson;
 import io.yike.contracts.order.model.SubstitutionJson;
 import io.yike.contracts.order.model.TestOutcomeJson;
 import io.yike.contracts.order.model.TestRunJson;
-import io.yike.contracts.order.model.TimeWindowJson;
 import io.yike.contracts.order.model.UnreachableJson;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;

@@ -1,9 +1,9 @@
 package io.yike.order.api;
 
 import io.yike.contracts.order.model.PlaceOrderRequestJson;
-import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.order.coupons.CouponRequest;

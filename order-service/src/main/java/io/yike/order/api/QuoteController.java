@@ -1,5 +1,6 @@
 package io.yike.order.api;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.api.QuotesApi;
 import io.yike.contracts.order.model.FulfilmentJson;
 import io.yike.contracts.order.model.KindJson;
@@ -8,7 +9,6 @@ import io.yike.contracts.order.model.OrderDebtJson;
 import io.yike.contracts.order.model.QuoteJson;
 import io.yike.contracts.order.model.QuoteRequestJson;
 import io.yike.contracts.order.model.QuotedLineJson;
-import io.yike.contracts.order.model.TimeWindowJson;
 import io.yike.contracts.order.model.TravelBasisJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.problem.Problem;

@@ -52,7 +52,7 @@ class ResolveBarcodes {
 
     /// Returns the basket with its barcodes resolved, or unchanged if it is in no round and under no programme.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if store-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if store-service does not respond
     BasketInput resolve(BasketInput input, @Nullable UUID roundId, @Nullable UUID programmeId, @Nullable String card) {
         if (input.lines().stream().noneMatch(line -> BARCODE.matcher(line.sku()).matches())) {
             return input;

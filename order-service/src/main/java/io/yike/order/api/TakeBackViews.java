@@ -1,8 +1,8 @@
 package io.yike.order.api;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.TakeBackJson;
 import io.yike.contracts.order.model.TakeBackJson.StateEnum;
-import io.yike.contracts.order.model.TimeWindowJson;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.takeback.TakeBack.State;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.yike.order.courier;
 
 import io.yike.contracts.order.api.CourierApi;
 import io.yike.contracts.order.model.CourierPositionJson;
-import io.yike.contracts.order.model.GeoPointJson;
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;

@@ -55,7 +55,7 @@ public class CourierPositions {
 
     /// Returns the courier from the assignment until the hand-over, and otherwise empty.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if dispatch-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if dispatch-service does not respond
     public Optional<CourierLocation> find(Order order) {
         return assignedDelivery(order)
                 .flatMap(delivery -> order.isTest() ? simulatedLocation(order) : request(delivery));

@@ -39,7 +39,7 @@ public class RecipientCodes {
 
     /// Returns the code, or empty unless the order has a delivery that can still be handed over.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if dispatch-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if dispatch-service does not respond
     public Optional<String> find(Order order) {
         if (!(order.delivery() instanceof Delivery.Begun delivery)
                 || order.state().status().isFinal()) {

@@ -1,12 +1,12 @@
 package io.yike.order.erasure;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.model.ErasedBookingJson;
 import io.yike.contracts.order.model.ErasureAtServiceJson;
 import io.yike.contracts.order.model.ErasureJson;
 import io.yike.contracts.order.model.ErasureLossesJson;
 import io.yike.contracts.order.model.ErasurePreviewJson;
 import io.yike.contracts.order.model.ErasureWaitJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.OrderDebtJson;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;

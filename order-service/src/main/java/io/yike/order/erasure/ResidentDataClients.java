@@ -2,7 +2,7 @@ package io.yike.order.erasure;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.order.erasure.ErasureEffects.CancelledBooking;
 import io.yike.payments.Money;
 import java.time.Instant;

@@ -2,14 +2,14 @@ package io.yike.order.links;
 
 import io.yike.contracts.order.api.TrackingLinksApi;
 import io.yike.contracts.order.model.FulfilmentJson;
-import io.yike.contracts.order.model.GeoPointJson;
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.order.model.OrderStateJson;
 import io.yike.contracts.order.model.PaymentMethodJson;
-import io.yike.contracts.order.model.TimeWindowJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.TrackedOrderJson;
 import io.yike.contracts.order.model.TrackingLookupJson;
 import io.yike.contracts.order.model.UnreachableJson;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.wire.WireValues;

@@ -45,7 +45,7 @@ public class CancelOrder {
     /// Cancels an order on the terms that it was placed with. Runs in the caller's transaction.
     ///
     /// @param feeAtMost the maximum fee that the caller agreed to pay; null for no limit
-    /// @throws io.yike.kit.http.ServiceUnavailable if the delivery cannot be stopped now
+    /// @throws io.yike.kit.problem.ServiceUnavailable if the delivery cannot be stopped now
     public Optional<Decision> cancel(
             UUID orderId, CancelReason reason, Fault fault, Actor actor, @Nullable Money feeAtMost) {
         return changeOrder.change(orderId, order -> {
@@ -71,7 +71,7 @@ public class CancelOrder {
     /// Ends an order whose store or courier has timed out, unless its bag has left the store after all.
     /// Runs in the caller's transaction.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if the delivery cannot be stopped now
+    /// @throws io.yike.kit.problem.ServiceUnavailable if the delivery cannot be stopped now
     void timeOut(UUID orderId, Function<Order, Decision> trigger) {
         changeOrder.change(orderId, order -> {
             Decision decision = trigger.apply(order);

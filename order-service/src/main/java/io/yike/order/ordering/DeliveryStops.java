@@ -13,17 +13,17 @@ public interface DeliveryStops {
     ///
     /// @param ending `CANCELLED` or `RETURNED`
     /// @param recallFault the party at fault if a bag in transit is recalled; null to let it continue
-    /// @throws io.yike.kit.http.ServiceUnavailable if dispatch-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if dispatch-service does not respond
     DeliveryStop stop(UUID orderId, OrderStatus ending, @Nullable Fault recallFault);
 
     /// Stops the delivery of an order that is about to become a pickup, unless a courier or the store has taken it.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if dispatch-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if dispatch-service does not respond
     DeliveryStop stopIfUnassigned(UUID orderId);
 
     /// Stops the delivery of an order that is about to go to another store, unless its bag has left. A delivery that
     /// does not exist yet is not stopped later.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if dispatch-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if dispatch-service does not respond
     DeliveryStop stopForNextStore(UUID orderId);
 }

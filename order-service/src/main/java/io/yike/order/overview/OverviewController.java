@@ -1,8 +1,8 @@
 package io.yike.order.overview;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.api.OverviewsApi;
 import io.yike.contracts.order.model.DailyOverviewJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.OverviewAreaJson;
 import io.yike.contracts.order.model.OverviewFiguresJson;
 import io.yike.contracts.order.model.OverviewHourJson;

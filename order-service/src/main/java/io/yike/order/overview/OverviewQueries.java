@@ -1,6 +1,6 @@
 package io.yike.order.overview;
 
-import io.yike.contracts.order.model.MoneyJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.model.OverviewAttentionJson;
 import io.yike.contracts.order.model.OverviewMoneyJson;
 import io.yike.kit.jdbc.Row;

@@ -31,7 +31,7 @@ public class ChangeToPickup {
 
     /// Changes an order that exists.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if the delivery cannot be stopped now
+    /// @throws io.yike.kit.problem.ServiceUnavailable if the delivery cannot be stopped now
     @Transactional
     public Decision change(UUID orderId, Actor buyer) {
         return changeOrder.change(orderId, order -> decide(order, buyer)).orElseThrow();

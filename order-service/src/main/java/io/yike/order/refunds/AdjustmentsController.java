@@ -1,9 +1,9 @@
 package io.yike.order.refunds;
 
+import io.yike.contracts.common.model.AdjustmentJson;
+import io.yike.contracts.common.model.AdjustmentListJson;
+import io.yike.contracts.common.model.NewAdjustmentJson;
 import io.yike.contracts.order.api.AdjustmentsApi;
-import io.yike.contracts.order.model.AdjustOrder201ResponseJson;
-import io.yike.contracts.order.model.AdjustmentListJson;
-import io.yike.contracts.order.model.NewAdjustmentJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.order.OrderSettings;
@@ -50,20 +50,14 @@ class AdjustmentsController implements AdjustmentsApi {
     }
 
     @Override
-    public ResponseEntity<AdjustOrder201ResponseJson> adjustOrder(
-            String idempotencyKey, UUID orderId, NewAdjustmentJson request) {
+    public ResponseEntity<AdjustmentJson> adjustOrder(String idempotencyKey, UUID orderId, NewAdjustmentJson request) {
         return endpoints.post(
-                "adjustOrder",
-                idempotencyKey,
-                orderId,
-                request,
-                () -> subject(orders.findLocked(orderId)),
-                AdjustOrder201ResponseJson.class);
+                "adjustOrder", idempotencyKey, orderId, request, () -> subject(orders.findLocked(orderId)));
     }
 
     @Override
     public ResponseEntity<AdjustmentListJson> listOrderAdjustments(UUID orderId) {
-        return endpoints.list(orderId, () -> subject(orders.find(orderId)), AdjustmentListJson.class);
+        return endpoints.list(orderId, () -> subject(orders.find(orderId)));
     }
 
     private Subject subject(Optional<Order> found) {

@@ -2,9 +2,9 @@ package io.yike.order.refunds;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.yike.contracts.common.model.RefundItemJson;
 import io.yike.contracts.order.model.FaultJson;
 import io.yike.contracts.order.model.RefundAmountJson;
-import io.yike.contracts.order.model.RefundItemJson;
 import io.yike.contracts.order.model.RefundReasonJson;
 import io.yike.contracts.order.model.RefundRequestJson;
 import java.util.List;

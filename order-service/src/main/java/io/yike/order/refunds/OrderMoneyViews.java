@@ -10,7 +10,7 @@ import io.yike.contracts.order.model.PaymentMethodJson;
 import io.yike.contracts.order.model.RefundReasonJson;
 import io.yike.contracts.order.model.RefundStatusJson;
 import io.yike.contracts.order.model.RepaidItemJson;
-import io.yike.contracts.order.model.TaxLineJson;
+import io.yike.contracts.common.model.TaxLineJson;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.OrderParties;
 import io.yike.order.ordering.Orders;
@@ -141,7 +141,7 @@ class OrderMoneyViews {
                         repayments,
                         markResaleable.isPossible(history))
                 .taxes(taxes(remaining, none.currency()))
-                .feeTaxes(TaxLine.views(taxes.ofBuyersFees(orderId.toString()), TaxLineJson.class))
+                .feeTaxes(TaxLine.views(taxes.ofBuyersFees(orderId.toString())))
                 .forgiven(history.forgiven().isZero() ? null : Wire.money(history.forgiven()))
                 .debtPayable(unpaid.isPositive() && UnpaidOrders.isPayable(order, payment))
                 .paidAlready(order.payBy() == PaymentMethod.PAID_ALREADY ? Boolean.TRUE : null);

@@ -1,5 +1,6 @@
 package io.yike.order.refunds;
 
+import io.yike.contracts.common.model.RefundPreviewJson;
 import io.yike.contracts.order.api.RefundsApi;
 import io.yike.contracts.order.model.FaultJson;
 import io.yike.contracts.order.model.NewRefundClaimJson;
@@ -9,7 +10,6 @@ import io.yike.contracts.order.model.RefundClaimStateJson;
 import io.yike.contracts.order.model.RefundDecisionJson;
 import io.yike.contracts.order.model.RefundJson;
 import io.yike.contracts.order.model.RefundListJson;
-import io.yike.contracts.order.model.RefundPreviewJson;
 import io.yike.contracts.order.model.RefundReasonJson;
 import io.yike.contracts.order.model.RefundRequestJson;
 import io.yike.contracts.order.model.RefundStatusJson;
@@ -114,7 +114,7 @@ class RefundController implements RefundsApi {
     public ResponseEntity<RefundPreviewJson> previewRefund(UUID orderId, RefundRequestJson request) {
         return ResponseEntity.ok(previewRefund
                 .preview(orderId, requests.read(orderId, request, true))
-                .as(RefundPreviewJson.class));
+                .view());
     }
 
     @Override

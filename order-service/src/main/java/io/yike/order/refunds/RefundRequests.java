@@ -1,7 +1,7 @@
 package io.yike.order.refunds;
 
+import io.yike.contracts.common.model.RefundItemJson;
 import io.yike.contracts.order.model.RefundAmountJson;
-import io.yike.contracts.order.model.RefundItemJson;
 import io.yike.contracts.order.model.RefundRequestJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;

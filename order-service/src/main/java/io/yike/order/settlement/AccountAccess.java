@@ -7,19 +7,13 @@ import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Party;
 import io.yike.kit.security.Role;
 import io.yike.order.wire.ChainStores;
-import io.yike.order.wire.Wire;
 import io.yike.payments.ledger.Accounts;
-import io.yike.payments.ledger.DayRange;
-import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Finds the ledger account of a party, and decides whether the caller may use it.
 @Component
 class AccountAccess {
-
-    private static final int MAX_DAYS = 366;
 
     private final Accounts accounts;
     private final CurrentCaller currentCaller;
@@ -64,13 +58,6 @@ class AccountAccess {
     /// Whether the caller pays this account's party and receives its cash.
     static boolean settles(Caller caller, String account) {
         return caller.has(Role.OPERATOR) || actsAs(caller, Parties.fleetOf(account));
-    }
-
-    static DayRange range(LocalDate from, LocalDate to) {
-        if (to.isBefore(from) || ChronoUnit.DAYS.between(from, to) >= MAX_DAYS) {
-            throw Wire.refused("range_not_possible", "The range must have 1 to 366 days", "to");
-        }
-        return new DayRange(from, to);
     }
 
     private static boolean actsAs(Caller caller, @Nullable String party) {

@@ -1,33 +1,29 @@
 package io.yike.order.settlement;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.model.AccountDayJson;
 import io.yike.contracts.order.model.AccountStatementJson;
 import io.yike.contracts.order.model.AccountStatementLineJson;
 import io.yike.contracts.order.model.AccountSumsJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.PartyAccountJson;
 import io.yike.contracts.order.model.PartyAccountPageJson;
-import io.yike.contracts.order.model.TaxLineJson;
 import io.yike.kit.page.Page;
-import io.yike.kit.problem.Problem;
-import io.yike.kit.problem.ProblemException;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
+import io.yike.payments.ledger.AccountCursor;
 import io.yike.payments.ledger.AccountLine;
 import io.yike.payments.ledger.AccountTotals;
 import io.yike.payments.ledger.Accounts;
-import io.yike.payments.ledger.Adjustments;
 import io.yike.payments.ledger.BankReferences;
 import io.yike.payments.ledger.DayRange;
 import io.yike.payments.ledger.OrderLabels;
+import io.yike.payments.ledger.StatementPeriod;
+import io.yike.payments.ledger.Statements;
 import io.yike.payments.ledger.TaxLine;
-import io.yike.payments.ledger.Taxes;
 import io.yike.payments.ledger.Transfer;
 import io.yike.payments.paidfirst.CheckoutJournals;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,27 +44,17 @@ class AccountViews {
     private static final int ACCOUNTS_AT_ONCE = 1_000;
 
     private final Accounts accounts;
+    private final Statements statements;
     private final OrderLabels orderLabels;
-    private final BankReferences bankReferences;
-    private final Adjustments adjustments;
     private final Debts debts;
-    private final Taxes taxes;
     private final OrderSettings settings;
 
     AccountViews(
-            Accounts accounts,
-            OrderLabels orderLabels,
-            BankReferences bankReferences,
-            Adjustments adjustments,
-            Debts debts,
-            Taxes taxes,
-            OrderSettings settings) {
-        this.adjustments = adjustments;
+            Accounts accounts, Statements statements, OrderLabels orderLabels, Debts debts, OrderSettings settings) {
         this.debts = debts;
-        this.taxes = taxes;
         this.accounts = accounts;
+        this.statements = statements;
         this.orderLabels = orderLabels;
-        this.bankReferences = bankReferences;
         this.settings = settings;
     }
 
@@ -84,7 +70,7 @@ class AccountViews {
     ///
     /// @param kind only the accounts of this kind of party; null for all
     PartyAccountPageJson unsettled(List<String> patterns, @Nullable String kind, @Nullable String cursor, int limit) {
-        String start = cursor == null ? "" : decode(cursor);
+        String start = cursor == null ? "" : AccountCursor.decode(cursor);
         accounts.sumUp();
         SortedMap<String, Balance> found = new TreeMap<>();
         patterns.forEach(pattern -> found.putAll(unsettledAfter(pattern, kind, start, limit + 1)));
@@ -93,7 +79,10 @@ class AccountViews {
         return new PartyAccountPageJson(shown.stream()
                         .map(entry -> view(entry.getKey(), entry.getValue()))
                         .toList())
-                .nextCursor(found.size() > limit ? encode(shown.getLast().getKey()) : null);
+                .nextCursor(
+                        found.size() > limit
+                                ? AccountCursor.encode(shown.getLast().getKey())
+                                : null);
     }
 
     private SortedMap<String, Balance> unsettledAfter(
@@ -117,34 +106,19 @@ class AccountViews {
         return found;
     }
 
-    /// Returns one page of a statement. It reads from one snapshot, so that the lines add up to the totals.
+    /// Returns one page of a statement. The payroll and the vouchers are read from the same snapshot.
     ///
     /// @param orderIds empty for the lines of all orders and transfers
     @Transactional(readOnly = true, isolation = Isolation.REPEATABLE_READ)
     AccountStatementJson statement(
             String account, DayRange range, List<UUID> orderIds, @Nullable String cursor, int limit) {
-        Page<AccountLine> page = !orderIds.isEmpty()
-                ? new Page<>(
-                        accounts.lines(
-                                account,
-                                range,
-                                orderIds.stream().map(UUID::toString).toList()),
-                        null)
-                : Page.of(
-                        limit,
-                        fetchLimit -> accounts.lines(account, range, Page.after(cursor), fetchLimit),
-                        AccountLine::cursor);
+        StatementPeriod period = statements.read(
+                account, range, orderIds.stream().map(UUID::toString).toList(), cursor, limit);
+        Page<AccountLine> page = period.lines();
         Map<String, AccountTotals> payrollLines = payroll(account, range, page.items());
         Map<LocalDate, AccountTotals> payrollDays =
                 Parties.isFleet(account) ? accounts.days(Parties.payroll(account), range) : Map.of();
-        SortedMap<LocalDate, AccountTotals> days = accounts.days(account, range);
-        AccountTotals totals = sum(days);
-        long opening = accounts.balanceBefore(account, range.from());
-        List<String> references = page.map(AccountLine::reference);
-        Map<String, OrderLabels.Label> orders = orderLabels.of(references);
-        Map<String, BankReferences.Details> banks = bankReferences.of(references);
-        Map<String, List<String>> reasons = adjustments.reasons(account, range, page.items());
-        Map<String, List<TaxLine>> lineTaxes = taxes.byReference(account, range, references);
+        Map<String, OrderLabels.Label> orders = orderLabels.of(page.map(AccountLine::reference));
         Map<String, MoneyJson> vouchers = account.startsWith("store:") ? voucherAmounts(orders, range) : Map.of();
         return new AccountStatementJson(
                         Parties.owner(account),
@@ -152,24 +126,23 @@ class AccountViews {
                         range.to(),
                         settings.zone().getId(),
                         settings.currency(),
-                        money(opening),
-                        money(opening + totals.net()),
-                        sums(account, totals, sum(payrollDays)),
-                        days.entrySet().stream()
+                        money(period.opening()),
+                        money(period.closing()),
+                        sums(account, period.totals(), sum(payrollDays)),
+                        period.days().entrySet().stream()
                                 .map(day -> new AccountDayJson(
                                         day.getKey(), sums(account, day.getValue(), payrollDays.get(day.getKey()))))
                                 .toList(),
                         page.map(line -> labelled(
                                 line(account, line, payrollLines.get(line.reference()))
                                         .voucherAmount(vouchers.get(line.reference()))
-                                        .adjustmentReasons(reasons.get(line.reference()))
-                                        .taxes(TaxLine.views(
-                                                lineTaxes.getOrDefault(line.reference(), List.of()),
-                                                TaxLineJson.class)),
+                                        .adjustmentReasons(
+                                                period.adjustmentReasons().get(line.reference()))
+                                        .taxes(TaxLine.views(period.taxesOf(line))),
                                 account,
                                 orders.get(line.reference()),
-                                banks.get(line.reference()))))
-                .taxes(TaxLine.views(cursor == null ? taxes.totals(account, range) : List.of(), TaxLineJson.class))
+                                period.bankReferences().get(line.reference()))))
+                .taxes(TaxLine.views(period.taxes()))
                 .nextCursor(page.nextCursor());
     }
 
@@ -273,21 +246,5 @@ class AccountViews {
 
     private static AccountTotals sum(Map<LocalDate, AccountTotals> days) {
         return days.values().stream().reduce(AccountTotals.NONE, AccountTotals::plus);
-    }
-
-    private static String encode(String account) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(account.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String decode(String cursor) {
-        try {
-            String account = new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8);
-            if (account.matches("[a-z0-9_:/-]{1,100}")) {
-                return account;
-            }
-            throw new ProblemException(Problem.invalidCursor());
-        } catch (IllegalArgumentException _) {
-            throw new ProblemException(Problem.invalidCursor());
-        }
     }
 }

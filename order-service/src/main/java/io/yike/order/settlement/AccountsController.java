@@ -1,5 +1,6 @@
 package io.yike.order.settlement;
 
+import io.yike.contracts.common.model.TransferReversalJson;
 import io.yike.contracts.order.api.AccountsApi;
 import io.yike.contracts.order.model.AccountStatementJson;
 import io.yike.contracts.order.model.AccountTransferJson;
@@ -8,7 +9,6 @@ import io.yike.contracts.order.model.AccountTransferPageJson;
 import io.yike.contracts.order.model.NewAccountTransferJson;
 import io.yike.contracts.order.model.PartyAccountJson;
 import io.yike.contracts.order.model.PartyAccountPageJson;
-import io.yike.contracts.order.model.TransferReversalJson;
 import io.yike.kit.id.Ids;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
@@ -24,6 +24,7 @@ import io.yike.order.OrderSettings;
 import io.yike.order.wire.Wire;
 import io.yike.payments.Money;
 import io.yike.payments.ledger.Accounts;
+import io.yike.payments.ledger.Statements;
 import io.yike.payments.ledger.Transfer;
 import io.yike.payments.ledger.Transfers;
 import java.time.Clock;
@@ -100,7 +101,7 @@ class AccountsController implements AccountsApi {
             @Nullable List<UUID> orderId) {
         return ResponseEntity.ok(views.statement(
                 access.readableAccount(party),
-                AccountAccess.range(from, to),
+                Statements.range(from, to),
                 orderId == null
                         ? List.of()
                         : orderId.stream().filter(Objects::nonNull).toList(),

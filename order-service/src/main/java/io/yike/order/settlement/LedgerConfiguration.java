@@ -4,18 +4,19 @@ import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.deadline.Recurring;
 import io.yike.order.OrderSettings;
 import io.yike.payments.ledger.Accounts;
-import io.yike.payments.ledger.Adjustments;
-import io.yike.payments.ledger.BankReferences;
 import io.yike.payments.ledger.Fees;
 import io.yike.payments.ledger.Ledger;
 import io.yike.payments.ledger.Sale;
+import io.yike.payments.ledger.Statements;
 import io.yike.payments.ledger.Transfers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.PlatformTransactionManager;
 
 @Configuration(proxyBeanMethods = false)
 class LedgerConfiguration {
@@ -31,13 +32,8 @@ class LedgerConfiguration {
     }
 
     @Bean
-    BankReferences bankReferences(JdbcClient jdbc) {
-        return new BankReferences(jdbc);
-    }
-
-    @Bean
-    Adjustments adjustments(JdbcClient jdbc) {
-        return new Adjustments(jdbc);
+    Statements statements(JdbcClient jdbc, PlatformTransactionManager transactions, OrderSettings settings) {
+        return new Statements(jdbc, transactions, settings.currency(), UnaryOperator.identity());
     }
 
     @Bean

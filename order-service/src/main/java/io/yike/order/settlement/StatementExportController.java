@@ -1,13 +1,12 @@
 package io.yike.order.settlement;
 
 import io.yike.contracts.order.api.AccountExportsApi;
-import io.yike.kit.page.Cursor;
 import io.yike.order.OrderSettings;
 import io.yike.payments.ledger.AccountLine;
 import io.yike.payments.ledger.AccountTotals;
-import io.yike.payments.ledger.Accounts;
 import io.yike.payments.ledger.DayRange;
 import io.yike.payments.ledger.StatementCsv;
+import io.yike.payments.ledger.Statements;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.constraints.Pattern;
 import java.io.IOException;
@@ -27,19 +26,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class StatementExportController {
 
-    private static final int LINES_AT_ONCE = 1_000;
     private static final String PARTY = "city|provider|card_terminal|recycling_credit|refunds_due|treasury"
             + "|(platform|store|fleet|courier|resident):[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
     private final AccountAccess access;
     private final AccountViews views;
-    private final Accounts accounts;
+    private final Statements statements;
     private final OrderSettings settings;
 
-    StatementExportController(AccountAccess access, AccountViews views, Accounts accounts, OrderSettings settings) {
+    StatementExportController(AccountAccess access, AccountViews views, Statements statements, OrderSettings settings) {
         this.access = access;
         this.views = views;
-        this.accounts = accounts;
+        this.statements = statements;
         this.settings = settings;
     }
 
@@ -53,7 +51,7 @@ class StatementExportController {
             HttpServletResponse response)
             throws IOException {
         String account = access.readableAccount(party);
-        DayRange range = AccountAccess.range(from, to);
+        DayRange range = Statements.range(from, to);
         boolean fleet = Parties.isFleet(account);
         StatementCsv csv = new StatementCsv(
                 Stream.concat(Codes.EARNINGS.stream(), Codes.MOVEMENTS.stream()).toList(),
@@ -64,16 +62,12 @@ class StatementExportController {
         response.setHeader(HttpHeaders.CONTENT_DISPOSITION, StatementCsv.disposition(party, range));
         Writer file = response.getWriter();
         file.write(csv.header());
-        Cursor after = null;
-        List<AccountLine> lines;
-        do {
-            lines = accounts.lines(account, range, after, LINES_AT_ONCE);
+        statements.export(account, range, lines -> {
             Map<String, AccountTotals> payroll = views.payroll(account, range, lines);
             for (AccountLine line : lines) {
                 long courierPay = AccountViews.courierPay(payroll.get(line.reference()));
                 file.write(csv.line(line, fleet ? List.of(courierPay) : List.of()));
-                after = line.cursor();
             }
-        } while (lines.size() == LINES_AT_ONCE);
+        });
     }
 }

@@ -1,8 +1,8 @@
 package io.yike.order.tariff;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.api.TariffsApi;
 import io.yike.contracts.order.model.DeliveryFeeEstimateJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.OfferedPaymentMethodsJson;
 import io.yike.contracts.order.model.OrderTariffCancellationJson;
 import io.yike.contracts.order.model.OrderTariffChangeJson;

@@ -40,7 +40,7 @@ class RoutingHistory {
 
     /// Returns the order's routing history. Do not call it in a transaction.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if store-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if store-service does not respond
     RoutingJson of(UUID orderId) {
         RoutingJson search = new RoutingJson(orderId, new ArrayList<>());
         timeline.list(orderId, null, 0, WHOLE_TIMELINE)

@@ -34,7 +34,7 @@ public class ChainStores {
     /// Returns a chain with the role `store` for each of its stores, and other callers unchanged. Do not call
     /// it in a transaction.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if store-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if store-service does not respond
     public Caller expand(Caller caller) {
         if (!caller.has(Role.CHAIN) || caller.has(Role.OPERATOR)) {
             return caller;

@@ -1,7 +1,7 @@
 package io.yike.order.wire;
 
-import io.yike.contracts.order.model.GeoPointJson;
-import io.yike.contracts.order.model.MoneyJson;
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.model.PriceJson;
 import io.yike.facts.PhoneNumbers;
 import io.yike.kit.problem.FieldProblem;

@@ -1,9 +1,9 @@
 package io.yike.recycling.pickupsapi;
 
+import io.yike.contracts.common.model.CheckoutJson;
+import io.yike.contracts.common.model.CheckoutListJson;
+import io.yike.contracts.common.model.CheckoutRequestJson;
 import io.yike.contracts.recycling.api.PickupCheckoutsApi;
-import io.yike.contracts.recycling.model.CheckoutListJson;
-import io.yike.contracts.recycling.model.CheckoutRequestJson;
-import io.yike.contracts.recycling.model.CreatePickupCheckout201ResponseJson;
 import io.yike.payments.paidfirst.CheckoutEndpoints;
 import java.util.UUID;
 import org.springframework.http.ResponseEntity;
@@ -21,19 +21,14 @@ class PickupCheckoutsController implements PickupCheckoutsApi {
     }
 
     @Override
-    public ResponseEntity<CreatePickupCheckout201ResponseJson> createPickupCheckout(
+    public ResponseEntity<CheckoutJson> createPickupCheckout(
             String idempotencyKey, UUID pickupId, CheckoutRequestJson request) {
         return checkouts.create(
-                "createPickupCheckout",
-                idempotencyKey,
-                access.payable(pickupId).id(),
-                request.getWay().getValue(),
-                request.getOpenid(),
-                CreatePickupCheckout201ResponseJson.class);
+                "createPickupCheckout", idempotencyKey, access.payable(pickupId).id(), request);
     }
 
     @Override
     public ResponseEntity<CheckoutListJson> listPickupCheckouts(UUID pickupId) {
-        return ResponseEntity.ok(checkouts.list(access.readable(pickupId).id(), CheckoutListJson.class));
+        return ResponseEntity.ok(checkouts.list(access.readable(pickupId).id()));
     }
 }

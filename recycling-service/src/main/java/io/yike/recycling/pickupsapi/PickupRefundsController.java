@@ -1,13 +1,13 @@
 package io.yike.recycling.pickupsapi;
 
+import io.yike.contracts.common.model.AdjustmentJson;
+import io.yike.contracts.common.model.AdjustmentListJson;
+import io.yike.contracts.common.model.NewAdjustmentJson;
+import io.yike.contracts.common.model.RefundItemJson;
+import io.yike.contracts.common.model.RefundPreviewJson;
 import io.yike.contracts.recycling.api.PickupRefundsApi;
-import io.yike.contracts.recycling.model.AdjustPickup201ResponseJson;
-import io.yike.contracts.recycling.model.AdjustmentListJson;
-import io.yike.contracts.recycling.model.NewAdjustmentJson;
 import io.yike.contracts.recycling.model.PickupJson;
 import io.yike.contracts.recycling.model.PickupRefundRequestJson;
-import io.yike.contracts.recycling.model.RefundItemJson;
-import io.yike.contracts.recycling.model.RefundPreviewJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.payments.Money;
 import io.yike.payments.RefundRefusal;
@@ -61,7 +61,7 @@ class PickupRefundsController implements PickupRefundsApi {
     @Override
     public ResponseEntity<RefundPreviewJson> previewPickupRefund(UUID pickupId, PickupRefundRequestJson request) {
         RefundPreview preview = previewOrThrow(refundPickup.plan(access.forOperator(pickupId), refund(request)));
-        return ResponseEntity.ok(preview.as(RefundPreviewJson.class));
+        return ResponseEntity.ok(preview.view());
     }
 
     @Override
@@ -95,7 +95,7 @@ class PickupRefundsController implements PickupRefundsApi {
     }
 
     @Override
-    public ResponseEntity<AdjustPickup201ResponseJson> adjustPickup(
+    public ResponseEntity<AdjustmentJson> adjustPickup(
             String idempotencyKey, UUID pickupId, NewAdjustmentJson request) {
         UUID existingId = access.forOperator(pickupId).id();
         return adjustments.post(
@@ -118,14 +118,12 @@ class PickupRefundsController implements PickupRefundsApi {
                                     request.getAmount().getAmount(),
                                     access.actor(),
                                     request.getReason()));
-                },
-                AdjustPickup201ResponseJson.class);
+                });
     }
 
     @Override
     public ResponseEntity<AdjustmentListJson> listPickupAdjustments(UUID pickupId) {
-        return adjustments.list(
-                pickupId, () -> subject(access.forOperator(pickupId), () -> {}), AdjustmentListJson.class);
+        return adjustments.list(pickupId, () -> subject(access.forOperator(pickupId), () -> {}));
     }
 
     private AdjustmentEndpoints.Subject subject(Pickup pickup, Runnable afterPosting) {

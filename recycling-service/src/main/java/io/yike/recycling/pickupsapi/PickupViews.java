@@ -1,6 +1,6 @@
 package io.yike.recycling.pickupsapi;
 
-import io.yike.contracts.recycling.model.GeoPointJson;
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.recycling.model.PickupJson;
 import io.yike.contracts.recycling.model.PickupQuoteJson;
 import io.yike.contracts.recycling.model.PickupSettlementJson;

@@ -2,7 +2,7 @@ package io.yike.recycling.pickupsapi;
 
 import io.yike.contracts.recycling.model.AffectedPickupJson;
 import io.yike.contracts.recycling.model.CollectedQuantityJson;
-import io.yike.contracts.recycling.model.MoneyJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.model.PickupConditionJson;
 import io.yike.contracts.recycling.model.PickupItemJson;
 import io.yike.contracts.recycling.model.PickupItemKindJson;
@@ -17,7 +17,7 @@ import io.yike.contracts.recycling.model.PickupStateJson;
 import io.yike.contracts.recycling.model.PickupTermsJson;
 import io.yike.contracts.recycling.model.QuotedLineJson;
 import io.yike.contracts.recycling.model.StandingJson;
-import io.yike.contracts.recycling.model.TimeWindowJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.recycling.model.WishedItemJson;
 import io.yike.facts.PhoneNumbers;
 import io.yike.kit.problem.Problem;

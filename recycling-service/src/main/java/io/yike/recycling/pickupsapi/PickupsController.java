@@ -2,8 +2,8 @@ package io.yike.recycling.pickupsapi;
 
 import io.yike.contracts.recycling.api.PickupsApi;
 import io.yike.contracts.recycling.model.CancelTermsJson;
-import io.yike.contracts.recycling.model.GeoPointJson;
-import io.yike.contracts.recycling.model.MoneyJson;
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.model.NewPickupItemJson;
 import io.yike.contracts.recycling.model.NewPickupJson;
 import io.yike.contracts.recycling.model.NewPickupSlotJson;

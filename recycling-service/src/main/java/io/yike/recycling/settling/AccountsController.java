@@ -1,14 +1,14 @@
 package io.yike.recycling.settling;
 
+import io.yike.contracts.common.model.LedgerAccountJson;
+import io.yike.contracts.common.model.LedgerAccountPageJson;
+import io.yike.contracts.common.model.LedgerStatementJson;
+import io.yike.contracts.common.model.LedgerTransferJson;
+import io.yike.contracts.common.model.LedgerTransferKindJson;
+import io.yike.contracts.common.model.LedgerTransferPageJson;
+import io.yike.contracts.common.model.NewLedgerTransferJson;
+import io.yike.contracts.common.model.TransferReversalJson;
 import io.yike.contracts.recycling.api.RecyclingAccountsApi;
-import io.yike.contracts.recycling.model.LedgerAccountJson;
-import io.yike.contracts.recycling.model.LedgerAccountPageJson;
-import io.yike.contracts.recycling.model.LedgerStatementJson;
-import io.yike.contracts.recycling.model.LedgerTransferJson;
-import io.yike.contracts.recycling.model.LedgerTransferKindJson;
-import io.yike.contracts.recycling.model.LedgerTransferPageJson;
-import io.yike.contracts.recycling.model.NewLedgerTransferJson;
-import io.yike.contracts.recycling.model.TransferReversalJson;
 import io.yike.payments.ledger.AccountEndpoints;
 import java.time.LocalDate;
 import java.util.UUID;
@@ -31,48 +31,37 @@ class AccountsController implements RecyclingAccountsApi {
 
     @Override
     public ResponseEntity<LedgerAccountPageJson> listRecyclingAccounts(@Nullable String cursor, Integer limit) {
-        return accounts.listAccounts(cursor, limit, LedgerAccountPageJson.class);
+        return accounts.listAccounts(cursor, limit);
     }
 
     @Override
     public ResponseEntity<LedgerAccountJson> getRecyclingAccount(String party) {
         access.require(party);
-        return accounts.getAccount(party, LedgerAccountJson.class);
+        return accounts.getAccount(party);
     }
 
     @Override
     public ResponseEntity<LedgerStatementJson> getRecyclingAccountStatement(
             String party, LocalDate from, LocalDate to, @Nullable String cursor, Integer limit) {
-        return accounts.getStatement(party, access.require(party), from, to, cursor, limit, LedgerStatementJson.class);
+        return accounts.getStatement(party, access.require(party), from, to, cursor, limit);
     }
 
     @Override
     public ResponseEntity<LedgerTransferPageJson> listRecyclingTransfers(
             @Nullable String party, @Nullable LedgerTransferKindJson kind, @Nullable String cursor, Integer limit) {
-        return accounts.listTransfers(
-                access.listableParty(party),
-                kind == null ? null : kind.getValue(),
-                cursor,
-                limit,
-                LedgerTransferPageJson.class);
+        return accounts.listTransfers(access.listableParty(party), kind, cursor, limit);
     }
 
     @Override
     public ResponseEntity<LedgerTransferJson> recordRecyclingTransfer(
             String idempotencyKey, NewLedgerTransferJson request) {
-        return accounts.recordTransfer(
-                "recordRecyclingTransfer", idempotencyKey, request, access::require, LedgerTransferJson.class);
+        return accounts.recordTransfer("recordRecyclingTransfer", idempotencyKey, request, access::require);
     }
 
     @Override
     public ResponseEntity<LedgerTransferJson> reverseRecyclingTransfer(
             UUID transferId, String idempotencyKey, TransferReversalJson request) {
         return accounts.reverseTransfer(
-                "reverseRecyclingTransfer",
-                idempotencyKey,
-                transferId,
-                request,
-                access::require,
-                LedgerTransferJson.class);
+                "reverseRecyclingTransfer", idempotencyKey, transferId, request, access::require);
     }
 }

@@ -1,7 +1,7 @@
 package io.yike.recycling.setup;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.api.RecyclingSetupApi;
-import io.yike.contracts.recycling.model.MoneyJson;
 import io.yike.contracts.recycling.model.RecyclingServicesJson;
 import io.yike.contracts.recycling.model.RecyclingSetupStepJson;
 import io.yike.kit.wire.WireValues;

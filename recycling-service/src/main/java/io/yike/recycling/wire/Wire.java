@@ -1,9 +1,9 @@
 package io.yike.recycling.wire;
 
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.model.DayJson;
-import io.yike.contracts.recycling.model.GeoPointJson;
 import io.yike.contracts.recycling.model.MaterialJson;
-import io.yike.contracts.recycling.model.MoneyJson;
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;

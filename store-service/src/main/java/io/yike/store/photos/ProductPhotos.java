@@ -4,7 +4,7 @@ import io.yike.contracts.dispatch.client.SharedPhotosApi;
 import io.yike.contracts.dispatch.model.PhotoJson;
 import io.yike.contracts.store.model.ProductPhotoJson;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;

@@ -6,6 +6,7 @@ import static io.yike.store.wire.Wire.coordinate;
 import static io.yike.store.wire.Wire.money;
 import static io.yike.store.wire.Wire.point;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.store.api.ServiceabilityApi;
 import io.yike.contracts.store.model.CandidateJson;
 import io.yike.contracts.store.model.OwnDeliveryJson;
@@ -13,7 +14,6 @@ import io.yike.contracts.store.model.PriceJson;
 import io.yike.contracts.store.model.PricedLineJson;
 import io.yike.contracts.store.model.ServiceabilityJson;
 import io.yike.contracts.store.model.ServiceabilityQuestionJson;
-import io.yike.contracts.store.model.TimeWindowJson;
 import io.yike.contracts.store.model.UnmetReasonJson;
 import io.yike.contracts.store.model.WantedLineJson;
 import io.yike.contracts.store.model.WantedLineJson.SubstitutionEnum;

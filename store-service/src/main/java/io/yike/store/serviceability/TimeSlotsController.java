@@ -1,9 +1,9 @@
 package io.yike.store.serviceability;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.store.api.TimeSlotsApi;
 import io.yike.contracts.store.model.FulfilmentJson;
 import io.yike.contracts.store.model.TimeSlotsJson;
-import io.yike.contracts.store.model.TimeWindowJson;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;

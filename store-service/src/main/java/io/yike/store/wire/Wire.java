@@ -1,10 +1,10 @@
 package io.yike.store.wire;
 
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.store.model.CapabilityJson;
-import io.yike.contracts.store.model.GeoPointJson;
 import io.yike.contracts.store.model.ItemUnitJson;
 import io.yike.contracts.store.model.LicenceJson;
-import io.yike.contracts.store.model.MoneyJson;
 import io.yike.contracts.store.model.NoDeliveryReasonJson;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;

@@ -1,8 +1,8 @@
 package io.yike.webhook.notifications;
 
-import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Backoff;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.step.LeasedSteps;
 import io.yike.messages.Letterhead;
 import io.yike.webhook.notifications.Announcements.Lease;

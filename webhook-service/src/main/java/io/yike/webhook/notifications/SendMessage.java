@@ -1,7 +1,7 @@
 package io.yike.webhook.notifications;
 
-import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.loop.Backoff;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.wire.WireValues;
 import io.yike.messages.Letterhead;
 import io.yike.messages.Mail;

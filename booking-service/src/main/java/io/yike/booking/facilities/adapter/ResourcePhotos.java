@@ -4,7 +4,7 @@ import io.yike.booking.facilities.Resources;
 import io.yike.contracts.booking.model.ResourcePhotoJson;
 import io.yike.contracts.dispatch.client.SharedPhotosApi;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;

@@ -1,9 +1,9 @@
 package io.yike.booking.reserving.adapter;
 
 import io.yike.contracts.booking.api.BookingCheckoutsApi;
-import io.yike.contracts.booking.model.CheckoutListJson;
-import io.yike.contracts.booking.model.CheckoutRequestJson;
-import io.yike.contracts.booking.model.CreateBookingCheckout201ResponseJson;
+import io.yike.contracts.common.model.CheckoutJson;
+import io.yike.contracts.common.model.CheckoutListJson;
+import io.yike.contracts.common.model.CheckoutRequestJson;
 import io.yike.payments.paidfirst.CheckoutEndpoints;
 import java.util.UUID;
 import org.springframework.http.ResponseEntity;
@@ -21,20 +21,18 @@ class BookingCheckoutsController implements BookingCheckoutsApi {
     }
 
     @Override
-    public ResponseEntity<CreateBookingCheckout201ResponseJson> createBookingCheckout(
+    public ResponseEntity<CheckoutJson> createBookingCheckout(
             String idempotencyKey, UUID bookingId, CheckoutRequestJson request) {
         return checkouts.create(
                 "createBookingCheckout",
                 idempotencyKey,
                 access.forOwnerOrAgent(bookingId).id(),
-                request.getWay().getValue(),
-                request.getOpenid(),
-                CreateBookingCheckout201ResponseJson.class);
+                request);
     }
 
     @Override
     public ResponseEntity<CheckoutListJson> listBookingCheckouts(UUID bookingId) {
         return ResponseEntity.ok(
-                checkouts.list(access.forOwnerAgentOrOperator(bookingId).id(), CheckoutListJson.class));
+                checkouts.list(access.forOwnerAgentOrOperator(bookingId).id()));
     }
 }

@@ -30,7 +30,7 @@ import io.yike.contracts.booking.model.ConsentJson;
 import io.yike.contracts.booking.model.PaymentMethodJson;
 import io.yike.contracts.booking.model.PriceJson;
 import io.yike.contracts.booking.model.RefusalJson;
-import io.yike.contracts.booking.model.TimeWindowJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;

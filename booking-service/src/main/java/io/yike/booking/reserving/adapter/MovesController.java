@@ -12,7 +12,7 @@ import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.MovesApi;
 import io.yike.contracts.booking.model.AvailabilityJson;
 import io.yike.contracts.booking.model.MoveTermsJson;
-import io.yike.contracts.booking.model.TimeWindowJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import java.time.Duration;

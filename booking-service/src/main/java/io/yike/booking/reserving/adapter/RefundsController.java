@@ -9,12 +9,12 @@ import io.yike.booking.reserving.RefundBooking;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.BookingRefundsApi;
-import io.yike.contracts.booking.model.AdjustBooking201ResponseJson;
-import io.yike.contracts.booking.model.AdjustmentListJson;
+import io.yike.contracts.common.model.AdjustmentJson;
+import io.yike.contracts.common.model.AdjustmentListJson;
 import io.yike.contracts.booking.model.BookingRefundJson;
 import io.yike.contracts.booking.model.BookingRefundRequestJson;
-import io.yike.contracts.booking.model.NewAdjustmentJson;
-import io.yike.contracts.booking.model.RefundPreviewJson;
+import io.yike.contracts.common.model.NewAdjustmentJson;
+import io.yike.contracts.common.model.RefundPreviewJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
@@ -81,7 +81,7 @@ class RefundsController implements BookingRefundsApi {
     @Override
     public ResponseEntity<RefundPreviewJson> previewBookingRefund(UUID bookingId, BookingRefundRequestJson request) {
         access.forStaff(bookingId);
-        return ResponseEntity.ok(planRefund.preview(bookingId, read(request)).as(RefundPreviewJson.class));
+        return ResponseEntity.ok(planRefund.preview(bookingId, read(request)).view());
     }
 
     private PlanRefund.Request read(BookingRefundRequestJson request) {
@@ -100,20 +100,19 @@ class RefundsController implements BookingRefundsApi {
     }
 
     @Override
-    public ResponseEntity<AdjustBooking201ResponseJson> adjustBooking(
+    public ResponseEntity<AdjustmentJson> adjustBooking(
             String idempotencyKey, UUID bookingId, NewAdjustmentJson request) {
         return adjustments.post(
                 "adjustBooking",
                 idempotencyKey,
                 bookingId,
                 request,
-                () -> subject(bookings.findLocked(bookingId)),
-                AdjustBooking201ResponseJson.class);
+                () -> subject(bookings.findLocked(bookingId)));
     }
 
     @Override
     public ResponseEntity<AdjustmentListJson> listBookingAdjustments(UUID bookingId) {
-        return adjustments.list(bookingId, () -> subject(bookings.find(bookingId)), AdjustmentListJson.class);
+        return adjustments.list(bookingId, () -> subject(bookings.find(bookingId)));
     }
 
     private AdjustmentEndpoints.Subject subject(Optional<Booking> found) {

@@ -5,7 +5,7 @@ import io.yike.contracts.booking.model.CellCodeJson;
 import io.yike.contracts.booking.model.CellOpeningWishJson;
 import io.yike.contracts.booking.model.CellUseJson;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;

@@ -3,7 +3,7 @@ package io.yike.dispatch.delivering.adapter;
 import io.yike.contracts.order.client.RecipientsApi;
 import io.yike.contracts.order.model.OrderRecipientJson;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryOrder;
 import io.yike.dispatch.wire.Access;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.time.Clock;
 import java.util.Objects;
 import java.util.UUID;

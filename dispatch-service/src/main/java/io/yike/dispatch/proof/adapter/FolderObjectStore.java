@@ -2,7 +2,7 @@ package io.yike.dispatch.proof.adapter;
 
 import io.yike.dispatch.proof.ObjectStore;
 import io.yike.dispatch.proof.domain.ObjectKey;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

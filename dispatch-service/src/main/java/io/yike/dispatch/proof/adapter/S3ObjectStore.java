@@ -12,7 +12,7 @@ import io.yike.dispatch.proof.ObjectStore;
 import io.yike.dispatch.proof.PhotoLinks;
 import io.yike.dispatch.proof.domain.ObjectKey;
 import io.yike.dispatch.proof.domain.Photo;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import io.yike.dispatch.proof.ObjectStore;
 import io.yike.dispatch.proof.domain.ObjectKey;
 import io.yike.dispatch.proof.domain.Photo;
 import io.yike.dispatch.proof.domain.PhotoType;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

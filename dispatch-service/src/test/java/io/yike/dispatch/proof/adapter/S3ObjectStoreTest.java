@@ -15,7 +15,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.yike.dispatch.DispatchSettings.S3;
 import io.yike.dispatch.proof.ObjectStore;
 import io.yike.dispatch.proof.domain.Photo;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.proxy.TcpProxy;
 import java.net.URI;
 import java.net.http.HttpResponse;

@@ -9,7 +9,7 @@ import io.yike.dispatch.DispatchSettings.S3;
 import io.yike.dispatch.proof.ObjectStore;
 import io.yike.dispatch.proof.domain.ObjectKey;
 import io.yike.dispatch.proof.domain.Photo;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.yike.identity.application.adapter;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.identity.api.ApplicationsApi;
-import io.yike.contracts.identity.model.GeoPointJson;
 import io.yike.contracts.identity.model.JoinApplicationConfirmationJson;
 import io.yike.contracts.identity.model.JoinApplicationJson;
 import io.yike.contracts.identity.model.JoinApplicationKindJson;

@@ -1,10 +1,10 @@
 package io.yike.identity.application.adapter;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.dispatch.client.CouriersApi;
 import io.yike.contracts.dispatch.model.NewCourierJson;
 import io.yike.contracts.store.client.StoresApi;
 import io.yike.contracts.store.model.DayJson;
-import io.yike.contracts.store.model.GeoPointJson;
 import io.yike.contracts.store.model.HoursJson;
 import io.yike.contracts.store.model.ReachJson;
 import io.yike.contracts.store.model.StoreProfileJson;
@@ -13,7 +13,7 @@ import io.yike.facts.CityFacts;
 import io.yike.identity.application.Application;
 import io.yike.identity.application.PartyRegistry;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;

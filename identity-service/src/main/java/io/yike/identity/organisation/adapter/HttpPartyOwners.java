@@ -7,7 +7,7 @@ import io.yike.contracts.store.model.StoreJson;
 import io.yike.identity.organisation.PartyOwners;
 import io.yike.identity.organisation.domain.Party;
 import io.yike.kit.http.ServiceClients;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;

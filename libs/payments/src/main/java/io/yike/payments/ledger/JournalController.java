@@ -6,7 +6,7 @@ import io.yike.contracts.checkouts.model.JournalTotalListJson;
 import io.yike.contracts.checkouts.model.LedgerPostingEntryJson;
 import io.yike.contracts.checkouts.model.LedgerPostingJson;
 import io.yike.contracts.checkouts.model.LedgerPostingPageJson;
-import io.yike.contracts.checkouts.model.TaxLineJson;
+import io.yike.contracts.common.model.TaxLineJson;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
@@ -25,7 +25,6 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The operator's API for this service's journal. The API calls a [Journal] a posting.
 @RestController
@@ -100,9 +99,7 @@ public class JournalController implements JournalApi {
 
     private static List<TaxLineJson> views(List<TaxLine> lines) {
         return lines.stream()
-                .map(line -> JsonMapper.shared()
-                        .treeToValue(line.view(), TaxLineJson.class)
-                        .account(PartyAccounts.party(line.sale().party())))
+                .map(line -> line.view().account(PartyAccounts.party(line.sale().party())))
                 .toList();
     }
 

@@ -2,44 +2,31 @@ package io.yike.payments.ledger;
 
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
-import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /// Balances, statements and transfers of a service whose parties all settle with the city. Parties are named as
 /// in the API, and refusals are thrown as the API's problems. The caller checks access.
 public final class PartyAccounts {
 
     private static final String TREASURY = "treasury";
-    private static final int MAX_DAYS = 366;
-    private static final int EXPORT_BATCH_SIZE = 1_000;
 
     private final Accounts accounts;
     private final Transfers transfers;
-    private final BankReferences bankReferences;
-    private final Adjustments adjustments;
-    private final Taxes taxes;
-    private final TransactionTemplate snapshot;
+    private final Statements statements;
     private final ChartOfAccounts chart;
     private final String currency;
 
@@ -47,12 +34,7 @@ public final class PartyAccounts {
             JdbcClient jdbc, PlatformTransactionManager transactions, ChartOfAccounts chart, String currency) {
         this.accounts = new Accounts(jdbc, currency);
         this.transfers = new Transfers(jdbc, new Ledger(jdbc));
-        this.bankReferences = new BankReferences(jdbc);
-        this.adjustments = new Adjustments(jdbc);
-        this.taxes = new Taxes(jdbc);
-        this.snapshot = new TransactionTemplate(transactions);
-        this.snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
-        this.snapshot.setReadOnly(true);
+        this.statements = new Statements(jdbc, transactions, currency, chart.references());
         this.chart = chart;
         this.currency = currency;
     }
@@ -95,22 +77,6 @@ public final class PartyAccounts {
         }
     }
 
-    /// A page of a statement.
-    ///
-    /// @param opening the balance before the first day, in minor units
-    /// @param taxes of all days; empty except on the first page
-    public record StatementPeriod(
-            long opening,
-            SortedMap<LocalDate, AccountTotals> days,
-            Page<AccountLine> lines,
-            List<TaxLine> taxes,
-            Map<String, List<TaxLine>> taxesByReference) {
-
-        public AccountTotals totals() {
-            return days.values().stream().reduce(AccountTotals.NONE, AccountTotals::plus);
-        }
-    }
-
     public ChartOfAccounts chart() {
         return chart;
     }
@@ -137,7 +103,7 @@ public final class PartyAccounts {
 
     /// Lists the accounts that have a balance or hold cash, by name.
     public Page<Balance> unsettled(@Nullable String cursor, int limit) {
-        String after = cursor == null ? "" : decode(cursor);
+        String after = cursor == null ? "" : AccountCursor.decode(cursor);
         accounts.sumUp();
         List<String> names = new ArrayList<>(List.of(account("city"), account("provider"), TREASURY));
         names.addAll(accounts.parties(chart.partyKind() + ":%", "", Integer.MAX_VALUE));
@@ -149,43 +115,15 @@ public final class PartyAccounts {
                 .toList();
         return found.size() > limit
                 ? new Page<>(
-                        found.subList(0, limit), encode(found.get(limit - 1).party()))
+                        found.subList(0, limit),
+                        AccountCursor.encode(found.get(limit - 1).party()))
                 : new Page<>(found, null);
     }
 
-    /// The days of a statement; refuses an empty range, or one of more than a year.
-    public static DayRange range(LocalDate from, LocalDate to) {
-        if (to.isBefore(from) || ChronoUnit.DAYS.between(from, to) >= MAX_DAYS) {
-            throw refused("range_not_possible", "The range must have 1 to 366 days", "to");
-        }
-        return new DayRange(from, to);
-    }
-
-    /// Returns one page of a statement. It reads from one snapshot, so that the lines add up to the totals.
+    /// Returns one page of a statement.
     public StatementPeriod statement(String party, DayRange range, @Nullable String cursor, int limit) {
-        String account = account(party);
-        Cursor after = Page.after(cursor);
         accounts.sumUp();
-        return snapshot.execute(_ -> {
-            Page<AccountLine> lines =
-                    Page.of(limit, fetchLimit -> lines(account, range, after, fetchLimit), AccountLine::cursor);
-            return new StatementPeriod(
-                    accounts.balanceBefore(account, range.from()),
-                    accounts.days(account, range),
-                    lines,
-                    after == null ? taxes.totals(account, range) : List.of(),
-                    taxes.byReference(account, range, lines.map(AccountLine::reference)));
-        });
-    }
-
-    /// Returns the details of the transfers and repayments among these lines, by reference.
-    Map<String, BankReferences.Details> bankReferences(List<AccountLine> lines) {
-        return bankReferences.of(lines.stream().map(AccountLine::reference).toList());
-    }
-
-    /// Returns the reasons for the adjustments among these lines, by reference.
-    Map<String, List<String>> adjustmentReasons(String party, DayRange range, List<AccountLine> lines) {
-        return adjustments.reasons(account(party), range, lines);
+        return statements.read(account(party), range, List.of(), cursor, limit);
     }
 
     /// Writes all lines of a statement as CSV.
@@ -199,19 +137,11 @@ public final class PartyAccounts {
         StatementCsv csv = new StatementCsv(codes, List.of(), currency, zone);
         accounts.sumUp();
         file.write(csv.header());
-        Cursor after = null;
-        List<AccountLine> lines;
-        do {
-            lines = lines(account(party), range, after, EXPORT_BATCH_SIZE);
+        statements.export(account(party), range, lines -> {
             for (AccountLine line : lines) {
                 file.write(csv.line(line, List.of()));
-                after = line.cursor();
             }
-        } while (lines.size() == EXPORT_BATCH_SIZE);
-    }
-
-    private List<AccountLine> lines(String account, DayRange range, @Nullable Cursor after, int limit) {
-        return chart.references().apply(accounts.lines(account, range, after, limit));
+        });
     }
 
     /// Lists transfers, newest first.
@@ -290,25 +220,5 @@ public final class PartyAccounts {
                 it.day(),
                 it.recordedAt(),
                 it.reversal());
-    }
-
-    private static ProblemException refused(String code, String title, String field) {
-        return new ProblemException(Problem.unprocessable(code, title, new FieldProblem(field, code, null)));
-    }
-
-    private static String encode(String party) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(party.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String decode(String cursor) {
-        try {
-            String party = new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8);
-            if (party.matches("[a-z0-9:-]{1,100}")) {
-                return party;
-            }
-            throw new ProblemException(Problem.invalidCursor());
-        } catch (IllegalArgumentException _) {
-            throw new ProblemException(Problem.invalidCursor());
-        }
     }
 }

@@ -1,9 +1,11 @@
 package io.yike.payments.paidfirst;
 
+import io.yike.contracts.common.model.CheckoutJson;
+import io.yike.contracts.common.model.CheckoutListJson;
+import io.yike.contracts.common.model.CheckoutRequestJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.checkout.Way;
-import io.yike.payments.ledger.TaxLine;
 import io.yike.payments.ledger.Taxes;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
@@ -12,18 +14,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The API operations that create and list checkouts. A service's controller first checks access to the order, booking
 /// or pickup, and then calls them.
 public final class CheckoutEndpoints {
-
-    private static final JsonMapper JSON = JsonMapper.shared();
 
     private final PaidSubjects<?> subjects;
     private final BeginCheckout beginCheckout;
@@ -60,46 +56,41 @@ public final class CheckoutEndpoints {
     /// Creates a checkout, once per idempotency key.
     ///
     /// @param operation the contract's operationId
-    /// @param way as in the API
-    /// @param type the service's generated class for the schema `Checkout`
-    public <T> ResponseEntity<T> create(
-            String operation, String key, UUID subjectId, String way, @Nullable String openid, Class<T> type) {
+    public ResponseEntity<CheckoutJson> create(
+            String operation, String key, UUID subjectId, CheckoutRequestJson choice) {
+        String way = choice.getWay().getValue();
+        String openid = choice.getOpenid();
         List<Object> fingerprint = List.of(subjectId, way, Objects.requireNonNullElse(openid, ""));
-        return idempotency.once(operation, key, fingerprint, type, () -> {
+        return idempotency.once(operation, key, fingerprint, CheckoutJson.class, () -> {
             StoredCheckout checkout =
                     beginCheckout.begin(subjectId, WireValues.constant(Way.class, way), openid, payerIp());
-            return ResponseEntity.status(HttpStatus.CREATED)
-                    .body(JSON.treeToValue(CheckoutViews.checkout(checkout, List.of(), true), type));
+            return ResponseEntity.status(HttpStatus.CREATED).body(CheckoutViews.checkout(checkout, List.of(), true));
         });
     }
 
     /// Returns what is left to pay and all checkouts, and schedules a status query for the unpaid ones.
-    ///
-    /// @param type the service's generated class for the schema `CheckoutList`
-    public <T> T list(UUID subjectId, Class<T> type) {
+    public CheckoutListJson list(UUID subjectId) {
         Instant now = clock.instant();
         checkouts.scheduleQueriesForPayer(subjectId, now);
         // Read the amount due before the checkouts, so that a payment that commits in between shows as paid,
         // never as ended unpaid.
         Optional<PaidSubjects.Due> due = subjects.findDue(subjectId);
-        ObjectNode view = JSON.createObjectNode();
-        ArrayNode ways = view.putArray("ways");
-        due.ifPresent(it -> {
-            view.set("due", CheckoutViews.money(it.total()));
-            view.put("until", it.terms().until().toString())
-                    .put("seller", offer.seller(it.terms().payee()));
-            offer.ways(it.terms().payee()).forEach(way -> ways.add(WireValues.wireValue(way)));
-        });
+        var view = new CheckoutListJson();
+        due.ifPresent(it -> view.due(CheckoutViews.money(it.total()))
+                .until(WireValues.time(it.terms().until()))
+                .seller(offer.seller(it.terms().payee()))
+                .ways(offer.ways(it.terms().payee()).stream()
+                        .map(CheckoutViews::way)
+                        .toList()));
         List<StoredCheckout> all = checkouts.of(subjectId);
         List<StoredRefund> owed = refunds.of(subjectId);
-        ArrayNode items = view.putArray("items");
-        all.forEach(checkout ->
-                items.add(CheckoutViews.checkout(checkout, owed, due.isPresent() && now.isBefore(checkout.until()))));
-        view.putArray("feeTaxes")
-                .addAll(taxes.ofBuyersFees(subjectId.toString()).stream()
-                        .map(TaxLine::view)
+        return view.items(all.stream()
+                        .map(checkout -> CheckoutViews.checkout(
+                                checkout, owed, due.isPresent() && now.isBefore(checkout.until())))
+                        .toList())
+                .feeTaxes(taxes.ofBuyersFees(subjectId.toString()).stream()
+                        .map(CheckoutViews::feeTax)
                         .toList());
-        return JSON.treeToValue(view, type);
     }
 
     /// Returns the payer's IP address. The gateway sets `X-Forwarded-For` to the one address that it trusts.

@@ -1,18 +1,29 @@
 package io.yike.payments.paidfirst;
 
-import io.yike.kit.wire.WireValues;
+import static io.yike.kit.wire.WireValues.time;
+import static io.yike.kit.wire.WireValues.timeOrNull;
+import static io.yike.kit.wire.WireValues.wireValue;
+
+import io.yike.contracts.common.model.CheckoutActionJson;
+import io.yike.contracts.common.model.CheckoutJson;
+import io.yike.contracts.common.model.CheckoutRefundJson;
+import io.yike.contracts.common.model.CheckoutWayJson;
+import io.yike.contracts.common.model.FeeTaxJson;
+import io.yike.contracts.common.model.MoneyJson;
+import io.yike.kit.json.StoredJson;
 import io.yike.payments.Money;
 import io.yike.payments.checkout.Action;
+import io.yike.payments.checkout.Way;
+import io.yike.payments.ledger.Sale;
+import io.yike.payments.ledger.TaxLine;
 import java.net.URI;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Builds the JSON of the checkout schemas in `common.yaml`. Each service has its own generated classes for
-/// them, so the views are trees.
+/// Builds the API's views of checkouts.
 final class CheckoutViews {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -37,51 +48,59 @@ final class CheckoutViews {
 
     /// @param refunds may include those of other checkouts
     /// @param payable whether to show the action; the stored state lags behind the end of a payment
-    static ObjectNode checkout(StoredCheckout checkout, List<StoredRefund> refunds, boolean payable) {
+    static CheckoutJson checkout(StoredCheckout checkout, List<StoredRefund> refunds, boolean payable) {
         boolean ended = checkout.state() == StoredCheckout.State.OPEN && !payable;
-        ObjectNode view = JSON.createObjectNode()
-                .put("checkoutId", checkout.id().toString())
-                .put("way", WireValues.wireValue(checkout.way()))
-                .put("state", WireValues.wireValue(ended ? StoredCheckout.State.CLOSING : checkout.state()))
-                .put("until", checkout.until().toString())
-                .put("createdAt", checkout.createdAt().toString());
-        view.set("amount", money(checkout.amount()));
         String action = checkout.action();
-        if (action != null && payable) {
-            view.set("action", action(action));
-        }
-        if (checkout.failure() != null) {
-            view.put("failure", checkout.failure());
-        }
         StoredCheckout.Receipt receipt = checkout.receipt();
-        if (receipt != null) {
-            view.put("outcome", WireValues.wireValue(receipt.use()));
-        }
-        ArrayNode own = view.putArray("refunds");
-        refunds.stream()
-                .filter(refund -> refund.checkoutId().equals(checkout.id()))
-                .forEach(refund -> own.add(refund(refund)));
-        return view;
+        return new CheckoutJson()
+                .checkoutId(checkout.id())
+                .way(way(checkout.way()))
+                .state(CheckoutJson.StateEnum.fromValue(
+                        wireValue(ended ? StoredCheckout.State.CLOSING : checkout.state())))
+                .amount(money(checkout.amount()))
+                .until(time(checkout.until()))
+                .createdAt(time(checkout.createdAt()))
+                .action(action != null && payable ? action(action) : null)
+                .failure(checkout.failure())
+                .outcome(receipt == null ? null : CheckoutJson.OutcomeEnum.fromValue(wireValue(receipt.use())))
+                .refunds(refunds.stream()
+                        .filter(refund -> refund.checkoutId().equals(checkout.id()))
+                        .map(CheckoutViews::refund)
+                        .toList());
     }
 
-    static ObjectNode money(Money money) {
-        return JSON.createObjectNode().put("amount", money.amount()).put("currency", money.currency());
+    static CheckoutWayJson way(Way way) {
+        return CheckoutWayJson.fromValue(wireValue(way));
     }
 
-    private static ObjectNode action(String stored) {
-        ObjectNode action = (ObjectNode) JSON.readTree(stored);
-        return action.has("text")
-                ? action.put("svg", QrCodes.svg(action.path("text").asString()))
-                : action;
+    static MoneyJson money(Money money) {
+        return new MoneyJson(money.amount(), money.currency());
     }
 
-    private static ObjectNode refund(StoredRefund refund) {
-        ObjectNode view = JSON.createObjectNode()
-                .put("refundId", refund.id().toString())
-                .put("state", WireValues.wireValue(refund.state()))
-                .put("createdAt", refund.createdAt().toString());
-        view.set("amount", money(refund.amount()));
-        Instant doneAt = refund.doneAt();
-        return doneAt == null ? view : view.put("doneAt", doneAt.toString());
+    /// @param line of a fee that has a rate
+    static FeeTaxJson feeTax(TaxLine line) {
+        Sale sale = line.sale();
+        return new FeeTaxJson()
+                .kind(sale.kind())
+                .taxRate(Objects.requireNonNull(sale.rate()))
+                .refund(sale.isRefund())
+                .gross(sale.gross().amount())
+                .tax(line.tax())
+                .currency(sale.gross().currency());
+    }
+
+    private static CheckoutActionJson action(String stored) {
+        CheckoutActionJson action = StoredJson.read(JSON, stored, CheckoutActionJson.class);
+        String text = action.getText();
+        return text == null ? action : action.svg(QrCodes.svg(text));
+    }
+
+    private static CheckoutRefundJson refund(StoredRefund refund) {
+        return new CheckoutRefundJson(
+                        refund.id(),
+                        money(refund.amount()),
+                        CheckoutRefundJson.StateEnum.fromValue(wireValue(refund.state())),
+                        time(refund.createdAt()))
+                .doneAt(timeOrNull(refund.doneAt()));
     }
 }

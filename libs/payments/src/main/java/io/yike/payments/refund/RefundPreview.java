@@ -1,5 +1,10 @@
 package io.yike.payments.refund;
 
+import io.yike.contracts.common.model.MoneyJson;
+import io.yike.contracts.common.model.RefundBearerJson;
+import io.yike.contracts.common.model.RefundPreviewJson;
+import io.yike.contracts.common.model.RefundShareJson;
+import io.yike.contracts.common.model.RefundableItemJson;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.payments.ledger.Entry;
@@ -7,10 +12,6 @@ import io.yike.payments.ledger.PartyAccounts;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// What a refund would do, for the dialog in which staff confirm it.
 ///
@@ -29,8 +30,6 @@ public record RefundPreview(
         List<Bearer> bearers,
         List<Entry> shares,
         boolean settlesClaim) {
-
-    private static final JsonMapper JSON = JsonMapper.shared();
 
     /// Where the payer gets the money.
     public enum Destination {
@@ -52,44 +51,41 @@ public record RefundPreview(
     public record Bearer(String role, String party) {}
 
     /// Returns the API's view.
-    ///
-    /// @param type the service's generated class for the schema `RefundPreview`
-    public <T> T as(Class<T> type) {
-        ObjectNode view = JSON.createObjectNode()
-                .put("to", WireValues.wireValue(to))
-                .put("bearer", bearer)
-                .put("settlesClaim", settlesClaim);
-        view.set("refundable", money(refundable.amount()));
-        view.set("amount", money(amount.amount()));
-        ArrayNode itemViews = view.putArray("items");
-        items.stream()
-                .filter(RefundableItem::isLeft)
-                .forEach(item -> itemViews
-                        .addObject()
-                        .put("itemId", item.id())
-                        .put("name", item.name())
-                        .put("secondName", item.secondName())
-                        .put("quantity", item.quantityLeft())
-                        .set("amount", money(item.priceLeft())));
-        ArrayNode bearerViews = view.putArray("bearers");
-        bearers.forEach(
-                each -> bearerViews.addObject().put("bearer", each.role()).put("party", each.party()));
-        ArrayNode shareViews = view.putArray("shares");
-        shares.stream()
-                .collect(Collectors.groupingBy(
-                        entry -> PartyAccounts.party(entry.party()),
-                        TreeMap::new,
-                        Collectors.summingLong(entry -> -entry.amount().amount())))
-                .entrySet()
-                .stream()
-                .filter(share -> share.getValue() != 0)
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .forEach(share ->
-                        shareViews.addObject().put("party", share.getKey()).set("amount", money(share.getValue())));
-        return JSON.treeToValue(view, type);
+    public RefundPreviewJson view() {
+        return new RefundPreviewJson()
+                .refundable(money(refundable.amount()))
+                .items(items.stream()
+                        .filter(RefundableItem::isLeft)
+                        .map(this::itemView)
+                        .toList())
+                .amount(money(amount.amount()))
+                .to(WireValues.wireValue(to))
+                .bearer(bearer)
+                .bearers(bearers.stream()
+                        .map(each -> new RefundBearerJson(each.role(), each.party()))
+                        .toList())
+                .shares(shareViews())
+                .settlesClaim(settlesClaim);
     }
 
-    private ObjectNode money(long minorUnits) {
-        return JSON.createObjectNode().put("amount", minorUnits).put("currency", amount.currency());
+    private RefundableItemJson itemView(RefundableItem item) {
+        return new RefundableItemJson(item.id(), item.quantityLeft(), money(item.priceLeft()))
+                .name(item.name())
+                .secondName(item.secondName());
+    }
+
+    private List<RefundShareJson> shareViews() {
+        Map<String, Long> costs = new TreeMap<>();
+        shares.forEach(entry ->
+                costs.merge(PartyAccounts.party(entry.party()), -entry.amount().amount(), Long::sum));
+        return costs.entrySet().stream()
+                .filter(share -> share.getValue() != 0)
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(share -> new RefundShareJson(share.getKey(), money(share.getValue())))
+                .toList();
+    }
+
+    private MoneyJson money(long minorUnits) {
+        return new MoneyJson(minorUnits, amount.currency());
     }
 }

@@ -2,8 +2,8 @@ package io.yike.kit.event;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.loop.Loop;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

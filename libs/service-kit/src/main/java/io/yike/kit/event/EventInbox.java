@@ -1,8 +1,8 @@
 package io.yike.kit.event;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.yike.kit.http.RequestIds;
 import io.yike.kit.loop.Outage;
+import io.yike.kit.trace.RequestIds;
 import io.yike.kit.trace.TraceContexts;
 import java.util.ArrayList;
 import java.util.Collection;

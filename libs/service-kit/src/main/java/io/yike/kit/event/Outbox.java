@@ -1,10 +1,10 @@
 package io.yike.kit.event;
 
-import io.yike.kit.http.RequestIds;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.BatchedDelete;
 import io.yike.kit.jdbc.DeferredWrite;
 import io.yike.kit.jdbc.DeferredWrites;
+import io.yike.kit.trace.RequestIds;
 import io.yike.kit.trace.TraceContexts;
 import java.time.Clock;
 import java.time.Duration;

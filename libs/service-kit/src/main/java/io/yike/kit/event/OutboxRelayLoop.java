@@ -1,8 +1,8 @@
 package io.yike.kit.event;
 
-import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

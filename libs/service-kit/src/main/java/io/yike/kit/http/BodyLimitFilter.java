@@ -1,5 +1,6 @@
 package io.yike.kit.http;
 
+import io.yike.kit.problem.BodyTooLarge;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.Problems;
 import jakarta.servlet.FilterChain;

@@ -1,6 +1,7 @@
 package io.yike.kit.http;
 
 import io.yike.kit.id.Ids;
+import io.yike.kit.trace.RequestIds;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

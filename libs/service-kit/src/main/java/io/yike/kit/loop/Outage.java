@@ -1,8 +1,8 @@
 package io.yike.kit.loop;
 
-import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.jdbc.RetryableSqlStates;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.problem.ServiceUnavailable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.AmqpException;
 import org.springframework.dao.DataAccessResourceFailureException;

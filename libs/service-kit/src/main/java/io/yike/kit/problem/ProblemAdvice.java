@@ -1,7 +1,5 @@
 package io.yike.kit.problem;
 
-import io.yike.kit.http.BodyTooLarge;
-import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.jdbc.RetryableSqlStates;
 import io.yike.kit.jdbc.StatementTimeout;
 import java.util.List;

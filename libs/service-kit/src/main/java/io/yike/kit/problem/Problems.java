@@ -1,6 +1,6 @@
 package io.yike.kit.problem;
 
-import io.yike.kit.http.RequestIds;
+import io.yike.kit.trace.RequestIds;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.yike.kit.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.kit.http.ServiceUnavailable;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.problem.ServiceUnavailable;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.stream.Stream;

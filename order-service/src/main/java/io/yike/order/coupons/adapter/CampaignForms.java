@@ -1,8 +1,8 @@
 package io.yike.order.coupons.adapter;
 
+import io.yike.contracts.common.model.PositiveAmountJson;
 import io.yike.contracts.order.model.CampaignEditJson;
 import io.yike.contracts.order.model.NewCampaignJson;
-import io.yike.contracts.order.model.PositiveAmountJson;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;

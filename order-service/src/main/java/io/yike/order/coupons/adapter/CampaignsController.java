@@ -1,12 +1,12 @@
 package io.yike.order.coupons.adapter;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.api.CampaignsApi;
 import io.yike.contracts.order.model.CampaignEditJson;
 import io.yike.contracts.order.model.CampaignJson;
 import io.yike.contracts.order.model.CampaignPageJson;
 import io.yike.contracts.order.model.CampaignReportJson;
 import io.yike.contracts.order.model.CampaignStoreReportJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.NewCampaignJson;
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.http.FixedFields;

@@ -1,8 +1,8 @@
 package io.yike.order.ordering.adapter;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.store.client.ServiceabilityApi;
 import io.yike.contracts.store.model.FulfilmentJson;
-import io.yike.contracts.store.model.GeoPointJson;
 import io.yike.contracts.store.model.OwnDeliveryJson;
 import io.yike.contracts.store.model.PricedLineJson;
 import io.yike.contracts.store.model.ServiceabilityJson;

@@ -1,9 +1,9 @@
 package io.yike.order.ordering.adapter;
 
+import io.yike.contracts.common.model.CheckoutJson;
+import io.yike.contracts.common.model.CheckoutListJson;
+import io.yike.contracts.common.model.CheckoutRequestJson;
 import io.yike.contracts.order.api.OrderCheckoutsApi;
-import io.yike.contracts.order.model.CheckoutListJson;
-import io.yike.contracts.order.model.CheckoutRequestJson;
-import io.yike.contracts.order.model.CreateOrderCheckout201ResponseJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
@@ -29,22 +29,16 @@ class OrderCheckoutController implements OrderCheckoutsApi {
     }
 
     @Override
-    public ResponseEntity<CreateOrderCheckout201ResponseJson> createOrderCheckout(
+    public ResponseEntity<CheckoutJson> createOrderCheckout(
             String idempotencyKey, UUID orderId, CheckoutRequestJson request) {
         requireBuyer(orderId, Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.AGENT);
-        return endpoints.create(
-                "createOrderCheckout",
-                idempotencyKey,
-                orderId,
-                request.getWay().getValue(),
-                request.getOpenid(),
-                CreateOrderCheckout201ResponseJson.class);
+        return endpoints.create("createOrderCheckout", idempotencyKey, orderId, request);
     }
 
     @Override
     public ResponseEntity<CheckoutListJson> listOrderCheckouts(UUID orderId) {
         requireBuyer(orderId, Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.AGENT, Role.OPERATOR);
-        return ResponseEntity.ok(endpoints.list(orderId, CheckoutListJson.class));
+        return ResponseEntity.ok(endpoints.list(orderId));
     }
 
     /// Requires one of the roles and full access to the order. A store that only fulfils the order gets 404.

@@ -1,11 +1,11 @@
 package io.yike.order.programmes.adapter;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.api.AllowancesApi;
 import io.yike.contracts.order.model.AllowanceGoodJson;
 import io.yike.contracts.order.model.AllowanceJson;
 import io.yike.contracts.order.model.AllowanceListJson;
 import io.yike.contracts.order.model.CardLookupJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.ProgrammePeriodJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;

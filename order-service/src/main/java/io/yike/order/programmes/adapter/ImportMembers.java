@@ -1,7 +1,7 @@
 package io.yike.order.programmes.adapter;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.model.MemberImportJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.TableColumnJson;
 import io.yike.contracts.order.model.TableReadingJson;
 import io.yike.contracts.order.model.TableSampleRowJson;

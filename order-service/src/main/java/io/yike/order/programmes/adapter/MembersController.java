@@ -1,9 +1,9 @@
 package io.yike.order.programmes.adapter;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.api.ProgrammeMembersApi;
 import io.yike.contracts.order.model.MemberDetailsJson;
 import io.yike.contracts.order.model.MemberImportJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.PriceJson;
 import io.yike.contracts.order.model.ProgrammeMemberJson;
 import io.yike.contracts.order.model.ProgrammeMemberPageJson;

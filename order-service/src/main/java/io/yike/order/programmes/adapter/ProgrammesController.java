@@ -1,7 +1,7 @@
 package io.yike.order.programmes.adapter;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.api.ProgrammesApi;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.OrderStateJson;
 import io.yike.contracts.order.model.PriceJson;
 import io.yike.contracts.order.model.ProgrammeGoodJson;

@@ -24,7 +24,7 @@ class ResidentAccounts {
 
     /// Returns resident ids by phone number. Do not call it in a transaction.
     ///
-    /// @throws io.yike.kit.http.ServiceUnavailable if identity-service does not respond
+    /// @throws io.yike.kit.problem.ServiceUnavailable if identity-service does not respond
     Map<String, UUID> byPhone(List<String> phones) {
         Map<String, UUID> accounts = new HashMap<>();
         for (int from = 0; from < phones.size(); from += PHONES_AT_ONCE) {

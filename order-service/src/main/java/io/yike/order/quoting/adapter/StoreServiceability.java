@@ -1,14 +1,14 @@
 package io.yike.order.quoting.adapter;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.store.client.ServiceabilityApi;
 import io.yike.contracts.store.model.FulfilmentJson;
-import io.yike.contracts.store.model.GeoPointJson;
 import io.yike.contracts.store.model.PriceJson;
 import io.yike.contracts.store.model.PricedLineJson;
 import io.yike.contracts.store.model.ServiceabilityJson;
 import io.yike.contracts.store.model.ServiceabilityQuestionJson;
-import io.yike.contracts.store.model.TimeWindowJson;
 import io.yike.contracts.store.model.WantedLineJson;
 import io.yike.kit.http.ServiceClients;
 import io.yike.kit.wire.WireValues;

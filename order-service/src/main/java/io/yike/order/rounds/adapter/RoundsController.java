@@ -1,5 +1,6 @@
 package io.yike.order.rounds.adapter;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.api.RoundsApi;
 import io.yike.contracts.order.model.NewRoundJson;
 import io.yike.contracts.order.model.RoundJson;
@@ -7,15 +8,16 @@ import io.yike.contracts.order.model.RoundPageJson;
 import io.yike.contracts.order.model.RoundPostponementJson;
 import io.yike.contracts.order.model.RoundSheetJson;
 import io.yike.contracts.order.model.RoundStateJson;
-import io.yike.contracts.order.model.TimeWindowJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.kit.http.FixedFields;
-import io.yike.kit.http.ServiceUnavailable;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.id.Ids;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;

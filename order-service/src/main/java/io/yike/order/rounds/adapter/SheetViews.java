@@ -1,7 +1,7 @@
 package io.yike.order.rounds.adapter;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.order.model.FulfilmentJson;
-import io.yike.contracts.order.model.MoneyJson;
 import io.yike.contracts.order.model.OrderStateJson;
 import io.yike.contracts.order.model.RoundBagJson;
 import io.yike.contracts.order.model.RoundSheetJson;

@@ -1,12 +1,12 @@
 package io.yike.recycling.collecting.adapter;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.model.CollectedQuantityJson;
 import io.yike.contracts.recycling.model.CollectionCauseJson;
 import io.yike.contracts.recycling.model.CollectionJobJson;
 import io.yike.contracts.recycling.model.CollectionJobStateJson;
 import io.yike.contracts.recycling.model.CrewJson;
 import io.yike.contracts.recycling.model.CrewSkillJson;
-import io.yike.contracts.recycling.model.MoneyJson;
 import io.yike.contracts.recycling.model.NewCrewJson;
 import io.yike.contracts.recycling.model.PlantJson;
 import io.yike.contracts.recycling.model.RefusedLoadJson;

@@ -1,11 +1,11 @@
 package io.yike.recycling.credit.adapter;
 
+import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.api.PricesApi;
 import io.yike.contracts.recycling.model.CurrentMaterialPriceJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.MaterialPriceJson;
 import io.yike.contracts.recycling.model.MaterialPriceListJson;
-import io.yike.contracts.recycling.model.MoneyJson;
 import io.yike.contracts.recycling.model.NewMaterialPriceJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.CurrentCaller;

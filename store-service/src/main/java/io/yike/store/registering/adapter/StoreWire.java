@@ -8,10 +8,10 @@ import static io.yike.store.wire.Wire.coordinate;
 import static io.yike.store.wire.Wire.point;
 import static io.yike.store.wire.Wire.refused;
 
+import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.store.model.AvailabilityJson;
 import io.yike.contracts.store.model.AvailabilityStateJson;
 import io.yike.contracts.store.model.CapabilityJson;
-import io.yike.contracts.store.model.GeoPointJson;
 import io.yike.contracts.store.model.HeldLicenceJson;
 import io.yike.contracts.store.model.HoursJson;
 import io.yike.contracts.store.model.OfferedCapabilityJson;

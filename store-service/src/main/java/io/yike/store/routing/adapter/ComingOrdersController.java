@@ -4,6 +4,7 @@ import static io.yike.kit.wire.WireValues.time;
 import static io.yike.kit.wire.WireValues.timeOrNull;
 import static io.yike.kit.wire.WireValues.wireValue;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.store.api.ComingOrdersApi;
 import io.yike.contracts.store.model.ComingOrderJson;
 import io.yike.contracts.store.model.ComingOrderLineJson;
@@ -11,7 +12,6 @@ import io.yike.contracts.store.model.ComingOrderPageJson;
 import io.yike.contracts.store.model.DeclineJson;
 import io.yike.contracts.store.model.FulfilmentJson;
 import io.yike.contracts.store.model.HoursCheckJson;
-import io.yike.contracts.store.model.TimeWindowJson;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;

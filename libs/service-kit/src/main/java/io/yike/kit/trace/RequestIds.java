@@ -1,4 +1,4 @@
-package io.yike.kit.http;
+package io.yike.kit.trace;
 
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -10,7 +10,7 @@ public final class RequestIds {
 
     public static final String HEADER = "X-Request-Id";
 
-    static final String MDC_KEY = "requestId";
+    public static final String MDC_KEY = "requestId";
 
     private static final Pattern ACCEPTABLE = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
 
@@ -42,7 +42,7 @@ public final class RequestIds {
         }
     }
 
-    static boolean acceptable(String requestId) {
+    public static boolean acceptable(String requestId) {
         return ACCEPTABLE.matcher(requestId).matches();
     }
 }

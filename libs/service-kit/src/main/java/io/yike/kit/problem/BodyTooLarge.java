@@ -1,4 +1,4 @@
-package io.yike.kit.http;
+package io.yike.kit.problem;
 
 import java.io.IOException;
 
@@ -7,7 +7,7 @@ public final class BodyTooLarge extends IOException {
 
     private final long limitBytes;
 
-    BodyTooLarge(long limitBytes) {
+    public BodyTooLarge(long limitBytes) {
         super("The body is longer than " + limitBytes + " bytes");
         this.limitBytes = limitBytes;
     }

@@ -1,4 +1,4 @@
-package io.yike.kit.http;
+package io.yike.kit.problem;
 
 import org.jspecify.annotations.Nullable;
 
