@@ -1,6 +1,5 @@
 package io.yike.booking.dispensing;
 
-import io.yike.booking.SqlArrays;
 import io.yike.contracts.event.MedicineGiven;
 import io.yike.contracts.event.MedicineRecalled;
 import io.yike.kit.event.Outbox;
@@ -57,7 +56,7 @@ class Medicines {
     private static final String DISPENSINGS = """
             select dispensing.*, day::text as on_day, medicine.name as medicine_name,
                 medicine.second_name as medicine_second_name,
-                (select string_agg(concat_ws(chr(30), lot.id, lot.code, dispensed.quantity), chr(31)
+                (select json_agg(json_build_object('id', lot.id, 'code', lot.code, 'quantity', dispensed.quantity)
                         order by lot.expires_on, lot.id)
                     from dispensed join lot on lot.id = dispensed.lot_id
                     where dispensed.dispensing_id = dispensing.id) as parts
@@ -352,10 +351,11 @@ class Medicines {
                 row.findText("medicine_second_name").orElse(null),
                 row.uuid("resident_id"),
                 row.integer("quantity"),
-                SqlArrays.splitTexts(row.text("parts")).stream()
-                        .map(SqlArrays::splitColumns)
-                        .map(parts -> new DispensedLot(
-                                UUID.fromString(parts.get(0)), parts.get(1), Integer.parseInt(parts.get(2))))
+                row.children("parts")
+                        .map(lot -> new DispensedLot(
+                                UUID.fromString(lot.path("id").asString()),
+                                lot.path("code").asString(),
+                                lot.path("quantity").asInt()))
                         .toList(),
                 row.instant("at"),
                 LocalDate.parse(row.text("on_day")),

@@ -36,8 +36,8 @@ public class Facilities {
     /// only one connection.
     private static final String COLUMNS = """
             select facility.*, open_week::text as hours, holidays::text as holiday_dates,
-                (select coalesce(string_agg(
-                        concat_ws(chr(30), day, open_day, coalesce(reason, '')), chr(31) order by day), '')
+                (select json_agg(json_build_object('day', day, 'hours', open_day::text, 'reason', coalesce(reason, ''))
+                        order by day)
                     from special_day where facility_id = facility.id) as special_days
             from facility
             """;
@@ -173,7 +173,7 @@ public class Facilities {
     }
 
     private static Facility facility(Row row) throws SQLException {
-        List<SpecialDay> special = specialDays(row.text("special_days"));
+        List<SpecialDay> special = specialDays(row);
         return new Facility(
                 row.uuid("id"),
                 row.text("name"),
@@ -223,11 +223,12 @@ public class Facilities {
     /// @param occasion the reason for those hours; empty for none
     private record SpecialDay(LocalDate date, List<Opening> openings, String occasion) {}
 
-    private static List<SpecialDay> specialDays(String days) {
-        return SqlArrays.splitTexts(days).stream()
-                .map(SqlArrays::splitColumns)
-                .map(parts ->
-                        new SpecialDay(LocalDate.parse(parts.get(0)), Ranges.openings(parts.get(1), 0), parts.get(2)))
+    private static List<SpecialDay> specialDays(Row row) throws SQLException {
+        return row.children("special_days")
+                .map(day -> new SpecialDay(
+                        LocalDate.parse(day.path("day").asString()),
+                        Ranges.openings(day.path("hours").asString(), 0),
+                        day.path("reason").asString()))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.yike.booking.facilities;
 
-import io.yike.booking.SqlArrays;
 import io.yike.booking.facilities.domain.Member;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
@@ -15,8 +14,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class Members {
 
-    private static final String COLUMNS =
-            "resident_id, array_to_string(groups, chr(31)) as group_list, name, requested";
+    private static final String COLUMNS = "resident_id, groups, name, requested";
 
     private final JdbcClient jdbc;
 
@@ -57,7 +55,7 @@ public class Members {
     private static Member member(Row row) throws SQLException {
         return new Member(
                 row.uuid("resident_id"),
-                SqlArrays.splitTexts(row.text("group_list")),
+                row.texts("groups"),
                 row.findText("name").orElse(null),
                 row.flag("requested"));
     }

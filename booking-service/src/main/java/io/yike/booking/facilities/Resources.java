@@ -32,19 +32,11 @@ import org.springframework.stereotype.Repository;
 public class Resources {
 
     private static final String COLUMNS = """
-            select resource.*, array_to_string(features, chr(31)) as feature_list,
-                array_to_string(photos, chr(31)) as photo_list,
-                array_to_string(photo_ids, chr(31)) as photo_id_list, array_to_string(groups, chr(31)) as group_list,
-                blackouts::text as blackout_list,
+            select resource.*, blackouts::text as blackout_list,
                 resource.retired or (select facility.retired from facility where facility.id = facility_id) as is_retired,
-                array_to_string(refund_hours, chr(31)) as refund_hour_list,
-                array_to_string(refund_percents, chr(31)) as refund_percent_list,
-                (select coalesce(string_agg(part.id::text, chr(31) order by part.id), '') from resource part
-                    where part.parent_id = resource.id) as part_list,
-                (select coalesce(string_agg(
-                        concat_ws(chr(30), unit.id, unit.code, unit.condition, unit.retired), chr(31)
-                        order by unit.code), '')
-                    from unit where unit.resource_id = resource.id and unit.code is not null) as unit_list
+                array(select part.id from resource part where part.parent_id = resource.id order by part.id) as part_ids,
+                (select json_agg(unit order by unit.code) from unit
+                    where unit.resource_id = resource.id and unit.code is not null) as units
             from resource
             """;
 
@@ -228,16 +220,16 @@ public class Resources {
                                 row.findText("details").orElse(null),
                                 row.findText("second_details").orElse(null),
                                 row.findText("picture").orElse(null)),
-                        SqlArrays.splitTexts(row.text("feature_list")),
-                        SqlArrays.splitTexts(row.text("photo_list")),
-                        SqlArrays.splitIds(row.text("photo_id_list")),
+                        row.texts("features"),
+                        row.texts("photos"),
+                        row.uuids("photo_ids"),
                         rules(row),
                         Ranges.spans(row.text("blackout_list")),
                         pricing(row),
                         row.findText("lock_id").orElse(null)),
                 row.flag("is_retired"),
                 units(row),
-                SqlArrays.splitIds(row.text("part_list")),
+                row.uuids("part_ids"),
                 row.integer("version"),
                 row.instant("created_at"));
     }
@@ -247,15 +239,14 @@ public class Resources {
         if (currency.isEmpty()) {
             return null;
         }
-        List<Long> hours = SqlArrays.splitNumbers(row.text("refund_hour_list"));
-        List<Long> percents = SqlArrays.splitNumbers(row.text("refund_percent_list"));
+        List<Integer> hours = row.integers("refund_hours");
+        List<Integer> percents = row.integers("refund_percents");
         return new Pricing(
                 new Money(row.number("fee_per_booking"), currency.get()),
                 new Money(row.number("fee_per_hour"), currency.get()),
                 new Money(row.number("deposit"), currency.get()),
                 IntStream.range(0, hours.size())
-                        .mapToObj(at ->
-                                new Pricing.Refund(Duration.ofHours(hours.get(at)), Math.toIntExact(percents.get(at))))
+                        .mapToObj(at -> new Pricing.Refund(Duration.ofHours(hours.get(at)), percents.get(at)))
                         .toList());
     }
 
@@ -270,7 +261,7 @@ public class Resources {
                 minutes(row, "buffer_after_minutes"),
                 minutes(row, "no_show_minutes"),
                 row.integer("capacity"),
-                Set.copyOf(SqlArrays.splitTexts(row.text("group_list"))),
+                Set.copyOf(row.texts("groups")),
                 row.findInteger("per_week").orElse(null),
                 row.findInteger("per_resident").orElse(null),
                 groupShare(row),
@@ -295,15 +286,15 @@ public class Resources {
     private static List<Unit> units(Row row) throws SQLException {
         UUID resourceId = row.uuid("id");
         UUID facilityId = row.uuid("facility_id");
-        return SqlArrays.splitTexts(row.text("unit_list")).stream()
-                .map(SqlArrays::splitColumns)
-                .map(parts -> new Unit(
-                        UUID.fromString(parts.get(0)),
+        return row.children("units")
+                .map(unit -> new Unit(
+                        UUID.fromString(unit.path("id").asString()),
                         resourceId,
                         facilityId,
-                        parts.get(1),
-                        WireValues.constant(Condition.class, parts.get(2)),
-                        parts.get(3).equals("t")))
+                        unit.path("code").asString(),
+                        WireValues.constant(
+                                Condition.class, unit.path("condition").asString()),
+                        unit.path("retired").asBoolean()))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.yike.booking.lockers;
 
-import io.yike.booking.SqlArrays;
 import io.yike.booking.lockers.domain.CellDecision.Changed;
 import io.yike.booking.lockers.domain.CellHold;
 import io.yike.booking.lockers.domain.CellHold.Parties;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -51,8 +49,7 @@ public class CellHolds {
     private static final String COLUMNS = """
             select hold.*, cell.label, cell.size, cell.lock_id, facility.name, facility.second_name,
                 facility.lat, facility.lng,
-                (select coalesce(string_agg(resident_id::text, chr(31)), '') from cell_collector
-                    where hold_id = hold.id) as collectors
+                array(select resident_id from cell_collector where hold_id = hold.id) as collectors
             from cell_hold hold join cell on cell.id = hold.cell_id join facility on facility.id = hold.facility_id
             """;
 
@@ -389,9 +386,7 @@ public class CellHolds {
                         row.flag("sent")),
                 row.findText("reference").orElse(null),
                 CellRows.place(row, "cell_id"),
-                SqlArrays.splitTexts(row.text("collectors")).stream()
-                        .map(UUID::fromString)
-                        .collect(Collectors.toUnmodifiableSet()),
+                Set.copyOf(row.uuids("collectors")),
                 state(row),
                 row.number("version"),
                 row.instant("created_at"));

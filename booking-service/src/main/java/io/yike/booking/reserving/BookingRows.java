@@ -1,6 +1,5 @@
 package io.yike.booking.reserving;
 
-import io.yike.booking.SqlArrays;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Booking.Consent;
 import io.yike.booking.reserving.domain.Booking.Line;
@@ -37,7 +36,7 @@ final class BookingRows {
                 row.findText("sign").orElse(null),
                 new Span(row.instant("during_start"), row.instant("during_end")),
                 row.integer("people"),
-                lines(row.text("lines")),
+                lines(row),
                 row.flag("is_visit"),
                 state(row),
                 row.text("booked_by"),
@@ -82,8 +81,8 @@ final class BookingRows {
         if (currency.isEmpty()) {
             return null;
         }
-        List<Long> hours = SqlArrays.splitNumbers(row.text("refund_hour_list"));
-        List<Long> amounts = SqlArrays.splitNumbers(row.text("refund_amount_list"));
+        List<Integer> hours = row.integers("refund_hours");
+        List<Long> amounts = row.numbers("refund_amounts");
         return new Charges(
                 new Money(row.number("fee"), currency.get()),
                 new Money(row.number("deposit"), currency.get()),
@@ -107,10 +106,11 @@ final class BookingRows {
         return kept.isEmpty() ? null : new Money(kept.get(), row.text("currency"));
     }
 
-    private static List<Line> lines(String lines) {
-        return SqlArrays.splitTexts(lines).stream()
-                .map(SqlArrays::splitColumns)
-                .map(parts -> new Line(UUID.fromString(parts.get(0)), Integer.parseInt(parts.get(1))))
+    private static List<Line> lines(Row row) throws SQLException {
+        return row.children("lines")
+                .map(line -> new Line(
+                        UUID.fromString(line.path("resource_id").asString()),
+                        line.path("quantity").asInt()))
                 .toList();
     }
 

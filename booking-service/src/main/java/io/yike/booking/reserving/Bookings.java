@@ -47,10 +47,7 @@ public class Bookings {
     /// only one connection.
     private static final String COLUMNS = """
             select *, lower(during) as during_start, upper(during) as during_end,
-                (select string_agg(concat_ws(chr(30), resource_id, quantity), chr(31) order by line) from booking_line
-                    where booking_id = booking.id) as lines,
-                array_to_string(refund_hours, chr(31)) as refund_hour_list,
-                array_to_string(refund_amounts, chr(31)) as refund_amount_list
+                (select json_agg(booking_line order by line) from booking_line where booking_id = booking.id) as lines
             from booking
             """;
 

@@ -1,6 +1,5 @@
 package io.yike.booking.reserving;
 
-import io.yike.booking.SqlArrays;
 import io.yike.kit.jdbc.Row;
 import io.yike.payments.Money;
 import java.sql.SQLException;
@@ -61,8 +60,7 @@ public class Damages {
 
     /// Returns the damage reports of a booking, oldest first.
     public List<Damage> list(UUID bookingId) {
-        return jdbc.sql(
-                        "select *, array_to_string(photo_ids, chr(31)) as photo_id_list from damage where booking_id = :id order by id")
+        return jdbc.sql("select * from damage where booking_id = :id order by id")
                 .param("id", bookingId)
                 .query(Row.to(Damages::damage))
                 .list();
@@ -83,7 +81,7 @@ public class Damages {
                 row.findUuid("unit_id").orElse(null),
                 row.text("description"),
                 row.findText("photo").orElse(null),
-                SqlArrays.splitIds(row.text("photo_id_list")),
+                row.uuids("photo_ids"),
                 row.findNumber("kept").orElse(null),
                 row.text("reported_by"),
                 row.instant("reported_at"));

@@ -8,8 +8,11 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A result row. Use `text`, `uuid`, … for non-null columns and `find…` for nullable ones.
 ///
@@ -52,7 +55,27 @@ public final class Row {
 
     /// Reads a column of type `text[]`.
     public List<String> texts(String column) throws SQLException {
-        return List.of((String[]) requireValue(column, columns.getArray(column)).getArray());
+        return List.of((String[]) array(column));
+    }
+
+    /// Reads a column of type `uuid[]`.
+    public List<UUID> uuids(String column) throws SQLException {
+        return List.of((UUID[]) array(column));
+    }
+
+    /// Reads a column of type `integer[]`.
+    public List<Integer> integers(String column) throws SQLException {
+        return List.of((Integer[]) array(column));
+    }
+
+    /// Reads a column of type `bigint[]`.
+    public List<Long> numbers(String column) throws SQLException {
+        return List.of((Long[]) array(column));
+    }
+
+    /// Reads the child rows that `json_agg` has collected, as objects with a field for each column.
+    public Stream<JsonNode> children(String column) throws SQLException {
+        return JsonMapper.shared().readTree(findText(column).orElse("[]")).valueStream();
     }
 
     public UUID uuid(String column) throws SQLException {
@@ -103,6 +126,10 @@ public final class Row {
 
     public byte[] bytes(String column) throws SQLException {
         return requireValue(column, columns.getBytes(column));
+    }
+
+    private Object array(String column) throws SQLException {
+        return requireValue(column, columns.getArray(column)).getArray();
     }
 
     private static <T> T requireValue(String column, @Nullable T value) throws SQLException {
