@@ -1,6 +1,7 @@
 package io.yike.mandates;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.yike.contracts.identity.api.MandatesApi;
 import io.yike.kit.problem.ServiceUnavailable;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ interface MandateClient {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Page(List<Mandate> items, @Nullable String nextCursor) {}
 
-    @GetExchange("/v1/mandates")
+    @GetExchange(MandatesApi.PATH_LIST_MANDATES)
     @Nullable Page page(
             @RequestParam("holder") String holder,
             @RequestParam(name = "residentId", required = false) @Nullable UUID residentId,

@@ -1,8 +1,8 @@
 package io.yike.order.courier;
 
+import io.yike.contracts.dispatch.model.DeliveryPositionJson;
 import io.yike.contracts.order.api.CourierApi;
 import io.yike.contracts.order.model.CourierPositionJson;
-import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
@@ -47,17 +47,12 @@ class CourierController implements CourierApi {
                         () -> new ProblemException(Problem.conflict("not_on_the_way", "The order is not in transit")));
     }
 
-    private static CourierPositionJson view(UUID orderId, CourierPositions.CourierLocation location) {
-        CourierPositionJson view = new CourierPositionJson(orderId, location.dropoffEta())
-                .courierName(location.courierName())
-                .courierPhone(location.courierPhone())
-                .unreachableFrom(location.unreachableFrom());
-        CourierPositions.Position position = location.position();
-        return position == null
-                ? view
-                : view.point(new GeoPointJson(
-                                        position.point().lat(), position.point().lng())
-                                .datum(GeoPointJson.DatumEnum.WGS84))
-                        .at(position.at());
+    private static CourierPositionJson view(UUID orderId, DeliveryPositionJson location) {
+        CourierPositionJson view = new CourierPositionJson(orderId, location.getDropoffEta())
+                .courierName(location.getCourierName())
+                .courierPhone(location.getCourierPhone())
+                .unreachableFrom(location.getUnreachableFrom());
+        var position = location.getPosition();
+        return position == null ? view : view.point(position.getPoint()).at(position.getAt());
     }
 }

@@ -1,16 +1,14 @@
 package io.yike.order.courier;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.yike.contracts.dispatch.client.CodesApi;
+import io.yike.contracts.dispatch.model.HandOverCodeJson;
 import io.yike.kit.http.ServiceClients;
 import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.Order;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.service.annotation.GetExchange;
 
 /// Requests the code that the recipient gives the courier from dispatch-service.
 @Component
@@ -18,23 +16,10 @@ public class RecipientCodes {
 
     private static final String OF_TEST_ORDERS = "000000";
 
-    private final Deliveries deliveries;
+    private final CodesApi codes;
 
     RecipientCodes(ServiceClients clients) {
-        this.deliveries = clients.create(Deliveries.class, "dispatch-service");
-    }
-
-    interface Deliveries {
-        @GetExchange("/v1/deliveries/{deliveryId}/recipient-code")
-        @Nullable RecipientCode getRecipientCode(@PathVariable("deliveryId") UUID deliveryId);
-    }
-
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record RecipientCode(String code) {
-        @Override
-        public String toString() {
-            return "RecipientCode[…]";
-        }
+        this.codes = clients.create(CodesApi.class, "dispatch-service");
     }
 
     /// Returns the code, or empty unless the order has a delivery that can still be handed over.
@@ -55,7 +40,8 @@ public class RecipientCodes {
     /// During an upgrade, an instance of the previous release responds with 403.
     private Optional<String> request(UUID deliveryId) {
         try {
-            return Optional.ofNullable(deliveries.getRecipientCode(deliveryId)).map(RecipientCode::code);
+            return Optional.ofNullable(codes.getRecipientCode(deliveryId).getBody())
+                    .map(HandOverCodeJson::getCode);
         } catch (HttpClientErrorException.NotFound | HttpClientErrorException.Forbidden _) {
             return Optional.empty();
         }

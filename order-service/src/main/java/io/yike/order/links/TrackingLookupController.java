@@ -1,17 +1,17 @@
 package io.yike.order.links;
 
+import io.yike.contracts.common.model.TimeWindowJson;
+import io.yike.contracts.dispatch.model.DeliveryPositionJson;
 import io.yike.contracts.order.api.TrackingLinksApi;
 import io.yike.contracts.order.model.FulfilmentJson;
-import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.order.model.OrderStateJson;
 import io.yike.contracts.order.model.PaymentMethodJson;
-import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.TrackedOrderJson;
 import io.yike.contracts.order.model.TrackingLookupJson;
 import io.yike.contracts.order.model.UnreachableJson;
-import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.courier.CourierPositions;
@@ -173,13 +173,11 @@ class TrackingLookupController implements TrackingLinksApi {
         }
     }
 
-    private static void addCourier(TrackedOrderJson view, CourierPositions.CourierLocation location) {
-        view.unreachableFrom(location.unreachableFrom());
-        CourierPositions.Position position = location.position();
+    private static void addCourier(TrackedOrderJson view, DeliveryPositionJson location) {
+        view.unreachableFrom(location.getUnreachableFrom());
+        var position = location.getPosition();
         if (position != null) {
-            view.courierPoint(
-                    new GeoPointJson(position.point().lat(), position.point().lng())
-                            .datum(GeoPointJson.DatumEnum.WGS84));
+            view.courierPoint(position.getPoint());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.yike.booking.reserving.adapter;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.yike.booking.BookingSettings;
 import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.ResidentUsage;
@@ -8,6 +7,9 @@ import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.contracts.booking.model.BookingContactJson;
+import io.yike.contracts.identity.client.PartyReachApi;
+import io.yike.contracts.identity.model.PartyReachJson;
+import io.yike.contracts.identity.model.ReachablePersonJson;
 import io.yike.kit.http.ServiceClients;
 import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
@@ -18,11 +20,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.service.annotation.GetExchange;
 
 /// Reads a resident's verified phone number and email address from identity-service, for staff who handle a booking.
 /// This service stores neither, and audit-logs each read.
@@ -31,19 +30,7 @@ class ResidentContacts {
 
     private static final String IDENTITY = "identity-service";
 
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record Person(@Nullable String phone, @Nullable String email) {}
-
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record Reach(List<Person> people) {}
-
-    interface ReachClient {
-
-        @GetExchange("/v1/reach")
-        @Nullable Reach reach(@RequestParam("party") String party);
-    }
-
-    private final ReachClient identity;
+    private final PartyReachApi identity;
     private final Bookings bookings;
     private final AgentAuditLog auditLog;
     private final BookingSettings settings;
@@ -57,7 +44,7 @@ class ResidentContacts {
             BookingSettings settings,
             Clock clock,
             ResidentUsage usage) {
-        this.identity = clients.create(ReachClient.class, IDENTITY);
+        this.identity = clients.create(PartyReachApi.class, IDENTITY);
         this.bookings = bookings;
         this.auditLog = auditLog;
         this.settings = settings;
@@ -79,23 +66,24 @@ class ResidentContacts {
                 && !usage.hasOwnBooking(booking, clock.instant().minus(settings.depositFor()))) {
             return new BookingContactJson();
         }
-        List<Person> people = people(booking.residentId());
+        List<ReachablePersonJson> people = people(booking.residentId());
         auditLog.record(reader.subject(), List.of(booking.residentId()));
         return new BookingContactJson()
                 .phone(people.stream()
-                        .flatMap(person -> Stream.ofNullable(person.phone()))
+                        .flatMap(person -> Stream.ofNullable(person.getPhone()))
                         .findFirst()
                         .orElse(null))
                 .email(people.stream()
-                        .flatMap(person -> Stream.ofNullable(person.email()))
+                        .flatMap(person -> Stream.ofNullable(person.getEmail()))
                         .findFirst()
                         .orElse(null));
     }
 
-    private List<Person> people(UUID residentId) {
+    private List<ReachablePersonJson> people(UUID residentId) {
         try {
-            Reach reach = identity.reach("resident:" + residentId);
-            return reach == null ? List.of() : reach.people();
+            PartyReachJson reach =
+                    identity.getPartyReach("resident:" + residentId).getBody();
+            return reach == null ? List.of() : reach.getPeople();
         } catch (HttpClientErrorException refused) {
             throw new ServiceUnavailable(IDENTITY, refused);
         }

@@ -25,6 +25,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.web.service.annotation.HttpExchange;
 
 /// The architecture rules of every service. Its `ArchitectureTest` is one line:
 ///
@@ -96,6 +97,18 @@ public final class ServiceArchitecture {
     @ArchTest
     static final ArchRule capabilitiesFormNoCycle =
             slices().matching("io.yike.*.(*)..").should().beFreeOfCycles().allowEmptyShould(true);
+
+    /// Checks the HTTP clients that are declared by hand, because no generator does.
+    @ArchTest
+    static void declaredClientsFollowTheContracts(JavaClasses classes) {
+        classes.stream()
+                .filter(JavaClass::isInterface)
+                .flatMap(type -> type.getMethods().stream())
+                .filter(method -> method.getAnnotations().stream()
+                        .map(annotation -> annotation.getRawType().getPackageName())
+                        .anyMatch(HttpExchange.class.getPackageName()::equals))
+                .forEach(method -> DeclaredClients.requireInAContract(method.reflect()));
+    }
 
     @ArchTest
     static final ArchRule timeComesFromAClock = noClasses()

@@ -1,10 +1,12 @@
 package io.yike.order.ordering.adapter;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.github.resilience4j.bulkhead.BulkheadFullException;
+import io.yike.contracts.dispatch.client.DeliveryStopsApi;
+import io.yike.contracts.dispatch.model.DeliveryStopJson;
+import io.yike.contracts.dispatch.model.DeliveryStopRequestJson;
+import io.yike.contracts.dispatch.model.FaultJson;
 import io.yike.kit.http.ServiceClients;
 import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.wire.WireValues;
@@ -18,10 +20,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.service.annotation.PutExchange;
 
 /// Calls dispatch-service's `stopDelivery`.
 @Component
@@ -36,34 +35,16 @@ class DispatchDeliveryStops implements DeliveryStops {
                     .maxWaitDuration(Duration.ofMillis(500))
                     .build());
 
-    private final Dispatch dispatch;
+    private final DeliveryStopsApi dispatch;
 
     DispatchDeliveryStops(ServiceClients clients) {
-        this.dispatch = clients.create(Dispatch.class, "dispatch-service");
+        this.dispatch = clients.create(DeliveryStopsApi.class, "dispatch-service");
     }
-
-    interface Dispatch {
-
-        @PutExchange(url = "/v1/delivery-stops/{orderId}", contentType = "application/json")
-        Response stopDelivery(@PathVariable("orderId") UUID orderId, @RequestBody Request request);
-    }
-
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Request(String reason, @Nullable String recallFault) {}
-
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record Response(
-            String outcome,
-            @Nullable UUID deliveryId,
-            @Nullable UUID courierId,
-            @Nullable UUID fleetId,
-            @Nullable String fault) {}
 
     @Override
     public DeliveryStop stop(UUID orderId, OrderStatus ending, @Nullable Fault recallFault) {
-        Request request = new Request(
-                "order_" + WireValues.wireValue(ending),
-                recallFault == null ? null : WireValues.wireValue(recallFault));
+        var request = request("order_" + WireValues.wireValue(ending))
+                .recallFault(recallFault == null ? null : FaultJson.fromValue(WireValues.wireValue(recallFault)));
         try {
             return send(orderId, request);
         } catch (HttpClientErrorException.NotFound earlierRelease) {
@@ -85,32 +66,38 @@ class DispatchDeliveryStops implements DeliveryStops {
 
     private DeliveryStop stopForChange(UUID orderId, String reason) {
         try {
-            return send(orderId, new Request(reason, null));
+            return send(orderId, request(reason));
         } catch (HttpClientErrorException.BadRequest | HttpClientErrorException.NotFound earlierRelease) {
             throw new ServiceUnavailable("dispatch-service", earlierRelease);
         }
     }
 
-    private DeliveryStop send(UUID orderId, Request request) {
+    private static DeliveryStopRequestJson request(String reason) {
+        return new DeliveryStopRequestJson(DeliveryStopRequestJson.ReasonEnum.fromValue(reason));
+    }
+
+    private DeliveryStop send(UUID orderId, DeliveryStopRequestJson request) {
         try {
-            return outcome(concurrentStops.executeSupplier(() -> dispatch.stopDelivery(orderId, request)));
+            var response = concurrentStops.executeSupplier(() -> dispatch.stopDelivery(orderId, request));
+            return outcome(Objects.requireNonNull(response.getBody()));
         } catch (BulkheadFullException full) {
             throw new ServiceUnavailable("dispatch-service", full);
         }
     }
 
-    private static DeliveryStop outcome(Response response) {
-        return switch (response.outcome()) {
-            case "stopped" -> new DeliveryStop.Stopped(response.deliveryId());
-            case "returning" ->
+    private static DeliveryStop outcome(DeliveryStopJson response) {
+        return switch (response.getOutcome()) {
+            case STOPPED -> new DeliveryStop.Stopped(response.getDeliveryId());
+            case RETURNING ->
                 new DeliveryStop.Returning(
-                        Objects.requireNonNull(response.deliveryId()),
-                        Objects.requireNonNull(response.courierId()),
-                        response.fleetId(),
-                        WireValues.constant(Fault.class, Objects.requireNonNull(response.fault())));
-            case "in_transit" -> new DeliveryStop.InTransit();
-            case "ended" -> new DeliveryStop.Ended();
-            default -> throw new IllegalStateException("unknown outcome of a delivery stop: " + response.outcome());
+                        Objects.requireNonNull(response.getDeliveryId()),
+                        Objects.requireNonNull(response.getCourierId()),
+                        response.getFleetId(),
+                        WireValues.constant(
+                                Fault.class,
+                                Objects.requireNonNull(response.getFault()).getValue()));
+            case IN_TRANSIT -> new DeliveryStop.InTransit();
+            case ENDED -> new DeliveryStop.Ended();
         };
     }
 }
