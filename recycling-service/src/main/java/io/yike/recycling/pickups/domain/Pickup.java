@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -116,22 +117,15 @@ public record Pickup(
         }
         boolean moves = !slot.id().equals(slotId);
         Instant movedByCityAt = !moves ? deviations.movedByCityAt() : actor.isStaff() ? now : null;
-        return new Decision.Changed(new Pickup(
-                id,
-                residentId,
-                place,
-                addressDetails,
-                newLocation,
-                quote.lines(),
-                slot.id(),
-                slot.start(),
-                slot.end(),
-                newPrice,
-                quote.credit(),
-                moves ? new PickupState.Booked(payment().orElseThrow()) : state,
-                createdAt,
-                sequence,
-                new Deviations(surchargeAt(newPrice), movedByCityAt, deviations.replacesId())));
+        return new Decision.Changed(copy(next -> {
+            next.itemLocation = newLocation;
+            next.lines = quote.lines();
+            next.moveTo(slot);
+            next.price = newPrice;
+            next.credit = quote.credit();
+            next.state = moves ? new PickupState.Booked(payment().orElseThrow()) : state;
+            next.deviations = new Deviations(surchargeAt(newPrice), movedByCityAt, deviations.replacesId());
+        }));
     }
 
     /// Returns until when the resident can change the slot and the items.
@@ -156,25 +150,15 @@ public record Pickup(
         List<Line> all = new ArrayList<>(bookedLines());
         extras.forEach(extra -> all.add(extra.renumbered(all.size() + 1)));
         Money newPrice = extras.stream().map(Line::price).reduce(price, Money::plus);
-        return new Pickup(
-                id,
-                residentId,
-                place,
-                addressDetails,
-                itemLocation,
-                all,
-                slotId,
-                start,
-                end,
-                newPrice,
-                extras.stream().map(Line::credit).reduce(credit, Money::plus),
-                state,
-                createdAt,
-                sequence,
-                new Deviations(
-                        extras.isEmpty() ? deviations.surcharge() : surchargeAt(newPrice),
-                        deviations.movedByCityAt(),
-                        deviations.replacesId()));
+        return copy(next -> {
+            next.lines = all;
+            next.price = newPrice;
+            next.credit = extras.stream().map(Line::credit).reduce(credit, Money::plus);
+            next.deviations = new Deviations(
+                    extras.isEmpty() ? deviations.surcharge() : surchargeAt(newPrice),
+                    deviations.movedByCityAt(),
+                    deviations.replacesId());
+        });
     }
 
     /// Returns the lines as they were before any outcome.
@@ -196,45 +180,29 @@ public record Pickup(
 
     /// Builds a booked pickup that takes up this one's work. It is paid at the door.
     public Pickup replacement(UUID newId, Slot slot, List<Line> items, Money newPrice, Instant now) {
-        return new Pickup(
-                newId,
-                residentId,
-                place,
-                addressDetails,
-                itemLocation,
-                IntStream.range(0, items.size())
-                        .mapToObj(index -> items.get(index).renumbered(index + 1))
-                        .toList(),
-                slot.id(),
-                slot.start(),
-                slot.end(),
-                newPrice,
-                items.stream().map(Line::credit).reduce(zero(), Money::plus),
-                new PickupState.Booked(newPrice.isZero() ? Payment.NOTHING : Payment.AT_DOOR),
-                now,
-                0,
-                new Deviations(zero(), now, id));
+        return copy(next -> {
+            next.id = newId;
+            next.lines = IntStream.range(0, items.size())
+                    .mapToObj(index -> items.get(index).renumbered(index + 1))
+                    .toList();
+            next.moveTo(slot);
+            next.price = newPrice;
+            next.credit = items.stream().map(Line::credit).reduce(zero(), Money::plus);
+            next.state = new PickupState.Booked(newPrice.isZero() ? Payment.NOTHING : Payment.AT_DOOR);
+            next.createdAt = now;
+            next.sequence = 0;
+            next.deviations = new Deviations(zero(), now, id);
+        });
     }
 
     /// Updates the location, the address details and the note, which is possible until the crew's visit.
     public Decision updateDetails(@Nullable Coordinate newPlace, AddressDetails update, @Nullable String note) {
         return state instanceof PickupState.Booked || state instanceof PickupState.Missed
-                ? new Decision.Changed(new Pickup(
-                        id,
-                        residentId,
-                        newPlace == null ? place : newPlace,
-                        addressDetails.updatedWith(update),
-                        note == null ? itemLocation : itemLocation.withNote(note),
-                        lines,
-                        slotId,
-                        start,
-                        end,
-                        price,
-                        credit,
-                        state,
-                        createdAt,
-                        sequence,
-                        deviations))
+                ? new Decision.Changed(copy(next -> {
+                    next.place = newPlace == null ? place : newPlace;
+                    next.addressDetails = addressDetails.updatedWith(update);
+                    next.itemLocation = note == null ? itemLocation : itemLocation.withNote(note);
+                }))
                 : denied(PickupRefusal.PICKUP_NOT_BOOKED);
     }
 
@@ -481,22 +449,7 @@ public record Pickup(
 
     /// Returns a copy with the next event sequence number.
     public Pickup withNextSequence() {
-        return new Pickup(
-                id,
-                residentId,
-                place,
-                addressDetails,
-                itemLocation,
-                lines,
-                slotId,
-                start,
-                end,
-                price,
-                credit,
-                state,
-                createdAt,
-                sequence + 1,
-                deviations);
+        return copy(next -> next.sequence = sequence + 1);
     }
 
     private Decision changed(PickupState next) {
@@ -507,26 +460,59 @@ public record Pickup(
         return new Decision.Changed(with(next, newLines));
     }
 
-    private Pickup with(PickupState next, List<Line> newLines) {
-        return new Pickup(
-                id,
-                residentId,
-                place,
-                addressDetails,
-                itemLocation,
-                newLines,
-                slotId,
-                start,
-                end,
-                price,
-                credit,
-                next,
-                createdAt,
-                sequence,
-                deviations);
+    private Pickup with(PickupState newState, List<Line> newLines) {
+        return copy(next -> {
+            next.state = newState;
+            next.lines = newLines;
+        });
     }
 
     private static Decision denied(PickupRefusal why) {
         return new Decision.Denied(why);
+    }
+
+    /// The components that a copy can change, with their current values.
+    private final class Draft {
+        UUID id = Pickup.this.id;
+        Coordinate place = Pickup.this.place;
+        AddressDetails addressDetails = Pickup.this.addressDetails;
+        ItemLocation itemLocation = Pickup.this.itemLocation;
+        List<Line> lines = Pickup.this.lines;
+        UUID slotId = Pickup.this.slotId;
+        Instant start = Pickup.this.start;
+        Instant end = Pickup.this.end;
+        Money price = Pickup.this.price;
+        Money credit = Pickup.this.credit;
+        PickupState state = Pickup.this.state;
+        Instant createdAt = Pickup.this.createdAt;
+        int sequence = Pickup.this.sequence;
+        Deviations deviations = Pickup.this.deviations;
+
+        void moveTo(Slot slot) {
+            slotId = slot.id();
+            start = slot.start();
+            end = slot.end();
+        }
+    }
+
+    private Pickup copy(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
+        return new Pickup(
+                next.id,
+                residentId,
+                next.place,
+                next.addressDetails,
+                next.itemLocation,
+                next.lines,
+                next.slotId,
+                next.start,
+                next.end,
+                next.price,
+                next.credit,
+                next.state,
+                next.createdAt,
+                next.sequence,
+                next.deviations);
     }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// An order offered to a store, with the outcome.
@@ -119,100 +120,80 @@ public record Offer(
         Instant courier = offeredAt.plusSeconds(courierSeconds);
         Instant promise = (ready.isAfter(courier) ? ready : courier).plusSeconds(travelSeconds);
         Instant promised = window != null && promise.isBefore(window.start()) ? window.start() : promise;
-        return new Offer(
-                id,
-                orderId,
-                storeId,
-                attempt,
-                State.ACCEPTED,
-                isAutomatic,
-                this.lines,
-                lines,
-                null,
-                courierSeconds,
-                travelSeconds,
-                offeredAt,
-                expiresAt,
-                now,
-                ready,
-                promised,
-                ageRestricted,
-                orderNumber,
-                lastStore,
-                storeDelivers);
+        return copy(next -> {
+            next.state = State.ACCEPTED;
+            next.automatic = isAutomatic;
+            next.packed = lines;
+            next.reason = null;
+            next.answeredAt = now;
+            next.readyAt = ready;
+            next.promiseAt = promised;
+            next.number = orderNumber;
+        });
     }
 
     /// Returns a copy of an accepted offer with changed contents.
     public Offer repacked(List<PackedLine> changed) {
-        return new Offer(
-                id,
-                orderId,
-                storeId,
-                attempt,
-                state,
-                automatic,
-                lines,
-                changed,
-                reason,
-                courierSeconds,
-                travelSeconds,
-                offeredAt,
-                expiresAt,
-                answeredAt,
-                readyAt,
-                promiseAt,
-                ageRestricted,
-                number,
-                lastStore,
-                storeDelivers);
+        return copy(next -> next.packed = changed);
     }
 
     public Offer ready(Instant now) {
-        return new Offer(
-                id,
-                orderId,
-                storeId,
-                attempt,
-                State.READY,
-                automatic,
-                lines,
-                packed,
-                null,
-                courierSeconds,
-                travelSeconds,
-                offeredAt,
-                expiresAt,
-                answeredAt,
-                now,
-                promiseAt,
-                ageRestricted,
-                number,
-                lastStore,
-                storeDelivers);
+        return copy(next -> {
+            next.state = State.READY;
+            next.reason = null;
+            next.readyAt = now;
+        });
     }
 
     /// Returns the offer in a final state, whether or not it was accepted before.
     public Offer ended(State end, @Nullable String endReason, Instant now) {
-        Instant answered = answeredAt == null ? now : answeredAt;
+        return copy(next -> {
+            next.state = end;
+            next.reason = endReason;
+            next.answeredAt = answeredAt == null ? now : answeredAt;
+        });
+    }
+
+    /// The components that can change, with their current values.
+    private final class Draft {
+        State state = Offer.this.state;
+        boolean automatic = Offer.this.automatic;
+
+        @Nullable List<PackedLine> packed = Offer.this.packed;
+
+        @Nullable String reason = Offer.this.reason;
+
+        @Nullable Instant answeredAt = Offer.this.answeredAt;
+
+        @Nullable Instant readyAt = Offer.this.readyAt;
+
+        Instant promiseAt = Offer.this.promiseAt;
+
+        @Nullable OrderNumber number = Offer.this.number;
+    }
+
+    private Offer copy(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
         return new Offer(
                 id,
                 orderId,
                 storeId,
                 attempt,
-                end,
-                automatic,
+                next.state,
+                next.automatic,
                 lines,
-                packed,
-                endReason,
+                next.packed,
+                next.reason,
                 courierSeconds,
                 travelSeconds,
                 offeredAt,
                 expiresAt,
-                answered,
-                readyAt,
-                promiseAt,
+                next.answeredAt,
+                next.readyAt,
+                next.promiseAt,
                 ageRestricted,
-                number,
+                next.number,
                 lastStore,
                 storeDelivers);
     }
