@@ -1,8 +1,9 @@
 package io.yike.recycling.pickupsapi;
 
+import io.yike.contracts.common.model.MoneyJson;
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.recycling.model.AffectedPickupJson;
 import io.yike.contracts.recycling.model.CollectedQuantityJson;
-import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.model.PickupConditionJson;
 import io.yike.contracts.recycling.model.PickupItemJson;
 import io.yike.contracts.recycling.model.PickupItemKindJson;
@@ -17,7 +18,6 @@ import io.yike.contracts.recycling.model.PickupStateJson;
 import io.yike.contracts.recycling.model.PickupTermsJson;
 import io.yike.contracts.recycling.model.QuotedLineJson;
 import io.yike.contracts.recycling.model.StandingJson;
-import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.recycling.model.WishedItemJson;
 import io.yike.facts.PhoneNumbers;
 import io.yike.kit.problem.Problem;
@@ -410,5 +410,17 @@ public final class PickupWire {
                 .picture(line.picture())
                 .splitFromLine(line.splitFrom())
                 .reason(line.refused());
+    }
+
+    /// Reads an amount, which must be in the city's currency and not negative.
+    static Money amount(MoneyJson given, String currency, String field) {
+        if (!given.getCurrency().equals(currency)) {
+            throw Wire.unprocessable(
+                    "currency_unknown", "The currency is not the city's currency", field + ".currency");
+        }
+        if (given.getAmount() < 0) {
+            throw Wire.unprocessable("amount_negative", "The amount must not be negative", field + ".amount");
+        }
+        return new Money(given.getAmount(), given.getCurrency());
     }
 }

@@ -1,9 +1,9 @@
 package io.yike.recycling.pickupsapi;
 
-import io.yike.contracts.recycling.api.PickupsApi;
-import io.yike.contracts.recycling.model.CancelTermsJson;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.MoneyJson;
+import io.yike.contracts.recycling.api.PickupsApi;
+import io.yike.contracts.recycling.model.CancelTermsJson;
 import io.yike.contracts.recycling.model.NewPickupItemJson;
 import io.yike.contracts.recycling.model.NewPickupJson;
 import io.yike.contracts.recycling.model.NewPickupSlotJson;
@@ -21,12 +21,10 @@ import io.yike.contracts.recycling.model.PickupSlotEditJson;
 import io.yike.contracts.recycling.model.PickupSlotJson;
 import io.yike.contracts.recycling.model.PickupSlotListJson;
 import io.yike.contracts.recycling.model.PickupStateJson;
-import io.yike.contracts.recycling.model.PickupTermsJson;
 import io.yike.contracts.recycling.model.PickupWishJson;
 import io.yike.contracts.recycling.model.StandingJson;
 import io.yike.contracts.recycling.model.WeeklyPickupSlotsJson;
 import io.yike.contracts.recycling.model.WishedItemJson;
-import io.yike.kit.http.EntityTag;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
@@ -41,54 +39,39 @@ import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.credit.CreditLedger;
 import io.yike.recycling.pickups.AmendPickup;
 import io.yike.recycling.pickups.CancelPickup;
-import io.yike.recycling.pickups.Catalogue;
 import io.yike.recycling.pickups.ConfirmPickup;
 import io.yike.recycling.pickups.CrewReport;
-import io.yike.recycling.pickups.OpenSlot;
 import io.yike.recycling.pickups.PickupAnswer;
 import io.yike.recycling.pickups.Pickups;
 import io.yike.recycling.pickups.QuotePickup;
 import io.yike.recycling.pickups.RecordPickupOutcome;
 import io.yike.recycling.pickups.ReportMissedPickup;
 import io.yike.recycling.pickups.RequestPickup;
-import io.yike.recycling.pickups.Slots;
-import io.yike.recycling.pickups.domain.CatalogueItem;
-import io.yike.recycling.pickups.domain.Condition;
-import io.yike.recycling.pickups.domain.ItemKind;
 import io.yike.recycling.pickups.domain.Payment;
 import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.PickupRefusal;
 import io.yike.recycling.pickups.domain.Quote;
-import io.yike.recycling.pickups.domain.Slot;
-import io.yike.recycling.pickups.domain.Terms;
 import io.yike.recycling.pickups.domain.Visit;
-import io.yike.recycling.pickups.domain.WeeklyPattern;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
 
+/// The API for pickups. Their released tag also has the catalogue and the slots, which it delegates.
 @RestController
 class PickupsController implements PickupsApi {
 
-    private static final int MAX_LISTED_SLOTS = 200;
-
-    private final Catalogue catalogue;
-    private final Slots slots;
+    private final CatalogueEndpoints catalogue;
+    private final SlotEndpoints slots;
     private final Pickups pickups;
-    private final OpenSlot openSlot;
     private final QuotePickup quotePickup;
     private final RequestPickup requestPickup;
     private final ConfirmPickup confirmPickup;
@@ -105,10 +88,9 @@ class PickupsController implements PickupsApi {
     private final Clock clock;
 
     PickupsController(
-            Catalogue catalogue,
-            Slots slots,
+            CatalogueEndpoints catalogue,
+            SlotEndpoints slots,
             Pickups pickups,
-            OpenSlot openSlot,
             QuotePickup quotePickup,
             RequestPickup requestPickup,
             ConfirmPickup confirmPickup,
@@ -126,7 +108,6 @@ class PickupsController implements PickupsApi {
         this.catalogue = catalogue;
         this.slots = slots;
         this.pickups = pickups;
-        this.openSlot = openSlot;
         this.quotePickup = quotePickup;
         this.requestPickup = requestPickup;
         this.confirmPickup = confirmPickup;
@@ -143,143 +124,51 @@ class PickupsController implements PickupsApi {
         this.clock = clock;
     }
 
-    // ---- the catalogue
-
     @Override
     public ResponseEntity<PickupItemJson> putPickupItem(
             String itemCode, NewPickupItemJson request, @Nullable String ifMatch) {
-        currentCaller.get().require(Role.OPERATOR);
-        Map<Condition, Terms> terms = new EnumMap<>(Condition.class);
-        for (int index = 0; index < request.getTerms().size(); index++) {
-            PickupTermsJson given = request.getTerms().get(index);
-            String field = "terms[" + index + "]";
-            Condition condition =
-                    WireValues.constant(Condition.class, given.getCondition().getValue());
-            Money price = amount(given.getPrice(), field + ".price");
-            Money credit = amount(given.getCredit(), field + ".credit");
-            if (price.isPositive() && credit.isPositive()) {
-                throw Wire.unprocessable(
-                        "price_and_credit", "An item cannot have both a price and a credit", field + ".credit");
-            }
-            if (terms.put(condition, new Terms(price, credit)) != null) {
-                throw Wire.unprocessable("terms_twice", "A condition has two sets of terms", field + ".condition");
-            }
-        }
-        Optional<CatalogueItem> before = catalogue.findAny(itemCode);
-        CatalogueItem item = new CatalogueItem(
-                itemCode,
-                Stripped.text(request.getName(), "name"),
-                Wire.updatedText(
-                        request.getSecondName(),
-                        before.map(CatalogueItem::secondName).orElse(null)),
-                Wire.updatedText(
-                        request.getPicture(), before.map(CatalogueItem::picture).orElse(null)),
-                Wire.updatedText(
-                        request.getKeywords(),
-                        before.map(CatalogueItem::keywords).orElse(null)),
-                WireValues.constant(ItemKind.class, request.getKind().getValue()),
-                request.getLitres(),
-                request.getWeightGrams(),
-                request.getTwoPersons(),
-                terms,
-                null,
-                0);
-        return withETag(catalogue
-                .put(item, version -> ifMatch == null || (version > 0 && EntityTag.matches(ifMatch, version)))
-                .orElseThrow(Wire::stale));
-    }
-
-    private static ResponseEntity<PickupItemJson> withETag(CatalogueItem item) {
-        return ResponseEntity.ok().eTag(EntityTag.of(item.version())).body(PickupWire.json(item));
+        return catalogue.put(itemCode, request, ifMatch);
     }
 
     @Override
     public ResponseEntity<PickupItemJson> getPickupItem(String itemCode) {
-        return withETag(catalogue.findAny(itemCode).orElseThrow(Access::notFound));
+        return catalogue.get(itemCode);
     }
 
     @Override
     public ResponseEntity<PickupItemJson> retirePickupItem(String itemCode) {
-        currentCaller.get().require(Role.OPERATOR);
-        return withETag(catalogue.retire(itemCode, clock.instant()).orElseThrow(Access::notFound));
-    }
-
-    private Money amount(MoneyJson given, String field) {
-        if (!given.getCurrency().equals(settings.currency())) {
-            throw Wire.unprocessable(
-                    "currency_unknown", "The currency is not the city's currency", field + ".currency");
-        }
-        if (given.getAmount() < 0) {
-            throw Wire.unprocessable("amount_negative", "The amount must not be negative", field + ".amount");
-        }
-        return new Money(given.getAmount(), given.getCurrency());
+        return catalogue.retire(itemCode);
     }
 
     @Override
     public ResponseEntity<PickupItemListJson> listPickupItems() {
-        return ResponseEntity.ok(new PickupItemListJson(
-                catalogue.list().stream().map(PickupWire::json).toList()));
+        return catalogue.list();
     }
-
-    // ---- slots
 
     @Override
     public ResponseEntity<PickupSlotJson> openPickupSlot(String idempotencyKey, NewPickupSlotJson request) {
-        currentCaller.get().require(Role.OPERATOR);
-        return idempotency.once("openPickupSlot", idempotencyKey, request, PickupSlotJson.class, () -> {
-            var outcome = openSlot.open(
-                    request.getWindow().getStart().toInstant(),
-                    request.getWindow().getEnd().toInstant(),
-                    request.getCapacity());
-            return switch (outcome) {
-                case OpenSlot.Answer.Opened(Slot slot) ->
-                    ResponseEntity.created(URI.create("/v1/pickup-slots")).body(json(slot));
-                case OpenSlot.Answer.Denied(OpenSlot.SlotFault reason) ->
-                    throw PickupWire.refusal(reason, "window.start", "window.end");
-            };
-        });
+        return slots.open(idempotencyKey, request);
     }
 
     @Override
     public ResponseEntity<PickupSlotListJson> listPickupSlots() {
-        return ResponseEntity.ok(new PickupSlotListJson(slots.listAfter(clock.instant(), MAX_LISTED_SLOTS).stream()
-                .map(this::json)
-                .toList()));
+        return slots.list();
     }
 
     @Override
     public ResponseEntity<PickupSlotJson> closePickupSlot(UUID slotId) {
-        currentCaller.get().require(Role.OPERATOR);
-        return ResponseEntity.ok(json(openSlot.close(slotId).orElseThrow(Access::notFound)));
+        return slots.close(slotId);
     }
 
     @Override
     public ResponseEntity<PickupSlotListJson> openWeeklyPickupSlots(WeeklyPickupSlotsJson request) {
-        currentCaller.get().require(Role.OPERATOR);
-        var pattern = new WeeklyPattern(
-                request.getDays().stream().map(Wire::day).collect(Collectors.toUnmodifiableSet()),
-                Wire.opening("start", request.getStart(), request.getEnd()));
-        return switch (openSlot.openWeekly(pattern, request.getWeeks(), request.getCapacity())) {
-            case OpenSlot.WeeklyAnswer.Opened(List<Slot> opened) ->
-                ResponseEntity.ok(
-                        new PickupSlotListJson(opened.stream().map(this::json).toList()));
-            case OpenSlot.WeeklyAnswer.Denied(OpenSlot.SlotFault reason) ->
-                throw PickupWire.refusal(reason, "weeks", "end");
-        };
+        return slots.openWeekly(request);
     }
 
     @Override
     public ResponseEntity<PickupSlotJson> editPickupSlot(UUID slotId, PickupSlotEditJson request) {
-        currentCaller.get().require(Role.OPERATOR);
-        return switch (openSlot.edit(slotId, request.getCapacity(), request.getClosed())) {
-            case OpenSlot.EditAnswer.Edited(Slot slot) -> ResponseEntity.ok(json(slot));
-            case OpenSlot.EditAnswer.NotFound _ -> throw Access.notFound();
-            case OpenSlot.EditAnswer.CapacityBelowBooked _ ->
-                throw Wire.conflict("capacity_below_booked", "The slot has more pickups than the new capacity");
-        };
+        return slots.edit(slotId, request);
     }
-
-    // ---- pickups
 
     @Override
     public ResponseEntity<PickupQuoteJson> quotePickup(PickupWishJson request) {
@@ -393,7 +282,7 @@ class PickupsController implements PickupsApi {
         GeoPointJson place = request.getPlace();
         String note = request.getNote();
         MoneyJson agreed = request.getMaxPrice();
-        Money maxPrice = agreed == null ? null : amount(agreed, "maxPrice");
+        Money maxPrice = agreed == null ? null : PickupWire.amount(agreed, settings.currency(), "maxPrice");
         boolean isPreview = Boolean.TRUE.equals(request.getPreview());
         var amendment = new AmendPickup.Amendment(
                 request.getSlotId(),
@@ -450,10 +339,5 @@ class PickupsController implements PickupsApi {
 
     private ResponseEntity<PickupJson> respond(PickupAnswer answer) {
         return ResponseEntity.ok(views.json(PickupWire.pickupOrThrow(answer)));
-    }
-
-    private PickupSlotJson json(Slot slot) {
-        return PickupWire.json(
-                slot, settings.pickups().lead(), settings.pickups().rules());
     }
 }

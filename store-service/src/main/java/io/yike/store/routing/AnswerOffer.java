@@ -4,35 +4,25 @@ import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.time.ReportedTime;
 import io.yike.store.StoreSettings;
 import io.yike.store.indexing.StoreIndex;
-import io.yike.store.inventory.Barcodes;
-import io.yike.store.inventory.CategoryTaxRates;
-import io.yike.store.inventory.Items;
 import io.yike.store.inventory.ReportMissing;
 import io.yike.store.inventory.ReserveStock;
-import io.yike.store.inventory.ReserveStock.Reservation;
-import io.yike.store.inventory.domain.Item;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.registering.ChangeAvailability;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.Stores;
-import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Store;
-import io.yike.store.restrictions.RestrictedCategories;
 import io.yike.store.routing.RoutingEvents.PendingEvent;
 import io.yike.store.routing.Routings.LockedOffer;
 import io.yike.store.routing.domain.AnswerOutcome;
 import io.yike.store.routing.domain.AnswerRefusal;
-import io.yike.store.routing.domain.CategoryDefaults;
 import io.yike.store.routing.domain.ClosedPeriod;
 import io.yike.store.routing.domain.DeclineReason;
-import io.yike.store.routing.domain.ItemSnapshot;
 import io.yike.store.routing.domain.LineChange;
 import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.OfferedLine;
 import io.yike.store.routing.domain.PackedLine;
 import io.yike.store.routing.domain.Packing;
-import io.yike.store.routing.domain.Packing.Replacement;
 import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState.Accepted;
@@ -43,10 +33,8 @@ import io.yike.store.routing.domain.RoutingState.Seeking;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -54,7 +42,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /// Processes a store's response to an offer (full or partial acceptance, decline or timeout) and its report
 /// that the bag is ready. Repeating a response has no further effect.
@@ -68,12 +55,9 @@ public class AnswerOffer {
     private final StoreIndex index;
     private final Stores stores;
     private final StoreAccess access;
-    private final Items items;
-    private final CategoryTaxRates taxRates;
-    private final RestrictedCategories restricted;
+    private final PackBag bag;
     private final ReserveStock stock;
     private final ReportMissing missing;
-    private final Barcodes barcodes;
     private final StoreSearch search;
     private final Deadlines deadlines;
     private final OfferTimes times;
@@ -86,12 +70,9 @@ public class AnswerOffer {
             StoreIndex index,
             Stores stores,
             StoreAccess access,
-            Items items,
-            CategoryTaxRates taxRates,
-            RestrictedCategories restricted,
+            PackBag bag,
             ReserveStock stock,
             ReportMissing missing,
-            Barcodes barcodes,
             StoreSearch search,
             Deadlines deadlines,
             StoreSettings settings,
@@ -102,12 +83,9 @@ public class AnswerOffer {
         this.index = index;
         this.stores = stores;
         this.access = access;
-        this.items = items;
-        this.taxRates = taxRates;
-        this.restricted = restricted;
+        this.bag = bag;
         this.stock = stock;
         this.missing = missing;
-        this.barcodes = barcodes;
         this.search = search;
         this.deadlines = deadlines;
         this.times = OfferTimes.of(settings);
@@ -126,7 +104,7 @@ public class AnswerOffer {
             return new AnswerOutcome.Rejected(AnswerRefusal.NO_SUCH_OFFER);
         }
         List<LineChange> changes = requested.stream()
-                .map(change -> withSku(change, locked.offer().storeId()))
+                .map(change -> bag.withSku(change, locked.offer().storeId()))
                 .toList();
         switch (locked.offer().state()) {
             case ACCEPTED, READY, COMPLETED -> {
@@ -148,7 +126,7 @@ public class AnswerOffer {
             return new AnswerOutcome.Rejected(AnswerRefusal.OFFER_EXPIRED);
         }
         Store store = store(locked.offer().storeId());
-        return switch (pack(locked, null, changes, store, now)) {
+        return switch (bag.pack(locked, null, changes, store, now)) {
             case Packing.Invalid(AnswerRefusal refusal, int change) -> {
                 if (refusal == AnswerRefusal.CHANGE_NOT_PERMITTED) {
                     decline(locked, DeclineReason.ITEM_SOLD_OUT, reducedLines(locked.offer(), changes), now);
@@ -268,7 +246,7 @@ public class AnswerOffer {
             List<LineChange> changes,
             @Nullable Duration preparation,
             Instant now) {
-        AnswerOutcome.Rejected refused = exchange(locked, locked.offer().asOffered(), packed, changes, now);
+        AnswerOutcome.Rejected refused = bag.exchange(locked, locked.offer().asOffered(), packed, changes, now);
         if (refused != null) {
             return refused;
         }
@@ -304,10 +282,10 @@ public class AnswerOffer {
             return new AnswerOutcome.Rejected(AnswerRefusal.CHANGE_NOT_PERMITTED);
         }
         Store store = store(locked.offer().storeId());
-        return switch (pack(locked, before, changes, store, now)) {
+        return switch (bag.pack(locked, before, changes, store, now)) {
             case Packing.Invalid(AnswerRefusal refusal, int change) -> new AnswerOutcome.Rejected(refusal, change);
             case Packing.Packed packed -> {
-                AnswerOutcome.Rejected refused = exchange(locked, before, packed, changes, now);
+                AnswerOutcome.Rejected refused = bag.exchange(locked, before, packed, changes, now);
                 if (refused != null) {
                     yield refused;
                 }
@@ -324,43 +302,6 @@ public class AnswerOffer {
         };
     }
 
-    private Packing pack(
-            LockedOffer locked, @Nullable List<PackedLine> before, List<LineChange> changes, Store store, Instant now) {
-        return Packing.of(
-                locked.offer().lines(),
-                before,
-                changes,
-                replacements(changes, locked, store, now),
-                locked.routing().order().atStorePrices());
-    }
-
-    /// Replaces the previous reservation with the packed goods. Changes nothing if they are not in stock.
-    private AnswerOutcome.@Nullable Rejected exchange(
-            LockedOffer locked, List<PackedLine> before, Packing.Packed packed, List<LineChange> changes, Instant now) {
-        if (packed.pieces().equals(new Packing.Packed(before).pieces())) {
-            return null;
-        }
-        Reservation reservation = stock.exchange(
-                locked.routing().order().id(), locked.offer().storeId(), packed.pieces(), packed.weighed(), now);
-        String unavailableSku = switch (reservation) {
-            case Reservation.Reserved _ -> null;
-            case Reservation.NotCarried(String sku) -> sku;
-            case Reservation.SoldOut(String sku) -> sku;
-        };
-        if (unavailableSku == null) {
-            return null;
-        }
-        TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
-        for (int i = 0; i < changes.size(); i++) {
-            LineChange.Substitute substitute = changes.get(i).substitute();
-            if (substitute != null && substitute.sku().equals(unavailableSku)) {
-                return new AnswerOutcome.Rejected(AnswerRefusal.SUBSTITUTE_SOLD_OUT, i);
-            }
-        }
-        return new AnswerOutcome.Rejected(
-                AnswerRefusal.ITEM_SOLD_OUT, positionOf(unavailableSku, locked.offer(), changes));
-    }
-
     /// Takes the goods that the store removed from the bag off sale. Ordered items are also written off;
     /// substitutes are not, because they may have been removed for other reasons.
     private void reportMissing(UUID storeId, List<PackedLine> before, Packing.Packed packed, Instant now) {
@@ -374,20 +315,6 @@ public class AnswerOffer {
                         .anyMatch(change -> change.line() == line.line() && change.quantity() < line.reserved()))
                 .map(OfferedLine::line)
                 .collect(Collectors.toSet());
-    }
-
-    /// Returns the change with its substitute's barcode, if it names one, resolved to the store's SKU.
-    private LineChange withSku(LineChange change, UUID storeId) {
-        LineChange.Substitute substitute = change.substitute();
-        if (substitute == null) {
-            return change;
-        }
-        return new LineChange(
-                change.line(),
-                change.quantity(),
-                new LineChange.Substitute(
-                        barcodes.skuOf(storeId, substitute.sku()), substitute.quantity(), substitute.grams()),
-                change.grams());
     }
 
     private Offer decline(LockedOffer locked, DeclineReason reason, Set<Integer> missingLines, Instant now) {
@@ -447,56 +374,6 @@ public class AnswerOffer {
         // Release the stock last, because other orders for the same items wait for the item locks.
         stock.release(orderId, now);
         return ended;
-    }
-
-    /// Returns the requested substitutes that the store may sell, by SKU. One may be age-restricted only if the
-    /// order already is, because only then is the age checked. Items that only rounds and programmes sell are
-    /// excluded, because their limits did not count a substitute.
-    private Map<String, Replacement> replacements(
-            List<LineChange> changes, LockedOffer locked, Store store, Instant now) {
-        Map<String, Replacement> replacements = new HashMap<>();
-        for (LineChange change : changes) {
-            if (change.substitute() != null) {
-                var licences = new LicenceCheck(
-                        restricted.rulesOf(store.id()), locked.routing().order(), store, now);
-                items.find(store.id(), change.substitute().sku())
-                        .filter(item -> item.sale().on()
-                                && !item.sale().kept()
-                                && locked.routing().order().permitsAsSubstitute(item)
-                                && isOffered(item, store, now)
-                                && licences.allows(item)
-                                && (locked.offer().ageRestricted() || !licences.isAgeRestricted(item)))
-                        .ifPresent(item -> replacements.put(
-                                item.sku(),
-                                new Replacement(
-                                        item.name(),
-                                        item.price(),
-                                        item.description().load(),
-                                        item.isWeighed(),
-                                        ItemSnapshot.of(
-                                                item,
-                                                new CategoryDefaults(
-                                                        taxRates.of(store.id()),
-                                                        licences.rules().pictures())))));
-            }
-        }
-        return replacements;
-    }
-
-    private static boolean isOffered(Item item, Store store, Instant now) {
-        Capability capability = item.description().capability();
-        return capability == null || store.offersAt(capability, now);
-    }
-
-    private static int positionOf(String sku, Offer offer, List<LineChange> changes) {
-        for (int i = 0; i < changes.size(); i++) {
-            int number = changes.get(i).line();
-            if (offer.lines().stream()
-                    .anyMatch(line -> line.line() == number && line.sku().equals(sku))) {
-                return i;
-            }
-        }
-        return 0;
     }
 
     private LockedOffer lock(UUID offerId) {

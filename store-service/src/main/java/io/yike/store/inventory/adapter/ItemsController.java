@@ -2,23 +2,16 @@ package io.yike.store.inventory.adapter;
 
 import static io.yike.kit.wire.WireValues.constant;
 import static io.yike.kit.wire.WireValues.instantOrNull;
-import static io.yike.kit.wire.WireValues.time;
-import static io.yike.kit.wire.WireValues.timeOrNull;
-import static io.yike.kit.wire.WireValues.wireValue;
 
 import io.yike.contracts.store.api.ItemsApi;
 import io.yike.contracts.store.model.ItemAvailabilityChangeJson;
-import io.yike.contracts.store.model.ItemCategoryCountJson;
 import io.yike.contracts.store.model.ItemJson;
 import io.yike.contracts.store.model.ItemPageJson;
 import io.yike.contracts.store.model.ItemPhotoJson;
 import io.yike.contracts.store.model.ItemSettingJson;
-import io.yike.contracts.store.model.ItemStockCountJson;
 import io.yike.contracts.store.model.ItemStockStateJson;
 import io.yike.contracts.store.model.ItemUnitJson;
-import io.yike.contracts.store.model.ScaleLabelJson;
 import io.yike.contracts.store.model.ScaleLabelLayoutsJson;
-import io.yike.contracts.store.model.SpecialPriceJson;
 import io.yike.contracts.store.model.SpecialPriceSettingJson;
 import io.yike.contracts.store.model.StockAdjustmentJson;
 import io.yike.contracts.store.model.StockCountJson;
@@ -29,7 +22,6 @@ import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.payments.Money;
-import io.yike.store.catalogue.Category;
 import io.yike.store.inventory.Barcodes;
 import io.yike.store.inventory.CategoryTaxRates;
 import io.yike.store.inventory.ItemDecision;
@@ -37,35 +29,23 @@ import io.yike.store.inventory.ItemRefusal;
 import io.yike.store.inventory.ItemSetting;
 import io.yike.store.inventory.Items;
 import io.yike.store.inventory.ScaleLabels;
-import io.yike.store.inventory.SearchItems;
 import io.yike.store.inventory.SetItems;
 import io.yike.store.inventory.SetSpecialPrice;
 import io.yike.store.inventory.StockLists;
-import io.yike.store.inventory.domain.Description;
 import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.inventory.domain.DescriptionUpdate.Stated;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.inventory.domain.Presentation;
-import io.yike.store.inventory.domain.Pricing;
 import io.yike.store.inventory.domain.ScaleLayout;
 import io.yike.store.photos.ProductPhotos;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Licence;
-import io.yike.store.registering.domain.Restriction;
 import io.yike.store.registering.domain.Store;
-import io.yike.store.restrictions.RestrictedCategories;
 import io.yike.store.restrictions.StoreCategories;
-import io.yike.store.restrictions.StoreRules;
-import io.yike.store.wire.TextCursor;
-import io.yike.store.wire.Wire;
 import java.math.BigDecimal;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -77,8 +57,8 @@ import org.springframework.web.bind.annotation.RestController;
 class ItemsController implements ItemsApi {
 
     private final Items items;
-    private final SearchItems searchItems;
-    private final StockLists stockLists;
+    private final ItemLists lists;
+    private final ItemViews views;
     private final Barcodes barcodes;
     private final ScaleLabels scaleLabels;
     private final CategoryTaxRates taxRates;
@@ -86,15 +66,13 @@ class ItemsController implements ItemsApi {
     private final SetItems setItems;
     private final SetSpecialPrice specialPrices;
     private final StoreAccess access;
-    private final RestrictedCategories restricted;
     private final Idempotency idempotency;
     private final ProductPhotos photos;
-    private final Clock clock;
 
     ItemsController(
             Items items,
-            SearchItems searchItems,
-            StockLists stockLists,
+            ItemLists lists,
+            ItemViews views,
             Barcodes barcodes,
             ScaleLabels scaleLabels,
             CategoryTaxRates taxRates,
@@ -102,13 +80,11 @@ class ItemsController implements ItemsApi {
             SetItems setItems,
             SetSpecialPrice specialPrices,
             StoreAccess access,
-            RestrictedCategories restricted,
             Idempotency idempotency,
-            ProductPhotos photos,
-            Clock clock) {
+            ProductPhotos photos) {
         this.items = items;
-        this.searchItems = searchItems;
-        this.stockLists = stockLists;
+        this.lists = lists;
+        this.views = views;
         this.barcodes = barcodes;
         this.scaleLabels = scaleLabels;
         this.taxRates = taxRates;
@@ -116,10 +92,8 @@ class ItemsController implements ItemsApi {
         this.setItems = setItems;
         this.specialPrices = specialPrices;
         this.access = access;
-        this.restricted = restricted;
         this.idempotency = idempotency;
         this.photos = photos;
-        this.clock = clock;
     }
 
     @Override
@@ -135,101 +109,21 @@ class ItemsController implements ItemsApi {
             @Nullable String sort,
             @Nullable Boolean special) {
         Store store = access.editable(storeId);
-        boolean onlySpecial = Boolean.TRUE.equals(special);
-        StockLists.State state = stock == null ? null : constant(StockLists.State.class, stock.getValue());
-        if ("attention".equals(sort) && barcode == null && (q == null || q.isBlank())) {
-            return ResponseEntity.ok(
-                    stockPage(store, category, state, shortage, onlySpecial, TextCursor.parseOffset(cursor), limit));
-        }
-        List<String> skus = barcode == null ? null : barcodes.owners(storeId, barcode);
-        Optional<ScaleLabels.Labelled> labelled = barcode != null && skus != null && skus.isEmpty()
-                ? scaleLabels.read(storeId, barcode)
-                : Optional.empty();
-        if (labelled.isPresent()) {
-            skus = List.of(labelled.get().item().sku());
-        }
-        if (category != null || state != null || onlySpecial) {
-            List<String> scanned = skus;
-            skus = stockLists.of(store, restricted.rulesOf(store.id())).only(category, state).lines().stream()
-                    .filter(line -> !onlySpecial || line.hasSpecialPrice())
-                    .map(StockLists.Line::sku)
-                    .filter(sku -> scanned == null || scanned.contains(sku))
-                    .toList();
-        }
-        Items.Filter filter = new Items.Filter(shortage, skus);
-        if (q != null && !q.isBlank()) {
-            return ResponseEntity.ok(search(store, q, filter, TextCursor.parseOffset(cursor), limit));
-        }
-        List<Item> found = items.list(storeId, filter, TextCursor.parse(cursor), limit + 1);
-        StoreRules rules = restricted.rulesOf(store.id());
-        ItemPageJson page = new ItemPageJson(found.stream()
-                .limit(limit)
-                .map(item -> wire(store, item, rules))
-                .toList());
-        labelled.filter(_ -> !found.isEmpty())
-                .map(ScaleLabels.Labelled::weight)
-                .ifPresent(weight -> page.scaleLabel(new ScaleLabelJson(weight.grams(), Wire.money(weight.price()))));
-        if (found.size() > limit) {
-            page.nextCursor(TextCursor.encode(found.get(limit - 1).sku()));
-        }
-        return ResponseEntity.ok(page);
-    }
-
-    /// Returns a page of the items by state and name, with the counts of all categories and of this one's states.
-    private ItemPageJson stockPage(
-            Store store,
-            @Nullable String category,
-            StockLists.@Nullable State state,
-            boolean onlyShort,
-            boolean onlySpecial,
-            int offset,
-            int limit) {
-        StoreRules rules = restricted.rulesOf(store.id());
-        StockLists.StockList all = stockLists.of(store, rules);
-        StockLists.StockList ofCategory = all.only(category, null);
-        StockLists.StockList specials = ofCategory.withSpecialPrice();
-        StockLists.StockList listed = (onlySpecial ? specials : ofCategory)
-                .only(null, state)
-                .only(null, onlyShort ? StockLists.State.SHORT : null);
-        List<String> skus = listed.page(offset, limit);
-        Map<String, Item> found = items.read(store.id(), skus);
-        return new ItemPageJson(skus.stream()
-                        .map(sku -> wire(store, Objects.requireNonNull(found.get(sku)), rules))
-                        .toList())
-                .nextCursor(
-                        listed.lines().size() > offset + limit
-                                ? TextCursor.encode(Integer.toString(offset + limit))
-                                : null)
-                .categories(all.countByCategory().entrySet().stream()
-                        .map(entry -> wire(entry.getKey(), entry.getValue()))
-                        .toList())
-                .specialCount(specials.lines().size())
-                .stockCounts(ofCategory.countByState().entrySet().stream()
-                        .map(entry -> new ItemStockCountJson(
-                                ItemStockStateJson.fromValue(wireValue(entry.getKey())), entry.getValue()))
-                        .toList());
-    }
-
-    private static ItemCategoryCountJson wire(Category category, int count) {
-        return new ItemCategoryCountJson(category.id(), category.name(), count)
-                .names(category.names().isEmpty() ? null : category.names())
-                .picture(category.picture());
-    }
-
-    private ItemPageJson search(Store store, String typed, Items.Filter filter, int offset, int limit) {
-        SearchItems.Page found = searchItems.search(store, typed, filter, offset, limit);
-        StoreRules rules = restricted.rulesOf(store.id());
-        return new ItemPageJson(found.items().stream()
-                        .map(item -> wire(store, item, rules))
-                        .toList())
-                .approximate(found.approximate())
-                .nextCursor(found.more() ? TextCursor.encode(Integer.toString(offset + limit)) : null);
+        var query = new ItemLists.Query(
+                q == null || q.isBlank() ? null : q,
+                barcode,
+                category,
+                stock == null ? null : constant(StockLists.State.class, stock.getValue()),
+                shortage,
+                Boolean.TRUE.equals(special),
+                "attention".equals(sort));
+        return ResponseEntity.ok(lists.page(store, query, cursor, limit));
     }
 
     @Override
     public ResponseEntity<ItemJson> getItem(UUID storeId, String sku) {
         Store store = access.readable(storeId);
-        return ResponseEntity.ok(wire(
+        return ResponseEntity.ok(views.wire(
                 store,
                 items.find(storeId, barcodes.skuOf(storeId, sku))
                         .orElseThrow(() -> new ProblemException(Problem.notFound()))));
@@ -282,7 +176,7 @@ class ItemsController implements ItemsApi {
                         : itemSetting.getCountedAt().toInstant(),
                 false,
                 itemSetting.getKept());
-        return ResponseEntity.ok(wire(store, itemOrThrow(setItems.set(storeId, setting))));
+        return ResponseEntity.ok(views.wire(store, itemOrThrow(setItems.set(storeId, setting))));
     }
 
     @Override
@@ -290,7 +184,7 @@ class ItemsController implements ItemsApi {
             UUID storeId, String sku, ItemAvailabilityChangeJson change) {
         Store store = access.editable(storeId);
         Instant happenedAt = instantOrNull("happenedAt", change.getHappenedAt());
-        return ResponseEntity.ok(wire(
+        return ResponseEntity.ok(views.wire(
                 store,
                 itemOrThrow(setItems.changeSale(
                         storeId, barcodes.skuOf(storeId, sku), change.getOnSale(), change.getKept(), happenedAt))));
@@ -301,7 +195,7 @@ class ItemsController implements ItemsApi {
         Store store = access.editable(storeId);
         Money price =
                 new Money(setting.getPrice().getAmount(), setting.getPrice().getCurrency());
-        return ResponseEntity.ok(wire(
+        return ResponseEntity.ok(views.wire(
                 store,
                 itemOrThrow(specialPrices.set(
                         storeId,
@@ -313,7 +207,8 @@ class ItemsController implements ItemsApi {
     @Override
     public ResponseEntity<ItemJson> endSpecialPrice(UUID storeId, String sku) {
         Store store = access.editable(storeId);
-        return ResponseEntity.ok(wire(store, itemOrThrow(specialPrices.end(storeId, barcodes.skuOf(storeId, sku)))));
+        return ResponseEntity.ok(
+                views.wire(store, itemOrThrow(specialPrices.end(storeId, barcodes.skuOf(storeId, sku)))));
     }
 
     @Override
@@ -332,7 +227,7 @@ class ItemsController implements ItemsApi {
             throw new ProblemException(Problem.forbidden().withDetail("The photo was uploaded by another user."));
         }
         return ResponseEntity.ok(
-                wire(store, itemOrThrow(setItems.changePhoto(storeId, barcodes.skuOf(storeId, sku), photoId))));
+                views.wire(store, itemOrThrow(setItems.changePhoto(storeId, barcodes.skuOf(storeId, sku), photoId))));
     }
 
     @Override
@@ -345,7 +240,7 @@ class ItemsController implements ItemsApi {
                 new ItemRequest(storeId, sku, stockAdjustment),
                 ItemJson.class,
                 () -> ResponseEntity.status(HttpStatus.CREATED)
-                        .body(wire(
+                        .body(views.wire(
                                 store,
                                 itemOrThrow(setItems.adjust(
                                         storeId,
@@ -364,7 +259,7 @@ class ItemsController implements ItemsApi {
                 new ItemRequest(storeId, sku, stockCount),
                 ItemJson.class,
                 () -> ResponseEntity.status(HttpStatus.CREATED)
-                        .body(wire(
+                        .body(views.wire(
                                 store,
                                 itemOrThrow(setItems.count(
                                         storeId,
@@ -439,73 +334,6 @@ class ItemsController implements ItemsApi {
                     HAPPENED_AT_INVALID ->
                 Problem.unprocessable(code, refusal.title(), new FieldProblem(refusal.field(), code, refusal.title()));
         };
-    }
-
-    private ItemJson wire(Store store, Item item) {
-        return wire(store, item, restricted.rulesOf(store.id()));
-    }
-
-    private ItemJson wire(Store store, Item item, StoreRules rules) {
-        Description description = item.description();
-        Restriction restriction = rules.of(description.licence(), description.category());
-        return new ItemJson()
-                .sku(item.sku())
-                .name(description.name())
-                .fullName(item.name())
-                .secondName(description.presentation().secondName())
-                .size(description.presentation().size())
-                .keywords(description.presentation().keywords())
-                .details(description.presentation().details())
-                .secondDetails(description.presentation().secondDetails())
-                .taxRate(description.taxRate())
-                .price(Wire.money(item.regularPrice()))
-                .special(specialPrice(item))
-                .capability(description.capability() == null ? null : Wire.capability(description.capability()))
-                .licence(description.licence() == null ? null : Wire.licence(description.licence()))
-                .categoryLicence(restriction.ofCategory() == null ? null : Wire.licence(restriction.ofCategory()))
-                .missingLicences(restriction.missingAt(store, clock.instant()).stream()
-                        .map(Wire::licence)
-                        .toList())
-                .counterOnly(restriction.counterOnly())
-                .ageRestricted(restriction.isAgeRestricted() ? Boolean.TRUE : null)
-                .categoryPicture(rules.settingOf(description.category()).picture())
-                .category(description.category())
-                .picture(description.picture())
-                .photoId(item.photoId())
-                .barcode(description.barcode())
-                .barcodes(description.barcodes())
-                .unit(Wire.unit(item.isWeighed()))
-                .missingSince(timeOrNull(item.sale().missingSince()))
-                .weightGrams(nullIfZero(description.grams()))
-                .volumeMillilitres(nullIfZero(description.millilitres()))
-                .cold(description.cold())
-                .onSale(item.sale().on())
-                .kept(item.sale().kept() ? Boolean.TRUE : null)
-                .onHand(item.stock().onHand())
-                .reserved(item.stock().reserved())
-                .available(item.isMissing() ? 0 : item.stock().available())
-                .shortage(item.stock().shortage())
-                .countedAt(timeOrNull(item.countedAt()))
-                .updatedAt(time(item.updatedAt()));
-    }
-
-    private static @Nullable SpecialPriceJson specialPrice(Item item) {
-        Pricing.Special special = item.pricing().special();
-        if (special == null) {
-            return null;
-        }
-        Long former = special.former(item.regularPrice().amount());
-        return new SpecialPriceJson()
-                .price(Wire.money(item.price()))
-                .until(time(special.until()))
-                .formerPrice(
-                        former == null
-                                ? null
-                                : Wire.money(new Money(former, item.price().currency())));
-    }
-
-    private static @Nullable Integer nullIfZero(int size) {
-        return size == 0 ? null : size;
     }
 
     /// The parts of a request on an item that must match when its idempotency key is reused.
