@@ -20,7 +20,6 @@ import io.yike.payments.ledger.Entry;
 import io.yike.payments.ledger.PartyAccounts;
 import io.yike.payments.refund.RefundChoice;
 import io.yike.payments.refund.RefundPreview;
-import io.yike.payments.refund.RefundProblems;
 import io.yike.payments.refund.RefundableItem;
 import io.yike.payments.refund.RefundedItem;
 import io.yike.payments.steps.Payments;
@@ -73,7 +72,7 @@ public class PlanRefund {
     /// Money of one purpose from one payment.
     ///
     /// @param payment null for a fee that is not charged yet
-    record Source(@Nullable Payment payment, Purpose purpose, Money amount) {
+    public record Source(@Nullable Payment payment, Purpose purpose, Money amount) {
 
         Way way() {
             if (payment == null) {
@@ -83,28 +82,32 @@ public class PlanRefund {
         }
     }
 
+    /// A possible refund, or the reason against it.
+    public sealed interface Answer {}
+
     /// A refund that is possible.
     ///
     /// @param pieces the number of booked units whose fee it refunds in full
-    record Plan(List<Source> sources, int pieces, Bearer bearer, RefundPreview preview) {}
+    public record Plan(List<Source> sources, int pieces, Bearer bearer, RefundPreview preview) implements Answer {}
 
-    /// Returns what the request would do, or throws the problem that it would get.
+    public record Denied(RefundRefusal why) implements Answer {}
+
+    /// Returns what the request would do.
     @Transactional
-    public RefundPreview preview(UUID bookingId, Request request) {
-        return plan(bookings.findLocked(bookingId).orElseThrow(), request).preview();
+    public Answer preview(UUID bookingId, Request request) {
+        return plan(bookings.findLocked(bookingId).orElseThrow(), request);
     }
 
-    /// Plans a refund, or throws its problem.
-    Plan plan(Booking booking, Request request) {
+    Answer plan(Booking booking, Request request) {
         List<RefundPart> earlier = earlierParts(booking);
         List<Source> available = available(booking, earlier);
         if (available.isEmpty()) {
-            throw RefundProblems.of(RefundRefusal.NOTHING_TO_REFUND);
+            return new Denied(RefundRefusal.NOTHING_TO_REFUND);
         }
         if (!request.byOperator()
                 && clock.instant().isAfter(bookings.lastUsedAt(booking.id()).plus(settings.refundsWithin()))
                 && booking.state() instanceof BookingState.Ended) {
-            throw RefundProblems.of(RefundRefusal.REFUND_TOO_LATE);
+            return new Denied(RefundRefusal.REFUND_TOO_LATE);
         }
         // The city makes good only money that the facility has earned.
         List<Bearer> bearers = request.byOperator() && available.stream().allMatch(source -> source.payment() != null)
@@ -114,13 +117,19 @@ public class PlanRefund {
                 .filter(each ->
                         request.bearer() == null || WireValues.wireValue(each).equals(request.bearer()))
                 .findFirst()
-                .orElseThrow(() -> RefundProblems.of(RefundRefusal.BEARER_NOT_POSSIBLE));
+                .orElse(null);
+        if (bearer == null) {
+            return new Denied(RefundRefusal.BEARER_NOT_POSSIBLE);
+        }
         Money left = available.stream().map(Source::amount).reduce(Money::plus).orElseThrow();
         List<RefundableItem> items = items(booking, available, earlier);
-        RefundChoice.Chosen chosen = switch (RefundChoice.of(items, left, request.ticked(), request.amount())) {
-            case RefundChoice.Chosen possible -> possible;
-            case RefundChoice.Refused(var why) -> throw RefundProblems.of(why);
-        };
+        RefundChoice.Chosen chosen;
+        switch (RefundChoice.of(items, left, request.ticked(), request.amount())) {
+            case RefundChoice.Chosen possible -> chosen = possible;
+            case RefundChoice.Refused(var why) -> {
+                return new Denied(why);
+            }
+        }
         long ofDeposit = Math.max(
                 chosen.items().stream()
                         .filter(item -> item.id().equals(DEPOSIT_ITEM))
@@ -132,7 +141,7 @@ public class PlanRefund {
                         take(available, Purpose.DEPOSIT, ofDeposit).stream())
                 .toList();
         if (sources.isEmpty()) {
-            throw RefundProblems.of(RefundRefusal.NOTHING_TO_REFUND);
+            return new Denied(RefundRefusal.NOTHING_TO_REFUND);
         }
         return new Plan(
                 sources,

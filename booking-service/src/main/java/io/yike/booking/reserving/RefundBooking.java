@@ -16,6 +16,7 @@ import io.yike.booking.reserving.domain.Charges;
 import io.yike.kit.id.Ids;
 import io.yike.payments.Money;
 import io.yike.payments.RefundDecision;
+import io.yike.payments.RefundRefusal;
 import io.yike.payments.ledger.Entry;
 import io.yike.payments.ledger.Journal;
 import io.yike.payments.ledger.Ledger;
@@ -71,12 +72,23 @@ public class RefundBooking {
         this.clock = clock;
     }
 
-    /// Records the refund that staff request, or throws its problem.
+    /// The result of a request by staff.
+    public sealed interface Answer {
+        record Refunded(BookingRefund refund) implements Answer {}
+
+        record Denied(RefundRefusal why) implements Answer {}
+    }
+
+    /// Records the refund that staff request.
     @Transactional
-    public BookingRefund refund(UUID bookingId, PlanRefund.Request request) {
+    public Answer refund(UUID bookingId, PlanRefund.Request request) {
         Booking booking = bookings.findLocked(bookingId).orElseThrow();
-        PlanRefund.Plan plan = planRefund.plan(booking, request);
-        return record(booking, plan.sources(), plan.pieces(), request.reason(), plan.bearer(), request.actor());
+        return switch (planRefund.plan(booking, request)) {
+            case PlanRefund.Plan plan ->
+                new Answer.Refunded(record(
+                        booking, plan.sources(), plan.pieces(), request.reason(), plan.bearer(), request.actor()));
+            case PlanRefund.Denied(RefundRefusal why) -> new Answer.Denied(why);
+        };
     }
 
     /// Waives or refunds a part of a locked booking's fee at the facility's cost, because staff gave the resident

@@ -1,13 +1,9 @@
 package io.yike.order.coupons;
 
 import io.yike.kit.id.Ids;
-import io.yike.kit.problem.Problem;
-import io.yike.kit.problem.ProblemException;
-import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.coupons.domain.Campaign;
 import io.yike.order.coupons.domain.Coupon;
-import io.yike.order.wire.Wire;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -46,6 +42,21 @@ public class TakeCoupon {
         this.zone = settings.zone();
     }
 
+    /// The resident's coupon, or the reason why there is none.
+    public sealed interface Answer {
+        record Taken(Coupon coupon) implements Answer {}
+
+        record NotRunning(Campaign.State state) implements Answer {}
+
+        enum Denied implements Answer {
+            NO_SUCH_CAMPAIGN,
+            NONE_LEFT,
+            CUSTOMERS_ONLY,
+            PHONE_REQUIRED,
+            PHONE_HAS_TAKEN
+        }
+    }
+
     /// Returns the resident's coupon, which is new unless the resident has taken one before. Do not call it in a
     /// transaction.
     ///
@@ -53,38 +64,36 @@ public class TakeCoupon {
     /// identity-service.
     ///
     /// @param verifiedPhone requests the resident's phone number, if the campaign needs it
-    /// @throws ProblemException 404, 409 or 422 if the resident gets no coupon
-    public Coupon take(UUID campaignId, UUID residentId, Supplier<Optional<String>> verifiedPhone) {
+    public Answer take(UUID campaignId, UUID residentId, Supplier<Optional<String>> verifiedPhone) {
         Instant now = clock.instant();
         // The campaign is read first, so that a repeated request finds the coupon that made it run out.
-        Campaign campaign = campaigns.find(campaignId, now).orElseThrow(() -> new ProblemException(Problem.notFound()));
-        Optional<Coupon> taken = coupons.find(campaignId, residentId);
-        if (taken.isPresent()) {
-            return taken.get();
+        Campaign campaign = campaigns.find(campaignId, now).orElse(null);
+        if (campaign == null) {
+            return Answer.Denied.NO_SUCH_CAMPAIGN;
         }
-        requireCouponLeft(campaign, now);
+        Optional<Answer> decided = findTakenOrClosed(campaign, residentId, now);
+        if (decided.isPresent()) {
+            return decided.get();
+        }
         if (campaign.terms().customersOnly() && !campaigns.hasCustomer(campaign, residentId)) {
-            throw Wire.refused("customers_only", "The campaign is only for earlier customers", null);
+            return Answer.Denied.CUSTOMERS_ONLY;
         }
-        String phone = campaign.needsPhone()
-                ? verifiedPhone
-                        .get()
-                        .orElseThrow(() -> Wire.refused(
-                                "phone_required", "A voucher requires verification by SMS or at the desk", null))
-                : null;
+        String phone = campaign.needsPhone() ? verifiedPhone.get().orElse(null) : null;
+        if (campaign.needsPhone() && phone == null) {
+            return Answer.Denied.PHONE_REQUIRED;
+        }
         return Objects.requireNonNull(transactions.execute(_ -> issue(campaignId, residentId, phone)));
     }
 
-    private Coupon issue(UUID campaignId, UUID residentId, @Nullable String phone) {
+    private Answer issue(UUID campaignId, UUID residentId, @Nullable String phone) {
         Instant now = clock.instant();
         Campaign campaign = campaigns.lock(campaignId, now);
-        Optional<Coupon> taken = coupons.find(campaignId, residentId);
-        if (taken.isPresent()) {
-            return taken.get();
+        Optional<Answer> decided = findTakenOrClosed(campaign, residentId, now);
+        if (decided.isPresent()) {
+            return decided.get();
         }
-        requireCouponLeft(campaign, now);
         if (phone != null && !campaigns.addPhone(campaignId, phone)) {
-            throw new ProblemException(Problem.conflict("already_taken", "This phone number has taken a voucher"));
+            return Answer.Denied.PHONE_HAS_TAKEN;
         }
         LocalDate lastDay = campaign.lastDayIfTakenOn(LocalDate.ofInstant(now, zone));
         UUID id = ids.next();
@@ -94,18 +103,20 @@ public class TakeCoupon {
                 residentId,
                 now,
                 lastDay.plusDays(1).atStartOfDay(zone).toInstant());
-        return coupons.find(id).orElseThrow();
+        return new Answer.Taken(coupons.find(id).orElseThrow());
     }
 
-    private void requireCouponLeft(Campaign campaign, Instant now) {
+    /// Returns the resident's earlier coupon, or why the campaign issues none now. Empty if it can issue one.
+    private Optional<Answer> findTakenOrClosed(Campaign campaign, UUID residentId, Instant now) {
+        Optional<Coupon> taken = coupons.find(campaign.id(), residentId);
+        if (taken.isPresent()) {
+            return Optional.of(new Answer.Taken(taken.get()));
+        }
         LocalDate today = LocalDate.ofInstant(now, zone);
         Campaign.State state = campaign.stateOn(today);
         if (state != Campaign.State.RUNNING) {
-            throw new ProblemException(Problem.conflict("campaign_not_running", "The campaign issues no coupons now")
-                    .withDetail("The campaign's state is " + WireValues.wireValue(state)));
+            return Optional.of(new Answer.NotRunning(state));
         }
-        if (campaign.leftOn(today) == 0) {
-            throw new ProblemException(Problem.conflict("none_left", "All coupons of the campaign are taken"));
-        }
+        return campaign.leftOn(today) == 0 ? Optional.of(Answer.Denied.NONE_LEFT) : Optional.empty();
     }
 }

@@ -9,10 +9,10 @@ import io.yike.booking.reserving.RefundBooking;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.BookingRefundsApi;
-import io.yike.contracts.common.model.AdjustmentJson;
-import io.yike.contracts.common.model.AdjustmentListJson;
 import io.yike.contracts.booking.model.BookingRefundJson;
 import io.yike.contracts.booking.model.BookingRefundRequestJson;
+import io.yike.contracts.common.model.AdjustmentJson;
+import io.yike.contracts.common.model.AdjustmentListJson;
 import io.yike.contracts.common.model.NewAdjustmentJson;
 import io.yike.contracts.common.model.RefundPreviewJson;
 import io.yike.kit.idempotency.Idempotency;
@@ -22,6 +22,7 @@ import io.yike.kit.security.Role;
 import io.yike.payments.Money;
 import io.yike.payments.ledger.AdjustmentEndpoints;
 import io.yike.payments.refund.RefundChoice;
+import io.yike.payments.refund.RefundProblems;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -74,14 +75,20 @@ class RefundsController implements BookingRefundsApi {
                 idempotencyKey,
                 List.of(bookingId, request),
                 BookingRefundJson.class,
-                () -> ResponseEntity.status(HttpStatus.CREATED)
-                        .body(BookingWire.wire(refundBooking.refund(bookingId, read(request)), true)));
+                () -> switch (refundBooking.refund(bookingId, read(request))) {
+                    case RefundBooking.Answer.Refunded(var refund) ->
+                        ResponseEntity.status(HttpStatus.CREATED).body(BookingWire.wire(refund, true));
+                    case RefundBooking.Answer.Denied(var why) -> throw RefundProblems.of(why);
+                });
     }
 
     @Override
     public ResponseEntity<RefundPreviewJson> previewBookingRefund(UUID bookingId, BookingRefundRequestJson request) {
         access.forStaff(bookingId);
-        return ResponseEntity.ok(planRefund.preview(bookingId, read(request)).view());
+        return switch (planRefund.preview(bookingId, read(request))) {
+            case PlanRefund.Plan plan -> ResponseEntity.ok(plan.preview().view());
+            case PlanRefund.Denied(var why) -> throw RefundProblems.of(why);
+        };
     }
 
     private PlanRefund.Request read(BookingRefundRequestJson request) {
@@ -103,11 +110,7 @@ class RefundsController implements BookingRefundsApi {
     public ResponseEntity<AdjustmentJson> adjustBooking(
             String idempotencyKey, UUID bookingId, NewAdjustmentJson request) {
         return adjustments.post(
-                "adjustBooking",
-                idempotencyKey,
-                bookingId,
-                request,
-                () -> subject(bookings.findLocked(bookingId)));
+                "adjustBooking", idempotencyKey, bookingId, request, () -> subject(bookings.findLocked(bookingId)));
     }
 
     @Override

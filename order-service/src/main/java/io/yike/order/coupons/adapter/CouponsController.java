@@ -76,7 +76,27 @@ class CouponsController implements CouponsApi {
                 .orElseThrow(() -> residentId == null
                         ? Wire.refused("resident_required", "The resident must be specified", "residentId")
                         : Wire.refused("resident_unknown", "No such resident", "residentId"));
-        return ResponseEntity.ok(view(takeCoupon.take(campaignId, holder, () -> findVerifiedPhone(holder))));
+        return switch (takeCoupon.take(campaignId, holder, () -> findVerifiedPhone(holder))) {
+            case TakeCoupon.Answer.Taken(Coupon coupon) -> ResponseEntity.ok(view(coupon));
+            case TakeCoupon.Answer.NotRunning(var state) ->
+                throw new ProblemException(
+                        Problem.conflict("campaign_not_running", "The campaign issues no coupons now")
+                                .withDetail("The campaign's state is " + WireValues.wireValue(state)));
+            case TakeCoupon.Answer.Denied why -> throw problem(why);
+        };
+    }
+
+    private static ProblemException problem(TakeCoupon.Answer.Denied why) {
+        return switch (why) {
+            case NO_SUCH_CAMPAIGN -> new ProblemException(Problem.notFound());
+            case NONE_LEFT ->
+                new ProblemException(Problem.conflict("none_left", "All coupons of the campaign are taken"));
+            case CUSTOMERS_ONLY -> Wire.refused("customers_only", "The campaign is only for earlier customers", null);
+            case PHONE_REQUIRED ->
+                Wire.refused("phone_required", "A voucher requires verification by SMS or at the desk", null);
+            case PHONE_HAS_TAKEN ->
+                new ProblemException(Problem.conflict("already_taken", "This phone number has taken a voucher"));
+        };
     }
 
     @Override
