@@ -30,11 +30,15 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
 import tools.jackson.databind.JsonNode;
 
 /// Tests holding, capturing and releasing a pickup's price with a provider that succeeds, refuses, fails or times out.
+@ExtendWith(OutputCaptureExtension.class)
 class PaidPickupsIT extends WithPaymentProvider {
 
     @Autowired
@@ -202,7 +206,7 @@ class PaidPickupsIT extends WithPaymentProvider {
     }
 
     @Test
-    void aRefundGoesBackThroughTheProviderOrBecomesCreditIfTheProviderRefuses() {
+    void aRefundGoesBackThroughTheProviderOrBecomesCreditIfTheProviderRefuses(CapturedOutput log) {
         UUID pickup = booked(RecyclingFixture.item("sofa", "broken", 1));
         answerRefunds("{\"status\": \"done\"}", 200);
         city.operator().post("/v1/pickups/" + city.advanceToSlot(pickup) + "/outcome", Map.of("outcome", "collected"));
@@ -215,6 +219,7 @@ class PaidPickupsIT extends WithPaymentProvider {
         assertThat(booked(paid, "pickup_refund_paid")).isEqualTo(Map.of("payment-provider", 1000L, "yike", -1000L));
         assertThat(booked(refused, "pickup_refund_credited"))
                 .isEqualTo(Map.of("resident:" + resident, 700L, "yike", -700L));
+        assertThat(log).contains("The provider refused refund " + refused + " of " + pickup);
         assertThat(read(pickup).text("/settlement/refunded/amount")).isEqualTo("1700");
         assertThat(read(pickup).text("/paymentState")).isEqualTo("captured");
     }
@@ -231,6 +236,39 @@ class PaidPickupsIT extends WithPaymentProvider {
         assertThat(booked(refund, "pickup_refund_paid")).isEqualTo(Map.of("payment-provider", 1200L, "yike", -1200L));
         assertThat(city.operator().get("/v1/pickups/" + pickup + "/checkouts").text("/items/0/refunds/0/amount/amount"))
                 .isEqualTo("1200");
+    }
+
+    @Test
+    void aRefundEndsAsSoonAsTheWalletHasPaidIt(CapturedOutput log) {
+        UUID pickup = held(city.slot(Duration.ofDays(3), 1), RecyclingFixture.item("sofa", "broken", 1));
+        String reference = startCheckout(pickup);
+        wallet.pay(api, reference);
+        await(pickup, "booked", "authorised");
+        String path = "/v1/pickups/" + city.advanceToSlot(pickup);
+        city.operator().post(path + "/outcome", Map.of("outcome", "collected"));
+        wallet.failing.add(reference);
+        city.operator().post(path + "/refunds", Map.of("reason", "late"));
+        RecyclingFixture.eventually(
+                () -> assertThat(city.operator().get(path + "/checkouts").text("/items/0/refunds/0/state"))
+                        .isEqualTo("stuck"));
+        // Postpones the next attempt while none is running, so that only a wake-up can end the refund.
+        RecyclingFixture.eventually(() -> assertThat(jdbc.sql("""
+                        UPDATE pickup_refund SET step_due_at = step_due_at + interval '1 day'
+                        WHERE pickup_id = :id AND step_due_at <= :backoffEnd
+                        """)
+                        .param("id", pickup)
+                        .param("backoffEnd", Row.utc(clock.instant().plusSeconds(30)))
+                        .update())
+                .isOne());
+
+        wallet.failing.remove(reference);
+        String refund = city.operator().get(path + "/checkouts").text("/items/0/refunds/0/refundId");
+        city.operator().post("/v1/services/recycling-service/refunds/" + refund + "/resend");
+
+        RecyclingFixture.eventually(
+                () -> assertThat(read(pickup).text("/settlement/refundPending")).isEqualTo("false"));
+        assertThat(wallet.refunded(reference)).isEqualTo(3000);
+        assertThat(log).contains("has no definite outcome yet", "the refund is on its way");
     }
 
     @Test

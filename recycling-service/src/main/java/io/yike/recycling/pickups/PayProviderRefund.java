@@ -13,6 +13,8 @@ import io.yike.recycling.payments.ProviderPayment;
 import io.yike.recycling.pickups.domain.Pickup;
 import java.time.Clock;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -20,6 +22,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// the resident gets credit instead.
 @Component
 public class PayProviderRefund {
+
+    private static final Logger log = LoggerFactory.getLogger(PayProviderRefund.class);
 
     private final PickupRefunds refunds;
     private final Pickups pickups;
@@ -71,9 +75,19 @@ public class PayProviderRefund {
                 : new MovementResult.Unknown("the capture is still in progress");
         switch (result) {
             case MovementResult.Done _ -> end(refund, PickupRefunds.State.DONE);
-            case MovementResult.Refused _ -> end(refund, PickupRefunds.State.CREDITED);
-            case MovementResult.Unknown _ ->
+            case MovementResult.Refused(String reason) -> {
+                log.error(
+                        "The provider refused refund {} of {}: {}. The resident gets credit instead",
+                        refund.id(),
+                        refund.pickupId(),
+                        reason);
+                end(refund, PickupRefunds.State.CREDITED);
+            }
+            case MovementResult.Unknown(String cause) -> {
                 refunds.retryAt(refund.id(), clock.instant().plus(RetryBackoff.after(refund.attempts())));
+                log.info(
+                        "Refund {} has no definite outcome yet, attempt {}: {}", refund.id(), refund.attempts(), cause);
+            }
         }
     }
 

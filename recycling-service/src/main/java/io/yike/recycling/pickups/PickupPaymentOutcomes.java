@@ -22,6 +22,7 @@ class PickupPaymentOutcomes implements PaymentOutcomes<ProviderPayment> {
     private final ConfirmPickup confirmPickup;
     private final CancelPickup cancelPickup;
     private final SettlePickup settlePickup;
+    private final PickupRefunds refunds;
     private final CreditLedger creditLedger;
 
     PickupPaymentOutcomes(
@@ -29,11 +30,13 @@ class PickupPaymentOutcomes implements PaymentOutcomes<ProviderPayment> {
             ConfirmPickup confirmPickup,
             CancelPickup cancelPickup,
             SettlePickup settlePickup,
+            PickupRefunds refunds,
             CreditLedger creditLedger) {
         this.pickups = pickups;
         this.confirmPickup = confirmPickup;
         this.cancelPickup = cancelPickup;
         this.settlePickup = settlePickup;
+        this.refunds = refunds;
         this.creditLedger = creditLedger;
     }
 
@@ -82,4 +85,9 @@ class PickupPaymentOutcomes implements PaymentOutcomes<ProviderPayment> {
     /// such payments.
     @Override
     public void captureRefused(ProviderPayment payment, Instant at) {}
+
+    @Override
+    public void checkoutRefundFinished(ProviderPayment payment, Instant at) {
+        refunds.wake(payment.pickupId(), at);
+    }
 }

@@ -113,6 +113,14 @@ public class PickupRefunds {
                 .update();
     }
 
+    /// Makes a pickup's pending refunds due, without waiting for their backoff.
+    void wake(UUID pickupId, Instant now) {
+        jdbc.sql("UPDATE pickup_refund SET step_due_at = :now WHERE pickup_id = :id AND state = 'pending'")
+                .param("now", Row.utc(now))
+                .param("id", pickupId)
+                .update();
+    }
+
     /// Ends a pending refund. Returns false if another instance has ended it.
     boolean end(UUID id, State state) {
         return jdbc.sql(

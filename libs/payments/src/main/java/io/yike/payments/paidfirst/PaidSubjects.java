@@ -103,12 +103,13 @@ public final class PaidSubjects<P extends HeldPayment<P>> {
         }
     }
 
-    /// Makes the payment's step due now, if it waits for a refund.
+    /// Makes the step that waits for this payment's refund due now.
     void refundFinished(UUID paymentId, Instant now) {
         P payment = payments.lock(paymentId);
         if (payment.state() instanceof PaymentState.Refunding) {
             payments.save(payment, now);
         }
+        outcomes.checkoutRefundFinished(payment, now);
     }
 
     private List<P> pending(UUID subjectId) {

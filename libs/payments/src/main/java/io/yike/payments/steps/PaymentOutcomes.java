@@ -27,4 +27,7 @@ public interface PaymentOutcomes<P extends HeldPayment<P>> {
 
     /// The provider has permanently refused the refund.
     default void refundRefused(P payment, UUID refundId, Instant at) {}
+
+    /// A checkout's refund for this payment has finished. A service that runs its own refund steps makes them due now.
+    default void checkoutRefundFinished(P payment, Instant at) {}
 }
