@@ -36,15 +36,16 @@ class AddedCommandsTest {
     void followTheCommandsOfTheDemoAndTheOperatorInTheHelp() {
         assertThat(String.join(" ", Yike.commandLine().getSubcommands().keySet()))
                 .isEqualTo("up init serve try-payment try-message login-link backup restore after-restore down"
-                        + " status logs doctor package city help chaos fuzz drill");
+                        + " status logs doctor package city help chaos fuzz drill schema");
     }
 
     @Test
     void reportInvalidArgumentsInOneLine() {
         assertThat(run("fuzz", "--requests", "0")).isEqualTo(2);
         assertThat(run("chaos", "--minutes", "0")).isEqualTo(2);
+        assertThat(run("schema", "gateway")).isEqualTo(2);
 
-        assertThat(err.toString().lines()).hasSize(2).allMatch(line -> line.startsWith("yike: "));
+        assertThat(err.toString().lines()).hasSize(3).allMatch(line -> line.startsWith("yike: "));
     }
 
     @ParameterizedTest

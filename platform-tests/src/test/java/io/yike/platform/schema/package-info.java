@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.platform.schema;
+
+import org.jspecify.annotations.NullMarked;
