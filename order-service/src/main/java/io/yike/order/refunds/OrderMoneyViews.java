@@ -10,7 +10,6 @@ import io.yike.contracts.order.model.PaymentMethodJson;
 import io.yike.contracts.order.model.RefundReasonJson;
 import io.yike.contracts.order.model.RefundStatusJson;
 import io.yike.contracts.order.model.RepaidItemJson;
-import io.yike.contracts.common.model.TaxLineJson;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.OrderParties;
 import io.yike.order.ordering.Orders;

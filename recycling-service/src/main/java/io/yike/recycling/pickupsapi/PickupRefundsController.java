@@ -98,27 +98,22 @@ class PickupRefundsController implements PickupRefundsApi {
     public ResponseEntity<AdjustmentJson> adjustPickup(
             String idempotencyKey, UUID pickupId, NewAdjustmentJson request) {
         UUID existingId = access.forOperator(pickupId).id();
-        return adjustments.post(
-                "adjustPickup",
-                idempotencyKey,
-                existingId,
-                request,
-                () -> {
-                    Pickup pickup = pickups.findLocked(existingId).orElseThrow();
-                    if (request.getFrom().equals(AdjustPickup.clearingAccount(pickup))
-                            && !adjustPickup.canPay(pickup, request.getAmount().getAmount())) {
-                        throw Wire.conflict("credit_insufficient", "The resident's credit is less than the amount");
-                    }
-                    return subject(
+        return adjustments.post("adjustPickup", idempotencyKey, existingId, request, () -> {
+            Pickup pickup = pickups.findLocked(existingId).orElseThrow();
+            if (request.getFrom().equals(AdjustPickup.clearingAccount(pickup))
+                    && !adjustPickup.canPay(pickup, request.getAmount().getAmount())) {
+                throw Wire.conflict("credit_insufficient", "The resident's credit is less than the amount");
+            }
+            return subject(
+                    pickup,
+                    () -> adjustPickup.afterPosting(
                             pickup,
-                            () -> adjustPickup.afterPosting(
-                                    pickup,
-                                    request.getFrom(),
-                                    request.getTo(),
-                                    request.getAmount().getAmount(),
-                                    access.actor(),
-                                    request.getReason()));
-                });
+                            request.getFrom(),
+                            request.getTo(),
+                            request.getAmount().getAmount(),
+                            access.actor(),
+                            request.getReason()));
+        });
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.yike.kit.http.ServiceClients;
 import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
-import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.mandates.AgentAuditLog;
 import java.time.Clock;
 import java.util.List;
