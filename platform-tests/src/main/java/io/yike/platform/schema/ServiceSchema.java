@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -62,7 +63,7 @@ record ServiceSchema(Path checkout, String service) {
             SortedMap<String, String> tables = new TreeMap<>();
             try (var rows = sql.executeQuery(TABLES)) {
                 while (rows.next()) {
-                    tables.put(rows.getString(1), rows.getString(2));
+                    tables.put(Objects.requireNonNull(rows.getString(1)), Objects.requireNonNull(rows.getString(2)));
                 }
             }
             return tables;
