@@ -2,6 +2,7 @@ package io.yike.platform.drill;
 
 import io.yike.local.cli.DataOption;
 import io.yike.local.stack.Service;
+import io.yike.platform.check.DeliveredOrders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -87,7 +88,10 @@ final class ComposeFaults extends ContainerDrill {
 
     /// The guide stops the city for an upgrade, so the clients pause. The volumes and `.env` stay.
     private static void upgrade(DrillRun run, ComposeCity city) throws Exception {
-        run.requireDeliverySince(Instant.EPOCH);
+        run.await("an order is delivered", STARTS_WITHIN, () -> {
+            run.sleep(Duration.ofSeconds(2));
+            return DeliveredOrders.placedSince(run.addresses(), Instant.EPOCH) > 0;
+        });
         run.closeCity();
         run.note("upgrading from " + PREVIOUS_TAG);
         city.saveLogs("containers-before-upgrade");
