@@ -2,8 +2,11 @@ package io.yike.platform.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.yike.local.invariants.InvariantCheck.Invariant;
+import java.net.URI;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -15,6 +18,8 @@ import tools.jackson.databind.JsonNode;
 /// A plain `./yike up` gives every role something to do or see, and its books add up.
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class SampleDataIT {
+
+    private static final String STORE_LINK = "a[href*='?store=']";
 
     @Test
     void everyRoleHasWorkAndTheInvariantsHold() throws Exception {
@@ -82,6 +87,7 @@ class SampleDataIT {
 
     private static void buysFromTheGreengrocerAndTheBakery(RunningDemo demo) {
         var phone = demo.visit("resident?alone", 390, "zh-CN");
+        assertThat(items(phone, "/v1/orders?state=cancelled")).isEmpty();
         phone.locator(".festive a").click();
         phone.locator(".special .add").first().click();
         ShoppingJourneyIT.link(phone, "去逛逛").click();
@@ -101,6 +107,36 @@ class SampleDataIT {
                 () -> Api.get(phone, order).path("state").asString().equals("ready"),
                 new Page.WaitForConditionOptions().setTimeout(180_000));
         assertThat(Api.get(phone, order).path("storeName").asString()).isEqualTo("麦香面包房");
+        followsEveryLinkToAStore(phone);
+    }
+
+    /// Starts on an order of the bakery.
+    private static void followsEveryLinkToAStore(Page phone) {
+        URI home = URI.create(phone.url()).resolve("/resident/");
+        opensStore(phone.locator("main " + STORE_LINK), "麦香面包房");
+
+        phone.navigate(home + "search/?q=阿芳菜店");
+        opensStore(phone.locator(STORE_LINK).first(), "阿芳菜店");
+
+        phone.navigate(home + "nearby/?q=阿芳菜店");
+        phone.locator(".outlet").getByText("阿芳菜店").click();
+        opensStore(phone.locator("dialog " + STORE_LINK), "阿芳菜店");
+
+        phone.navigate(home.toString());
+        phone.locator(".festive a").click();
+        Locator ofCoupon = phone.locator("small " + STORE_LINK).first();
+        opensStore(ofCoupon, ofCoupon.innerText());
+        phone.goBack();
+        Locator ofFestival = phone.locator(STORE_LINK + ".row b").first();
+        opensStore(ofFestival, ofFestival.innerText());
+    }
+
+    private static void opensStore(Locator link, String name) {
+        link.click();
+        PlaywrightAssertions.assertThat(
+                        link.page().locator(".storefront ~ main .ware").first())
+                .isVisible();
+        PlaywrightAssertions.assertThat(link.page().locator("h1")).containsText(name);
     }
 
     private static Page visit(RunningDemo demo, String player) {
