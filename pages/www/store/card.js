@@ -91,10 +91,9 @@ export function courierState(delivery) {
 export function bagCodeView({ orderId, fulfilment, storeDelivers }, size) {
   if (fulfilment === 'pickup' || !seesDeliveries()) return nothing;
   const delivery = storeState.deliveries.get(orderId);
+  const mayDeliver = isOverdue(delivery) || (storeState.profile?.ownDelivery ?? 'never') !== 'never';
   const buttons =
-    (delivery?.ownDelivery || delivery?.handledBy || (isOverdue(delivery) && !delivery?.cell)) &&
-    delivery &&
-    storeState.isStaff
+    delivery && storeState.isStaff && (delivery.ownDelivery || delivery.handledBy || (mayDeliver && !delivery.cell))
       ? ownDelivery(module => module.buttons(delivery))
       : nothing;
   if (delivery ? delivery.handledBy : storeDelivers) return buttons;

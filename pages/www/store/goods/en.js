@@ -7,6 +7,7 @@ export default {
   whatIsSoldOut: 'Which items are sold out?',
   goesOffSale: 'Missing items go off sale until you count or receive them.',
   declineOrder: 'Decline the order',
+  refundLater: 'The goods are restocked. Refund them later under Sales.',
   whatIsSaleable: 'What can be sold again?',
   restockMeans:
     'Ticked goods are added to the stock, and refunded if the customer was charged for them. If the courier is at fault, the carrier pays you for the others.',

@@ -9,6 +9,7 @@ export default {
   whatIsSoldOut: 'O que está esgotado?',
   goesOffSale: 'Os artigos em falta saem de venda até nova contagem ou receção.',
   declineOrder: 'Recusar a encomenda',
+  refundLater: 'Os artigos foram repostos. Reembolse-os mais tarde em Vendas.',
   whatIsSaleable: 'O que pode voltar a ser vendido?',
   restockMeans:
     'Os artigos marcados voltam ao stock e são reembolsados se o cliente os pagou. Se a culpa for do estafeta, o transportador paga-lhe os restantes.',

@@ -169,39 +169,44 @@ export function askSoldOut(offer, decline) {
   });
 }
 
+/**
+ * Refunds these lines if the buyer is charged for them.
+ * @param {Offer} offer
+ * @param {number[]} lines
+ */
+async function refundRestocked({ orderId }, lines) {
+  if ((await requestJson('GET', `/v1/orders/${orderId}/money`)).resalePossible)
+    await requestWithRetry('POST', `/v1/orders/${orderId}/resale`, { lines });
+}
+
 /** @param {Offer} offer */
 export function askRestock(offer) {
   const lines = (offer.acceptedLines ?? []).filter(line => line.quantity > 0);
   const isRuined = offer.reason === 'goods_damaged' || offer.reason === 'bag_lost';
   /** @param {FormData} form */
   const send = form =>
-    runAction(
-      'restock',
-      async () => {
-        const saleable = ticked(lines, form);
-        try {
-          await requestWithRetry('POST', `/v1/offers/${offer.id}/restock`, {
-            lines: saleable.map(({ line, sku }) => ({ line, sku })),
-          });
-        } catch (failure) {
-          // A colleague has already restocked this bag.
-          if (failure instanceof ApiError && failure.status === 409) await finish();
-          throw failure;
-        }
-        // A buyer who was charged for the whole bag gets these lines refunded.
-        if ((await requestJson('GET', `/v1/orders/${offer.orderId}/money`)).resalePossible) {
-          // A line with a substitute has two parts, and is refunded only as a whole.
-          const completeLines = saleable.filter(part =>
-            lines.every(other => other.line !== part.line || saleable.includes(other)),
-          );
-          await requestWithRetry('POST', `/v1/orders/${offer.orderId}/resale`, {
-            lines: [...new Set(completeLines.map(part => part.line))],
-          });
-        }
-        await finish();
-      },
-      commonTexts.saved,
-    );
+    runAction('restock', async () => {
+      const saleable = ticked(lines, form);
+      try {
+        await requestWithRetry('POST', `/v1/offers/${offer.id}/restock`, {
+          lines: saleable.map(({ line, sku }) => ({ line, sku })),
+        });
+      } catch (failure) {
+        // A colleague has already restocked this bag.
+        if (failure instanceof ApiError && failure.status === 409) await finish();
+        throw failure;
+      }
+      // A line with a substitute has two parts, and is refunded only as a whole.
+      const completeLines = saleable.filter(part =>
+        lines.every(other => other.line !== part.line || saleable.includes(other)),
+      );
+      const result = await refundRestocked(offer, [...new Set(completeLines.map(part => part.line))]).then(
+        () => commonTexts.saved,
+        failure => `${errorMessage(failure)} ${goodsTexts.refundLater}`,
+      );
+      await finish();
+      showToast(result);
+    });
   const finish = () => {
     close();
     for (const { sku } of lines) readItem(sku).catch(() => {});

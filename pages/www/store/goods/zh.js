@@ -5,6 +5,7 @@ export default {
   whatIsSoldOut: '哪些商品已售罄？',
   goesOffSale: '缺的商品会暂停售卖，重新盘点或进货后恢复。',
   declineOrder: '确认拒单',
+  refundLater: '商品已恢复库存，请稍后在“营业”中办理退款。',
   whatIsSaleable: '哪些商品可以再次销售？',
   restockMeans: '勾选的商品会加回库存；已向顾客收钱的，会退给顾客。属于骑手责任的，其余商品由承运方赔偿。',
   addToStock: '加回库存',

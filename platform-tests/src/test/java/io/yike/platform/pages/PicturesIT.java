@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -38,12 +39,23 @@ class PicturesIT {
             assertThat(tour.frameLocator("#frame-courier").locator("main .go.big"))
                     .isVisible();
             take(tour, "tour");
+            var buyer = demo.visit("resident?alone", PHONE, "en-GB");
+            String app = URI.create(buyer.url()).resolve("/resident/").toString();
+            buyer.navigate(app + "order/?id="
+                    + Api.get(tour, "/tour/order/state")
+                            .at("/state/view/subjectId")
+                            .asString());
+            take(buyer, "order");
             OneOrderIT.press(tour, "Start again");
             tour.close();
 
-            var buyer = demo.visit("resident", PHONE, "en-GB");
+            buyer.navigate(app);
             assertThat(buyer.locator(".tiles li").first()).isVisible();
             take(buyer, "home");
+            buyer.navigate(app + "borrow/");
+            take(buyer, "borrow");
+            buyer.navigate(app + "away/");
+            take(buyer, "recycle");
 
             var storePage = demo.visit("clerk", TABLET, "en-GB");
             OneOrderIT.press(storePage, "Accept");

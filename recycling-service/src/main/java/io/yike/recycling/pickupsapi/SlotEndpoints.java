@@ -5,6 +5,7 @@ import io.yike.contracts.recycling.model.PickupSlotEditJson;
 import io.yike.contracts.recycling.model.PickupSlotJson;
 import io.yike.contracts.recycling.model.PickupSlotListJson;
 import io.yike.contracts.recycling.model.WeeklyPickupSlotsJson;
+import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
@@ -94,6 +95,7 @@ class SlotEndpoints {
 
     ResponseEntity<PickupSlotJson> edit(UUID slotId, PickupSlotEditJson request) {
         currentCaller.get().require(Role.OPERATOR);
+        slots.find(slotId).ifPresent(slot -> FixedFields.requireUnchanged(json(slot), "window"));
         return switch (openSlot.edit(slotId, request.getCapacity(), request.getClosed())) {
             case OpenSlot.EditAnswer.Edited(Slot slot) -> ResponseEntity.ok(json(slot));
             case OpenSlot.EditAnswer.NotFound _ -> throw Access.notFound();
