@@ -8,7 +8,7 @@ import { stores } from './lists.js';
 /** @typedef {import('../types.js').StoreSummary} StoreSummary */
 /** @typedef {import('../types.js').Courier} Courier */
 /** @typedef {import('../types.js').RecyclingPoint} RecyclingPoint */
-/** @typedef {import('../shared/map.js').Point} Point */
+/** @typedef {import('../shared/map/map.js').Point} Point */
 
 /** @type {() => import('../shared/polling.js').Polled<Courier[]>} */
 export const couriers = polled(() => fetchAll('/v1/couriers?onShift=true'), 10);

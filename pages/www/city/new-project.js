@@ -9,7 +9,7 @@ import { texts } from './plans/texts.js';
  * @typedef {{
  *   category: string,
  *   title: string,
- *   point: import('../shared/map.js').Point,
+ *   point: import('../shared/map/map.js').Point,
  *   studyId?: string,
  *   wishId?: string,
  * }} Need

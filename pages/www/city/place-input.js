@@ -9,7 +9,7 @@ import { UserError } from '../shared/i18n.js';
 import { stores } from './lists.js';
 import { texts } from './frame/texts.js';
 
-/** @typedef {import('../shared/map.js').Point} Point */
+/** @typedef {import('../shared/map/map.js').Point} Point */
 /** @typedef {import('../shared/forms.js').Field} Field */
 /** @typedef {import('../shared/address-form/form.js').AddressForm} AddressForm */
 

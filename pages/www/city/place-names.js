@@ -1,12 +1,12 @@
 /// Names a map cell after the nearest street, or else the nearest store.
 import { addressOf } from '../shared/names.js';
 import { redraw } from '../shared/render.js';
-import { STREETS, streetsOf, tilesOf } from '../shared/streets.js';
+import { STREETS, streetsOf, tilesOf } from '../shared/map/streets.js';
 import { stores } from './lists.js';
 import { memoized } from './parts.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../shared/map.js').Point} Point */
+/** @typedef {import('../shared/map/map.js').Point} Point */
 
 /** A place is named after a street or store within this distance. */
 const MAX_STREET_KM = 0.3;

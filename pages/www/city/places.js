@@ -3,8 +3,8 @@ import { navigate, viewLink, urlState } from '../shared/url-state.js';
 import { toCsv, download } from '../shared/csv.js';
 import { html, icon, live, nothing, repeat } from '../shared/render.js';
 import { now } from '../shared/api.js';
-import { pin } from '../shared/map-pins.js';
-import { map } from '../shared/map.js';
+import { pin } from '../shared/map/map-pins.js';
+import { map } from '../shared/map/map.js';
 import { formatTime, localDate, commonTexts } from '../shared/i18n.js';
 import { topDown } from '../shared/top-down.js';
 import { LAYERS } from './layers.js';
@@ -65,7 +65,7 @@ const chosenPlaces = memoized(
 
 /**
  * @param {Place} place
- * @returns {import('../shared/map.js').Colour}
+ * @returns {import('../shared/map/map.js').Colour}
  */
 const colourOf = place => (place.needsAttention ? 'now' : place.isInactive ? 'edge' : COLOURS[place.layer]);
 
@@ -91,7 +91,7 @@ const spotsOf = memoized((/** @type {Place[]} */ places, /** @type {string} */ c
 
 /**
  * The points that the map was last fitted to, and the filter and selected place at that time.
- * @type {{filter: string, of: string, points: import('../shared/map.js').Point[]}}
+ * @type {{filter: string, of: string, points: import('../shared/map/map.js').Point[]}}
  */
 let fitted = { filter: '', of: '', points: [] };
 let isTapped = false;
@@ -121,7 +121,7 @@ function fit(places, chosen) {
   return fitted.points;
 }
 
-/** @param {import('../shared/map.js').Point} at */
+/** @param {import('../shared/map/map.js').Point} at */
 const around = ({ lat, lng }) => [
   { lat: lat - 0.004, lng: lng - 0.004 },
   { lat: lat + 0.004, lng: lng + 0.004 },

@@ -4,7 +4,7 @@ import { navigate, viewLink, urlState } from '../shared/url-state.js';
 import { toCsv, download } from '../shared/csv.js';
 import { html, icon, live, nothing } from '../shared/render.js';
 import { polledByKey } from '../shared/polling.js';
-import { map } from '../shared/map.js';
+import { map } from '../shared/map/map.js';
 import { localDate, formatDay } from '../shared/i18n.js';
 import { stores } from './lists.js';
 import { nameByStore } from './place-names.js';
@@ -78,7 +78,7 @@ function pointOf(place) {
 }
 
 const namesBy = memoized(
-  (/** @type {(point: import('../shared/map.js').Point) => string} */ near) => (/** @type {string} */ place) =>
+  (/** @type {(point: import('../shared/map/map.js').Point) => string} */ near) => (/** @type {string} */ place) =>
     place === PICKUP_PLACE ? texts.fetchedThemselves : near(pointOf(place)) || place,
 );
 

@@ -2,10 +2,10 @@
 import { redraw, html, nothing } from '../shared/render.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../shared/map.js').Point} Point */
+/** @typedef {import('../shared/map/map.js').Point} Point */
 /** @typedef {{at: Point, icon: string, colour: 'go' | 'now' | 'edge'}} Place */
 
-/** @type {[typeof import('../shared/map.js'), typeof import('../shared/street-route.js')] | null} */
+/** @type {[typeof import('../shared/map/map.js'), typeof import('../shared/map/street-route.js')] | null} */
 let modules = null;
 
 /**
@@ -13,7 +13,7 @@ let modules = null;
  * @returns {Promise<void>}
  */
 export const fetchMap = () =>
-  Promise.all([import('../shared/map.js'), import('../shared/street-route.js')])
+  Promise.all([import('../shared/map/map.js'), import('../shared/map/street-route.js')])
     .then(async found => {
       await found[0].preloadMap();
       modules = found;
@@ -28,7 +28,7 @@ export const fetchMap = () =>
 const positionKey = ({ lat, lng }) => `${lat.toFixed(4)} ${lng.toFixed(4)}`;
 
 /** The map's content, cached until a position changes. */
-const current = { places: '', ends: '', picture: /** @type {import('../shared/map.js').MapContent} */ ({}) };
+const current = { places: '', ends: '', picture: /** @type {import('../shared/map/map.js').MapContent} */ ({}) };
 
 /** @param {Place[]} places */
 async function computeRoute(places) {

@@ -1,10 +1,10 @@
 /// The route's map: a solid line to the next stop, and dotted lines to the later ones.
 import { redraw } from '../shared/render.js';
-import { map } from '../shared/map.js';
+import { map } from '../shared/map/map.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../shared/map.js').Point} Point */
-/** @typedef {import('../shared/map.js').Spot} Spot */
+/** @typedef {import('../shared/map/map.js').Point} Point */
+/** @typedef {import('../shared/map/map.js').Spot} Spot */
 
 /** The view shows the way to this many stops, so that the next leg is large enough to follow. */
 const FITTED_STOPS = 3;
@@ -12,7 +12,7 @@ const FITTED_STOPS = 3;
 const DRAWN_LEGS = 8;
 
 /** The map's content, cached until the route changes, because the map redraws for every new array. */
-const shown = { key: '', picture: /** @type {import('../shared/map.js').MapContent} */ ({}) };
+const shown = { key: '', picture: /** @type {import('../shared/map/map.js').MapContent} */ ({}) };
 
 /**
  * The search loads with the street tiles, when the map already has its pins.
@@ -21,7 +21,7 @@ const shown = { key: '', picture: /** @type {import('../shared/map.js').MapConte
  * @returns {Promise<Point[]>} empty without street data
  */
 const streetPoints = (from, to) =>
-  import('../shared/street-route.js').then(({ routeAlongStreets }) => routeAlongStreets(from, to)).catch(() => []);
+  import('../shared/map/street-route.js').then(({ routeAlongStreets }) => routeAlongStreets(from, to)).catch(() => []);
 
 /**
  * Draws the legs along the streets. A leg is straight where the device has no street data, as when it is offline.

@@ -25,7 +25,7 @@ export const emptyForm = () => ({
   phone: '',
   /** @type {'cash' | 'card_at_door' | 'paid'} */
   method: 'cash',
-  /** @type {import('../shared/map.js').Point | null} */
+  /** @type {import('../shared/map/map.js').Point | null} */
   point: null,
   detail: '',
 });

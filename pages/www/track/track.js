@@ -35,13 +35,13 @@ const tracked = polled(
 const isInvalid = failure => failure instanceof ApiError && (failure.status === 400 || failure.status === 404);
 
 const mapModule = lazyView(
-  () => import('../shared/map.js'),
+  () => import('../shared/map/map.js'),
   () => html`<div class="map"></div>`,
 );
 
 /**
  * The map's content. It is replaced only when the pin moves, so that the map is not redrawn each second.
- * @type {import('../shared/map.js').MapContent}
+ * @type {import('../shared/map/map.js').MapContent}
  */
 let picture = {};
 

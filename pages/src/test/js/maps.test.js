@@ -36,7 +36,7 @@ test('finds a route along streets from the tiles around a trip', async () => {
     },
   });
   await load('shared/i18n.js');
-  const { routeAlongStreets } = await load('shared/street-route.js');
+  const { routeAlongStreets } = await load('shared/map/street-route.js');
 
   const route = await routeAlongStreets({ lat: 41.1499, lng: -8.61 }, { lat: 41.1499, lng: -8.608 });
 

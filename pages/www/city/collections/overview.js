@@ -24,7 +24,7 @@ const HALF_PERCENT = 50;
 const MAX_NUMBERED = 10;
 
 const maps = lazyView(
-  () => import('../../shared/map.js'),
+  () => import('../../shared/map/map.js'),
   () => html`<div class="map tall"></div>`,
 );
 const noVisit = lazyView(
@@ -72,7 +72,7 @@ const spotsOf = memoized((/** @type {Bins} */ bins) =>
     .sort((a, b) => b.fill - a.fill)
     .map(
       ({ point, fill }, at) =>
-        /** @type {import('../../shared/map.js').Spot} */ ({
+        /** @type {import('../../shared/map/map.js').Spot} */ ({
           at: point.place,
           name: fill < 0 ? nameOf(point) : `${nameOf(point)} · ${percent(fill / 100)}`,
           colour: fill >= FULL_PERCENT ? 'now' : fill < 0 ? 'edge' : 'go',
@@ -86,14 +86,14 @@ const spotsOf = memoized((/** @type {Bins} */ bins) =>
 const linesOf = memoized((/** @type {CrewDay[] | null} */ days) =>
   (days ?? []).map(
     day =>
-      /** @type {import('../../shared/map.js').Line} */ ({
+      /** @type {import('../../shared/map/map.js').Line} */ ({
         points: openStops(day).map(stop => stop.place),
         colour: 'ink',
         width: 3,
       }),
   ),
 );
-/** @type {import('../../shared/map.js').Point[] | undefined} */
+/** @type {import('../../shared/map/map.js').Point[] | undefined} */
 let fit;
 
 /** @param {Bins} bins */

@@ -2,8 +2,8 @@
 import { navigate, viewLink } from '../../shared/url-state.js';
 import { nameOf } from '../../shared/names.js';
 import { html } from '../../shared/render.js';
-import { pin } from '../../shared/map-pins.js';
-import { map } from '../../shared/map.js';
+import { pin } from '../../shared/map/map-pins.js';
+import { map } from '../../shared/map/map.js';
 import { withoutOutliers } from '../../shared/place/outliers.js';
 import { memoized } from '../parts.js';
 import { pointParameter, casesOf, CELL_DEGREES, cellOf, chosenPoint } from './data.js';
@@ -11,8 +11,8 @@ import { texts } from './texts.js';
 
 /** @typedef {import('./data.js').GapMap} GapMap */
 /** @typedef {import('./data.js').GapCell} GapCell */
-/** @typedef {import('../../shared/map.js').Point} Point */
-/** @typedef {import('../../shared/map.js').Spot} Spot */
+/** @typedef {import('../../shared/map/map.js').Point} Point */
+/** @typedef {import('../../shared/map/map.js').Spot} Spot */
 
 /**
  * Returns a third, two thirds and all of the walking limit.
@@ -60,7 +60,7 @@ const CELLS_PER_IMAGE = 64;
  * @param {number} top the row above the image
  * @param {number} left its first column
  * @param {string[]} tones row by row from the north
- * @returns {import('../../shared/map.js').CustomLayer}
+ * @returns {import('../../shared/map/map.js').CustomLayer}
  */
 function mosaic(top, left, tones) {
   const image = Object.assign(document.createElement('canvas'), { width: CELLS_PER_IMAGE, height: CELLS_PER_IMAGE });

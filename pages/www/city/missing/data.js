@@ -6,7 +6,7 @@ import { polled, polledByKey } from '../../shared/polling.js';
 /** @typedef {import('../../types.js').GapMap} GapMap */
 /** @typedef {import('../../types.js').GapCell} GapCell */
 /** @typedef {import('../../types.js').Unmet} Unmet */
-/** @typedef {import('../../shared/map.js').Point} Point */
+/** @typedef {import('../../shared/map/map.js').Point} Point */
 
 export const DAYS = ['7', '30', '90', '365'];
 export const DEFAULT_DAYS = '90';

@@ -12,7 +12,7 @@ import { placeName } from '../place-names.js';
 import { pointParameter, cellAt } from './data.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../../shared/map.js').Point} Point */
+/** @typedef {import('../../shared/map/map.js').Point} Point */
 
 const MAX_OTHER_KINDS = 6;
 

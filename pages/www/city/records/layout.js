@@ -12,7 +12,7 @@ const stuck = lazyView(
   () => /** @type {unknown} */ (''),
 );
 const maps = lazyView(
-  () => import('../../shared/map.js'),
+  () => import('../../shared/map/map.js'),
   () => html`<div class="map record-map"></div>`,
 );
 
@@ -107,7 +107,7 @@ export const factList = facts =>
 
 /**
  * @param {string} label
- * @param {import('../../shared/map.js').MapContent} content
+ * @param {import('../../shared/map/map.js').MapContent} content
  */
 export const recordMap = (label, content) => maps(({ map }) => map(label, content, 'record-map'));
 

@@ -55,7 +55,7 @@ const placeContent = memoized(
   (
     /** @type {number} */ lat,
     /** @type {number} */ lng,
-    /** @type {import('../../shared/map-pins.js').Pin} */ pin,
+    /** @type {import('../../shared/map/map-pins.js').Pin} */ pin,
   ) => ({
     spots: [{ at: { lat, lng }, pin }],
     fit: [{ lat, lng }],
@@ -64,8 +64,8 @@ const placeContent = memoized(
 );
 
 /**
- * @param {import('../../shared/map.js').Point | undefined} point
- * @param {import('../../shared/map-pins.js').Pin} pin
+ * @param {import('../../shared/map/map.js').Point | undefined} point
+ * @param {import('../../shared/map/map-pins.js').Pin} pin
  */
 export const placeMap = (point, pin) =>
   point ? recordMap(texts.onTheMap, placeContent(point.lat, point.lng, pin)) : nothing;

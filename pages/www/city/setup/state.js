@@ -2,7 +2,7 @@
 import { fetchAll, requestJson, UnavailableError } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { duties } from '../../shared/duties.js';
-import { rasterTiles } from '../../shared/map-info.js';
+import { rasterTiles } from '../../shared/map/map-info.js';
 import { polled } from '../../shared/polling.js';
 
 /** The polling interval in seconds for an unfinished and a finished setup step. */

@@ -1,11 +1,11 @@
 /// The map of recycling points. The chosen point and its neighbours show the level of the chosen material's bin.
 import { distance } from '../../shared/distance.js';
-import { map } from '../../shared/map.js';
+import { map } from '../../shared/map/map.js';
 import { html } from '../../shared/render.js';
 import { userPlace } from '../shared/place.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../../shared/map.js').Spot} Spot */
+/** @typedef {import('../../shared/map/map.js').Spot} Spot */
 /** @typedef {{at: Spot['at'], name: string, level: string, isFull: boolean, onTap: () => void}} BinPin */
 
 const LABELLED_NEIGHBOURS = 2;
@@ -13,7 +13,7 @@ const LABELLED_NEIGHBOURS = 2;
 const NEAR_METRES = 1500;
 
 /** The map's content, cached until it changes, because the map redraws for every new array. */
-const shown = { pins: '', view: '', picture: /** @type {import('../../shared/map.js').MapContent} */ ({}) };
+const shown = { pins: '', view: '', picture: /** @type {import('../../shared/map/map.js').MapContent} */ ({}) };
 
 /** @param {string} text */
 const label = text => html`<span>${text}</span>`;

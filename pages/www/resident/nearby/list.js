@@ -13,7 +13,7 @@ import { categoryName } from './parts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Outlet} Outlet */
-/** @typedef {import('../../shared/map.js').Point} Point */
+/** @typedef {import('../../shared/map/map.js').Point} Point */
 /**
  * @typedef {{
  *   from: Point,

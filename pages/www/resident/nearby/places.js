@@ -19,7 +19,7 @@ import { categoryName, locationNote, mapAndList, origin, rules, viewTabs } from 
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Outlet} Outlet */
-/** @typedef {import('../../shared/map.js').Point} Point */
+/** @typedef {import('../../shared/map/map.js').Point} Point */
 
 const LIMIT = 30;
 const PAGE = 6;

@@ -8,8 +8,8 @@ import { courierPart, waitDial, waitText } from './courier.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Order} Order */
-/** @typedef {import('../../shared/map.js').MapContent} MapContent */
-/** @typedef {import('../../shared/map.js').Point} Point */
+/** @typedef {import('../../shared/map/map.js').MapContent} MapContent */
+/** @typedef {import('../../shared/map/map.js').Point} Point */
 
 const POLL_MS = 5000;
 
@@ -23,7 +23,7 @@ const tracking = {
   details: null,
   /** @type {MapContent} */
   picture: {},
-  /** @type {typeof import('../../shared/map.js').map | null} loaded when a map is first needed */
+  /** @type {typeof import('../../shared/map/map.js').map | null} loaded when a map is first needed */
   map: null,
   isFollowed: false,
   /** True until the server stops returning a position. */
@@ -69,7 +69,7 @@ async function pollPosition(id) {
 }
 
 const fetchMap = () =>
-  import('../../shared/map.js').then(
+  import('../../shared/map/map.js').then(
     ({ map }) => {
       tracking.map = map;
       redraw();
@@ -167,7 +167,7 @@ let wasPickedUp = false;
 /** The remaining route, and the courier position that it was computed from. */
 const route = {
   from: /** @type {Point | null} */ (null),
-  lines: /** @type {import('../../shared/map.js').Line[]} */ ([]),
+  lines: /** @type {import('../../shared/map/map.js').Line[]} */ ([]),
 };
 
 /**
@@ -177,7 +177,7 @@ const route = {
 async function drawRoute(courier, home) {
   if (route.from === courier) return;
   route.from = courier;
-  const { routeAlongStreets } = await import('../../shared/street-route.js');
+  const { routeAlongStreets } = await import('../../shared/map/street-route.js');
   const points = await routeAlongStreets(courier, home);
   if (route.from !== courier) return;
   route.lines = points.length ? [{ points }] : [];

@@ -3,7 +3,7 @@ import { requestJson } from '../api.js';
 import { formatMoney } from '../i18n.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../map.js').Point} Point */
+/** @typedef {import('../map/map.js').Point} Point */
 /** @typedef {{isServed: boolean, text: string}} Coverage */
 
 /**

@@ -5,15 +5,15 @@ import { distance } from '../distance.js';
 import { loadDraft, saveDraft } from '../draft.js';
 import { redraw, html, icon, live, nothing } from '../render.js';
 import { lazyView } from '../lazy.js';
-import { pin } from '../map-pins.js';
+import { pin } from '../map/map-pins.js';
 import { UserError } from '../i18n.js';
 import { deliveryTo } from './coverage.js';
 import { emptyAddress, fromSaved, fromPlace, movePin, textOf, valueOf } from './pinned-address.js';
 import { Suggestions } from './suggestions.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../map.js').Point} Point */
-/** @typedef {import('../map.js').Spot} Spot */
+/** @typedef {import('../map/map.js').Point} Point */
+/** @typedef {import('../map/map.js').Spot} Spot */
 /** @typedef {import('../render.js').Template} Template */
 /** @typedef {import('./pinned-address.js').Address} Address */
 /** @typedef {import('./coverage.js').Coverage} Coverage */
@@ -42,7 +42,7 @@ document.head.append(
 );
 
 const lazyMap = lazyView(
-  () => import('../map.js'),
+  () => import('../map/map.js'),
   () => html`<div class="pin-map loading"></div>`,
 );
 

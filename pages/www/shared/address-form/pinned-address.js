@@ -4,7 +4,7 @@ import { requestJson } from '../api.js';
 import { distance } from '../distance.js';
 import { language } from '../i18n.js';
 
-/** @typedef {import('../map.js').Point} Point */
+/** @typedef {import('../map/map.js').Point} Point */
 /** @typedef {import('./suggestions.js').Place} Place */
 /**
  * @typedef {{point: Point, address: string, detail?: string}} Address `address` is the whole text, and ends in

@@ -6,7 +6,7 @@ import { city } from '../city.js';
 import { sellersAt } from './coverage.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../map.js').Point} Point */
+/** @typedef {import('../map/map.js').Point} Point */
 /** @typedef {import('../../../target/types/city-service').components['schemas']['FoundPlace']} Place */
 
 /** The search starts after this pause in typing, in ms. */

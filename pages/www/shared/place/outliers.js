@@ -22,7 +22,7 @@ const quantile = (values, share) =>
 /**
  * @template {Point} P
  * @param {P[]} all
- * @param {import('../streets.js').Box} [bounds] the city's bounds
+ * @param {import('../map/streets.js').Box} [bounds] the city's bounds
  * @returns {P[]} the points that are not outliers; at least one, unless there are no points
  */
 export function withoutOutliers(all, bounds = city.bounds) {

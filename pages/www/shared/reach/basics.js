@@ -8,7 +8,7 @@ import { categoryPicture } from './pictures.js';
 /**
  * Returns one pin for each outlet, with the picture of its first category.
  * @param {CategoryReach[]} reaches
- * @returns {import('../map.js').Spot[]}
+ * @returns {import('../map/map.js').Spot[]}
  */
 export const picturePins = reaches =>
   reaches.flatMap(({ outletId, point, category, name, secondName }, at) =>

@@ -3,8 +3,8 @@ import { lazyView } from '../lazy.js';
 import { redraw, html } from '../render.js';
 import { commonTexts } from '../i18n.js';
 
-/** @typedef {import('../map.js').Point} Point */
-/** @typedef {import('../map.js').Spot} Spot */
+/** @typedef {import('../map/map.js').Point} Point */
+/** @typedef {import('../map/map.js').Spot} Spot */
 /** @typedef {import('./walking.js').Walks} Walks */
 
 const RING_MINUTES = [5, 10, 15];
@@ -13,7 +13,7 @@ const FARTHEST = 1300;
 const METRES_PER_DEGREE = 111_195;
 
 const mapModule = lazyView(
-  () => import('../map.js'),
+  () => import('../map/map.js'),
   () => html`<div class="map reach"></div>`,
 );
 
@@ -43,7 +43,7 @@ function walksAround(from) {
  * Returns the outline of each walking area, and its caption at the south-west.
  * @param {Walks} walks
  * @param {number} metresPerMinute
- * @returns {{line: import('../map.js').Line, caption: Spot}[]}
+ * @returns {{line: import('../map/map.js').Line, caption: Spot}[]}
  */
 const rings = (walks, metresPerMinute) =>
   RING_MINUTES.map(minutes => ({ minutes, points: walks.outline(Math.min(FARTHEST, minutes * metresPerMinute)) }))
@@ -61,7 +61,7 @@ const drawn = {
   key: '',
   ringKey: '',
   captions: /** @type {Spot[]} */ ([]),
-  content: /** @type {import('../map.js').MapContent} */ ({ isSpread: true }),
+  content: /** @type {import('../map/map.js').MapContent} */ ({ isSpread: true }),
 };
 
 /**

@@ -1,8 +1,8 @@
 /// The areas within a walk from one place along the city's streets, computed on the device.
-import { metres, networkAround, snapToStreet } from '../street-route.js';
+import { metres, networkAround, snapToStreet } from '../map/street-route.js';
 
-/** @typedef {import('../map.js').Point} Point */
-/** @typedef {import('../street-route.js').Node} Node */
+/** @typedef {import('../map/map.js').Point} Point */
+/** @typedef {import('../map/street-route.js').Node} Node */
 /** @typedef {{outline: (limit: number) => Point[]}} Walks `outline` surrounds the streets within `limit` metres */
 
 /** An outline has one corner for each of this many directions: the farthest point that is reached. */

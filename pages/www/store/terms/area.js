@@ -2,11 +2,11 @@
 import { ApiError } from '../../shared/api.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { redraw, html, live, nothing, showToast } from '../../shared/render.js';
-import { map } from '../../shared/map.js';
+import { map } from '../../shared/map/map.js';
 import { errorMessage, commonTexts } from '../../shared/i18n.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../../shared/map.js').Point} Point */
+/** @typedef {import('../../shared/map/map.js').Point} Point */
 /** @typedef {import('./cards.js').Editor} Editor */
 
 const METRES_PER_DEGREE = 111_195;
@@ -19,7 +19,7 @@ const MOST_CORNERS = 200;
 let draft = { of: '', isDrawn: false, radius: '', corners: /** @type {Point[]} */ ([]), error: '' };
 /**
  * The map's content. It is replaced only when the draft changes, because the map redraws for every new array.
- * @type {import('../../shared/map.js').MapContent}
+ * @type {import('../../shared/map/map.js').MapContent}
  */
 let picture = {};
 

@@ -26,7 +26,7 @@ import { texts } from './texts.js';
 /** @typedef {import('./order.js').OrderRecord} OrderRecord */
 /** @typedef {import('../../../types.js').Order} Order */
 /** @typedef {import('../../../types.js').Money} Money */
-/** @typedef {import('../../../shared/map.js').Point} Point */
+/** @typedef {import('../../../shared/map/map.js').Point} Point */
 
 const POSITION_MS = 10_000;
 const NAME_MS = 600_000;

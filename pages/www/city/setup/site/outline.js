@@ -2,7 +2,7 @@
 /// the operator must still write.
 import { requestJson } from '../../../shared/api.js';
 import { formatMoney } from '../../../shared/i18n.js';
-import { rasterTiles } from '../../../shared/map-info.js';
+import { rasterTiles } from '../../../shared/map/map-info.js';
 
 /** @typedef {typeof import('./outline/zh.js').default} Words */
 /** @typedef {{retention: {setting: string, seconds: number}[], providers: {setting: string, value: string}[]}} Settings */

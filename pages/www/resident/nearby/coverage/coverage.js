@@ -14,7 +14,7 @@ import { texts as nearbyTexts } from '../texts.js';
 import { chosen, isServed, reachesOf, reachPath, walks } from './reaches.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../../../shared/map.js').Point} Point */
+/** @typedef {import('../../../shared/map/map.js').Point} Point */
 
 await loadStyles(new URL('coverage.css', import.meta.url));
 

@@ -12,7 +12,7 @@ import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').PlaceReach} PlaceReach */
 /** @typedef {PlaceReach['categories'][number]} CategoryReach */
-/** @typedef {import('../../../shared/map.js').Point} Point */
+/** @typedef {import('../../../shared/map/map.js').Point} Point */
 
 /** A circle's report is linked within this many metres for each of its minutes, as on the report itself. */
 const METRES_PER_MINUTE = 70;

@@ -8,7 +8,7 @@ import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').PlaceReach} PlaceReach */
 /** @typedef {PlaceReach['categories'][number]} CategoryReach */
-/** @typedef {import('../../../shared/map.js').Point} Point */
+/** @typedef {import('../../../shared/map/map.js').Point} Point */
 
 export const chosen = { pace: /** @type {PlaceReach['pace']} */ ('usual') };
 

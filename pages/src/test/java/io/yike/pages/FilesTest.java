@@ -41,11 +41,11 @@ class FilesTest {
     private static final int LIT = 5_700;
 
     private static final List<String> MAP_CODE = List.of(
-            "shared/map.js",
-            "shared/map.css",
-            "shared/map-drawing.js",
-            "shared/map-raster.js",
-            "shared/street-route.js",
+            "shared/map/map.js",
+            "shared/map/map.css",
+            "shared/map/map-drawing.js",
+            "shared/map/map-raster.js",
+            "shared/map/street-route.js",
             "shared/reach/walking.js");
     private static final Pattern MAP_IMPORT = Pattern.compile("/(?:map|address-form/form)\\.js'");
 

@@ -1,5 +1,5 @@
 /// The stores near the resident: the map, and why one of them gets the order.
-import { map } from '/0/shared/map.js';
+import { map } from '/0/shared/map/map.js';
 import { html, icon } from '/0/shared/render.js';
 import { texts as choiceTexts } from '/0/shared/store-choice/texts.js';
 import { demo, names, shortName, texts as allTexts } from './demo.js';

@@ -1,6 +1,6 @@
 /// A map's spots: pins as elements, and dots on the canvas. Names are inserted as text, because users write them.
-import { render } from '../lib/lit/lit-html.js';
-import { html, icon, nothing } from './render.js';
+import { render } from '../../lib/lit/lit-html.js';
+import { html, icon, nothing } from '../render.js';
 import { coloursOf, pin, PINS } from './map-pins.js';
 
 /** @typedef {import('./map.js').Spot} Spot */

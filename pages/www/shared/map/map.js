@@ -4,18 +4,18 @@
 /// same array while nothing has changed, and a new one to redraw. The view moves only when `fit` is a new array, so it
 /// stays put while the user pans. Without `fit`, the map opens on the city. `.map` needs a height: pass your own class
 /// as the last argument.
-import { city } from './city.js';
-import { html } from './render.js';
-import { queueImport } from './lazy.js';
+import { city } from '../city.js';
+import { html } from '../render.js';
+import { queueImport } from '../lazy.js';
 import { mapInfo, rasterTiles } from './map-info.js';
 import { addCredit, baseMap, fetchDrawing } from './map-base.js';
 import { mapCanvas, paintLine } from './map-canvas.js';
 import { mapGestures } from './map-gestures.js';
 import { asButton, spotLayer } from './map-marks.js';
 import { MapView, MAX_ZOOM, MIN_ZOOM } from './map-view.js';
-import { withoutOutliers } from './place/outliers.js';
-import { loadStyles } from './styles.js';
-import { commonTexts } from './i18n.js';
+import { withoutOutliers } from '../place/outliers.js';
+import { loadStyles } from '../styles.js';
+import { commonTexts } from '../i18n.js';
 
 /**
  * @typedef {{lat: number, lng: number}} Point WGS 84
@@ -25,7 +25,7 @@ import { commonTexts } from './i18n.js';
  *   colour?: Colour,
  *   pin?: import('./map-pins.js').Pin,
  *   icon?: string,
- *   text?: import('./render.js').Template,
+ *   text?: import('../render.js').Template,
  *   caption?: string,
  *   label?: string,
  *   name?: string,
@@ -318,7 +318,7 @@ class MapElement extends HTMLElement {
   }
 
   async #showNoMapNotice() {
-    const textModule = await queueImport(() => import('./place/texts.js')).catch(() => null);
+    const textModule = await queueImport(() => import('../place/texts.js')).catch(() => null);
     if (textModule && this.#map && !this.#map.hasView)
       this.append(
         Object.assign(document.createElement('p'), { className: 'no-map', textContent: textModule.texts.noMap }),

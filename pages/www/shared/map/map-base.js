@@ -1,6 +1,6 @@
 // The base map below a page's lines and pins: a provider's raster tiles, or the city's own map data (the extract) drawn
 // on a canvas.
-import { commonTexts } from './i18n.js';
+import { commonTexts } from '../i18n.js';
 import { mapInfo } from './map-info.js';
 
 /** @typedef {import('./map-info.js').Raster} Raster */

@@ -1,5 +1,5 @@
 /// The pins of maps. Each kind has its own outline, so that it differs from the others without colour.
-import { html } from './render.js';
+import { html } from '../render.js';
 
 /** @typedef {'store' | 'courier' | 'bin' | 'house' | 'door' | 'place'} Pin */
 

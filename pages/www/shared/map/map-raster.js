@@ -1,6 +1,6 @@
 /// Shows a provider's raster tiles.
 import { TILE_SIZE } from './map-view.js';
-import { fromWgs84, toWgs84 } from './place/datum.js';
+import { fromWgs84, toWgs84 } from '../place/datum.js';
 
 /** @typedef {import('./map-info.js').Raster} Raster */
 
