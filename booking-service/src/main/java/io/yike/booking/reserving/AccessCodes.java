@@ -64,7 +64,7 @@ public class AccessCodes {
     /// Gives the booking's code the next number and keeps its digits, so that it can be sent to other locks.
     ///
     /// @return when the code is valid; empty if the booking has none
-    Optional<Span> renumber(UUID bookingId) {
+    public Optional<Span> renumber(UUID bookingId) {
         return jdbc.sql("""
                         with former as (
                             update access_code set revoked = true where booking_id = :id and not revoked returning *)

@@ -175,7 +175,7 @@ public class BookingConsequences {
     }
 
     /// Gives the resident a whole no-show period from now, unless the booking has not started yet.
-    void restartNoShowPeriod(Booking booking) {
+    public void restartNoShowPeriod(Booking booking) {
         Instant now = clock.instant();
         if (now.isAfter(booking.span().start())) {
             deadlines.set(NO_SHOW, booking.id().toString(), now.plus(noShowPeriod(booking)));
@@ -221,7 +221,7 @@ public class BookingConsequences {
     }
 
     /// Issues a new access code for the booking's time, and revokes the previous one. An unpaid booking gets none.
-    void issueCode(Booking booking) {
+    public void issueCode(Booking booking) {
         if (counterPayments.isUnpaid(booking)) {
             return;
         }
@@ -231,13 +231,13 @@ public class BookingConsequences {
         lockCodes.setAll(booking.id(), valid, clock.instant());
     }
 
-    void revokeCode(Booking booking) {
+    public void revokeCode(Booking booking) {
         codes.revoke(booking.id());
         lockCodes.revokeAll(booking.id(), clock.instant());
     }
 
     /// Returns the time at which an unused booking becomes a no-show.
-    Instant noShowDeadline(Booking booking) {
+    public Instant noShowDeadline(Booking booking) {
         return booking.span().start().plus(noShowPeriod(booking));
     }
 

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 /// Publishes the events of a booking that leave its state as it is: reminders, reports, corrections and money. Each
 /// raises the booking's version, in the caller's transaction.
 @Component
-class BookingNotices {
+public class BookingNotices {
 
     private final Bookings bookings;
     private final Outbox outbox;
@@ -84,7 +84,7 @@ class BookingNotices {
                         booking.span().end())));
     }
 
-    void publishWorkerDeparted(UUID bookingId, @Nullable String workerName) {
+    public void publishWorkerDeparted(UUID bookingId, @Nullable String workerName) {
         Booking booking = bookings.incrementVersion(bookingId);
         outbox.append(new OutgoingEvent(
                 BookingWorkerDeparted.TYPE,
@@ -110,7 +110,7 @@ class BookingNotices {
     }
 
     /// Publishes the problem of a code whose booking the caller has locked.
-    void publishUnsent(LockCode code) {
+    public void publishUnsent(LockCode code) {
         Booking booking = bookings.incrementVersion(code.bookingId());
         String problem = WireValues.wireValue(Objects.requireNonNull(code.problem()));
         outbox.append(new OutgoingEvent(
@@ -129,7 +129,7 @@ class BookingNotices {
     }
 
     /// Publishes a damage report of the booking.
-    void publishDamage(UUID bookingId, UUID damageId, @Nullable UUID unitId) {
+    public void publishDamage(UUID bookingId, UUID damageId, @Nullable UUID unitId) {
         Booking booking = bookings.incrementVersion(bookingId);
         outbox.append(new OutgoingEvent(
                 BookingDamageReported.TYPE,

@@ -108,7 +108,7 @@ public class Bookings {
     }
 
     /// Returns the resident's bookings that are confirmed or in use, and so can have an access code.
-    List<UUID> idsWithAccessCode(UUID residentId) {
+    public List<UUID> idsWithAccessCode(UUID residentId) {
         return jdbc.sql("""
                         select id from booking
                         where resident_id = :residentId and state in ('confirmed', 'in_use')
@@ -310,7 +310,7 @@ public class Bookings {
     }
 
     /// Saves only the charges of a locked booking. The caller publishes why they changed.
-    void saveCharges(Booking booking) {
+    public void saveCharges(Booking booking) {
         jdbc.sql("""
                         update booking set currency = :currency, fee = :fee, deposit = :deposit, due = :due,
                             refund_hours = :refundHours, refund_amounts = :refundAmounts, forfeited = :forfeited,
@@ -323,7 +323,7 @@ public class Bookings {
     }
 
     /// Sets the quantity of a locked booking's line.
-    void setQuantity(UUID bookingId, int line, int quantity) {
+    public void setQuantity(UUID bookingId, int line, int quantity) {
         jdbc.sql("update booking_line set quantity = :quantity where booking_id = :id and line = :line")
                 .param("id", bookingId)
                 .param("line", line)

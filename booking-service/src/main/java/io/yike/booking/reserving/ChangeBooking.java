@@ -72,7 +72,7 @@ public class ChangeBooking {
     }
 
     /// Saves a decision about a booking that the caller has locked, with its consequences.
-    Decision saveDecision(Booking before, Cause cause, Decision decision) {
+    public Decision saveDecision(Booking before, Cause cause, Decision decision) {
         if (decision instanceof Decision.Changed(Booking changed, BookingEvent event)) {
             boolean hasEnded = changed.state() instanceof BookingState.Ended;
             boolean isDecided = before.times().size() > changed.times().size();

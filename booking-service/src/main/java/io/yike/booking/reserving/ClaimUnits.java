@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 /// Finds units for a booking, and moves other bookings to other units if that makes room. It first locks all units in
 /// id order, so a concurrent request waits and then sees the result.
 @Component
-class ClaimUnits {
+public class ClaimUnits {
 
     private final Claims claims;
     private final Resources resources;
@@ -45,10 +45,10 @@ class ClaimUnits {
     /// The lines of a booking, with the locked units that they could get.
     ///
     /// @param leaves for each line, the indivisible parts of its room, or the resource itself
-    record LockedUnits(List<RequestedResource> lines, List<List<UUID>> leaves, Map<UUID, List<UUID>> units) {
+    public record LockedUnits(List<RequestedResource> lines, List<List<UUID>> leaves, Map<UUID, List<UUID>> units) {
 
         /// Returns the index of the first line that needs more units than exist, if any.
-        Optional<Integer> findLineWithTooFewUnits() {
+        public Optional<Integer> findLineWithTooFewUnits() {
             for (int line = 0; line < lines.size(); line++) {
                 for (UUID leaf : leaves.get(line)) {
                     if (units.getOrDefault(leaf, List.of()).size()
@@ -75,7 +75,7 @@ class ClaimUnits {
     }
 
     /// Locks all units that the lines could get, and those on which the fair-use check depends.
-    LockedUnits lock(List<RequestedResource> lines) {
+    public LockedUnits lock(List<RequestedResource> lines) {
         List<List<UUID>> leaves = lines.stream()
                 .map(line -> resources.indivisibleParts(line.resource().id()))
                 .toList();
@@ -92,14 +92,14 @@ class ClaimUnits {
     /// The changes to claims that give a booking its units.
     ///
     /// @param exchanged the claims of other bookings that move to other units
-    record Plan(List<Claim> added, List<Claim> exchanged) {}
+    public record Plan(List<Claim> added, List<Claim> exchanged) {}
 
     /// Plans claims for all lines, or returns empty if too few units are free. The booking's existing claims are
     /// ignored.
     ///
     /// @param lockedUnits the result of [#lock]
     /// @param times all times that the booking must reserve
-    Optional<Plan> plan(LockedUnits lockedUnits, UUID bookingId, List<Span> times) {
+    public Optional<Plan> plan(LockedUnits lockedUnits, UUID bookingId, List<Span> times) {
         Instant now = clock.instant();
         Map<UUID, List<Claim>> neededClaimsByResource = neededClaims(lockedUnits, bookingId, times);
         List<Claim> activeClaims = claims.active(neededClaimsByResource.keySet(), now, now.plus(settings.overdueFor()));
@@ -145,7 +145,8 @@ class ClaimUnits {
     }
 
     /// Returns the claim changes that let the claims in `out` keep their units, or empty if no allocation exists.
-    static Optional<List<Claim>> reallocate(Map<UUID, List<UUID>> units, List<Claim> activeClaims, List<Claim> out) {
+    public static Optional<List<Claim>> reallocate(
+            Map<UUID, List<UUID>> units, List<Claim> activeClaims, List<Claim> out) {
         Map<UUID, Claim> previousClaimsById = new HashMap<>();
         activeClaims.forEach(claim -> previousClaimsById.put(claim.id(), claim));
         List<Claim> changed = new ArrayList<>(out);
@@ -175,7 +176,7 @@ class ClaimUnits {
     }
 
     /// Replaces the booking's claims with the planned ones.
-    void claim(UUID bookingId, Plan plan) {
+    public void claim(UUID bookingId, Plan plan) {
         claims.deleteAll(bookingId);
         claims.change(plan.exchanged());
         claims.add(plan.added());
@@ -183,7 +184,7 @@ class ClaimUnits {
 
     /// Frees the claims for the time that the booking did not get, after the keeper's decision about a move or an
     /// undone hand-out.
-    void releaseUnusedTime(Booking booking) {
+    public void releaseUnusedTime(Booking booking) {
         List<Claim> keptClaims = new ArrayList<>();
         List<Claim> unusedClaims = new ArrayList<>();
         for (Claim claim : claims.of(booking.id())) {

@@ -174,14 +174,14 @@ public class Claims {
     }
 
     /// Reactivates released claims.
-    void restore(Collection<Claim> claims) {
+    public void restore(Collection<Claim> claims) {
         jdbc.sql("update claim set active = true where id = any(:ids)")
                 .param("ids", claims.stream().map(Claim::id).toArray(UUID[]::new))
                 .update();
     }
 
     /// Deletes claims whose units are not handed out.
-    void remove(Collection<Claim> claims) {
+    public void remove(Collection<Claim> claims) {
         if (!claims.isEmpty()) {
             jdbc.sql("delete from claim where id = any(:ids)")
                     .param("ids", claims.stream().map(Claim::id).toArray(UUID[]::new))
@@ -262,7 +262,7 @@ public class Claims {
     }
 
     /// Records that a unit is on the shelf, in the condition that it had.
-    void putBack(UUID handoverId, Claim claim, Instant now, String actor) {
+    public void putBack(UUID handoverId, Claim claim, Instant now, String actor) {
         Condition condition = jdbc.sql("select condition from unit where id = :id")
                 .param("id", claim.unitId())
                 .query(Row.to(row -> WireValues.constant(Condition.class, row.text("condition"))))
@@ -273,7 +273,7 @@ public class Claims {
     /// Gives a returned unit the condition in which it went out, unless it has been lent or marked since.
     ///
     /// @param wasLost whether the return may have retired it
-    void restoreCondition(Claim claim, boolean wasLost) {
+    public void restoreCondition(Claim claim, boolean wasLost) {
         jdbc.sql("""
                         with last as (
                             select distinct on (what) what, booking_id, condition from handover
@@ -291,7 +291,7 @@ public class Claims {
     }
 
     /// Returns the claims that a return or the end of the booking has released.
-    List<Claim> releasedOf(UUID bookingId) {
+    public List<Claim> releasedOf(UUID bookingId) {
         return jdbc.sql(COLUMNS + "where booking_id = :id and not active order by line, unit_id")
                 .param("id", bookingId)
                 .query(Row.to(Claims::claim))
@@ -314,7 +314,7 @@ public class Claims {
     }
 
     /// Whether the unit was ever handed out for the booking.
-    boolean wasHandedOut(UUID bookingId, UUID unitId) {
+    public boolean wasHandedOut(UUID bookingId, UUID unitId) {
         return jdbc.sql("select exists (select from handover where booking_id = :bookingId and unit_id = :unitId)")
                 .param("bookingId", bookingId)
                 .param("unitId", unitId)
@@ -323,7 +323,7 @@ public class Claims {
     }
 
     /// Deletes the notes and photos of hand-overs before this time. The recorded condition stays.
-    void deleteNotes(Instant before) {
+    public void deleteNotes(Instant before) {
         jdbc.sql("""
                         update handover set note = null, photo = null
                         where at < :before and (note is not null or photo is not null)

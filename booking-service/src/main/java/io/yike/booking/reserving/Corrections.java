@@ -51,12 +51,13 @@ public class Corrections {
         this.json = json;
     }
 
-    void add(Booking booking, CorrectionKind kind, String actor) {
+    public void add(Booking booking, CorrectionKind kind, String actor) {
         add(booking, kind, actor, null, null);
     }
 
     /// @param booking as it was before the correction
-    void add(Booking booking, CorrectionKind kind, String actor, @Nullable String note, @Nullable UUID otherBookingId) {
+    public void add(
+            Booking booking, CorrectionKind kind, String actor, @Nullable String note, @Nullable UUID otherBookingId) {
         jdbc.sql("""
                         insert into booking_correction (id, booking_id, kind, note, other_booking_id, former_start, as_booked,
                             actor, at)

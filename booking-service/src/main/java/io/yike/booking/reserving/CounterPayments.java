@@ -57,7 +57,7 @@ public class CounterPayments {
 
     /// Whether a missing payment prevents the hand-out. A no-show can still be handed out. Its payments are
     /// settled by then, so it counts as paid if it has any that was neither refused nor an abandoned checkout.
-    boolean blocksHandOut(Booking booking) {
+    public boolean blocksHandOut(Booking booking) {
         return booking.state() instanceof BookingState.NoShow
                 ? isUnpaidNoShow(booking, paymentsOf(booking))
                 : isUnpaid(booking);
@@ -98,7 +98,7 @@ public class CounterPayments {
     /// never paid.
     ///
     /// @param isCashReceived whether the keeper has received the deposit, and a fee that was never paid
-    Booking settleRevival(Booking noShow, boolean isCashReceived) {
+    public Booking settleRevival(Booking noShow, boolean isCashReceived) {
         Charges charges = noShow.charges();
         if (charges == null) {
             return noShow;
@@ -120,7 +120,7 @@ public class CounterPayments {
     /// Makes a locked booking unpaid again, because its cash was recorded by mistake. No refund becomes due.
     ///
     /// @return false unless all of its money is cash that is not charged yet
-    boolean undo(Booking booking) {
+    public boolean undo(Booking booking) {
         List<Payment> active = payments.lockAll(booking.id()).stream()
                 .filter(Payment::isActive)
                 .toList();
@@ -135,7 +135,7 @@ public class CounterPayments {
     }
 
     /// Whether any of the booking's money is or was captured.
-    boolean isCharged(Booking booking) {
+    public boolean isCharged(Booking booking) {
         return paymentsOf(booking).stream().anyMatch(it -> it.taken().isPositive());
     }
 

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /// Gives delayed bookings a unit once one is returned, repaired or added, and notifies their residents.
 @Component
-class EndDelays {
+public class EndDelays {
 
     static final String DEADLINE = "booking-units-back";
 
@@ -47,7 +47,7 @@ class EndDelays {
     }
 
     /// Schedules the check, because the caller has locked the units, and bookings come first in the lock order.
-    void afterUnitIsBack(UUID resourceId) {
+    public void afterUnitIsBack(UUID resourceId) {
         if (!bookings.awaitingUnits(resourceId).isEmpty()) {
             deadlines.set(DEADLINE, resourceId.toString(), clock.instant());
         }

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 /// Offers a freed time to the waiting list in the transaction that frees it, so that no other booking can take it
 /// first. An offer is a held booking; when its hold expires, the next entry gets an offer.
 @Component
-class FreedTimes implements WaitingListOffers {
+public class FreedTimes implements WaitingListOffers {
 
     /// The upper bound of a buffer between bookings, by which searches of the waiting list are widened.
     private static final Duration LONGEST_BUFFER = Duration.ofDays(1);
@@ -63,7 +63,7 @@ class FreedTimes implements WaitingListOffers {
 
     /// Takes the locks needed to free a booking's time: the waiting list, then its residents, then the units. [Book]
     /// takes the last two in the same order, which avoids deadlocks.
-    void lockForOffers(Booking booking) {
+    public void lockForOffers(Booking booking) {
         lock(
                 lists.lockWaiting(booking.facilityId(), withBuffers(coveringSpan(booking)), clock.instant()),
                 booking.facilityId(),
@@ -77,7 +77,7 @@ class FreedTimes implements WaitingListOffers {
     }
 
     /// Takes the locks needed to make offers for a resource that gains a unit.
-    void lockForOffers(UUID facilityId, UUID resourceId) {
+    public void lockForOffers(UUID facilityId, UUID resourceId) {
         lock(entriesFor(facilityId, resourceId), facilityId, Stream.of(), Stream.of(resourceId));
     }
 
@@ -153,7 +153,7 @@ class FreedTimes implements WaitingListOffers {
     }
 
     /// Makes offers for the time that a booking frees, also if only some of its units were returned.
-    void offer(Booking booking) {
+    public void offer(Booking booking) {
         offer(booking.facilityId(), freedSpan(booking));
     }
 
@@ -164,7 +164,7 @@ class FreedTimes implements WaitingListOffers {
     }
 
     /// Makes offers to the entries that wait for a resource that has gained a unit.
-    void offer(UUID facilityId, UUID resourceId) {
+    public void offer(UUID facilityId, UUID resourceId) {
         offer(entriesFor(facilityId, resourceId));
     }
 

@@ -39,7 +39,7 @@ public class PlanRefund {
 
     static final String FEE_ITEM = "fee";
     static final String DEPOSIT_ITEM = "deposit";
-    static final String FEWER_UNITS = "fewer_units";
+    public static final String FEWER_UNITS = "fewer_units";
     static final String CUT_SHORT = "cut_short";
 
     private final Bookings bookings;

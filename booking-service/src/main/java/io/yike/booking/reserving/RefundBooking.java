@@ -95,7 +95,7 @@ public class RefundBooking {
     /// less than was booked. The caller must read the booking again afterwards.
     ///
     /// @param amount in minor units; it is limited to what is left of the fee
-    void giveBack(Booking booking, long amount, String reason, String actor) {
+    public void giveBack(Booking booking, long amount, String reason, String actor) {
         List<PlanRefund.Source> sources = planRefund.ofFee(booking, amount);
         if (!sources.isEmpty()) {
             record(booking, sources, 0, reason, Bearer.FACILITY, actor);
@@ -118,7 +118,7 @@ public class RefundBooking {
 
     /// Returns a copy whose fee is what the resident still pays. A waiver lowers the stored fee, but a refund of
     /// captured money, such as the fee of a revived no-show, does not.
-    Booking afterRefunds(Booking booking) {
+    public Booking afterRefunds(Booking booking) {
         Charges charges = booking.charges();
         if (charges == null) {
             return booking;

@@ -1,10 +1,10 @@
 package io.yike.booking.reserving.adapter;
 
 import io.yike.booking.payments.RefundParts;
-import io.yike.booking.reserving.AttendVisit;
-import io.yike.booking.reserving.CorrectBooking;
 import io.yike.booking.reserving.Corrections;
-import io.yike.booking.reserving.UndoHandOut;
+import io.yike.booking.reserving.desk.AttendVisit;
+import io.yike.booking.reserving.desk.CorrectBooking;
+import io.yike.booking.reserving.desk.UndoHandOut;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Decision;
 import io.yike.booking.wire.Refusals;

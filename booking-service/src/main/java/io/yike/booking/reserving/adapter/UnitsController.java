@@ -5,7 +5,7 @@ import io.yike.booking.facilities.domain.Condition;
 import io.yike.booking.facilities.domain.Kind;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Unit;
-import io.yike.booking.reserving.ManageUnits;
+import io.yike.booking.reserving.desk.ManageUnits;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.UnitsApi;
 import io.yike.contracts.booking.model.ConditionJson;

@@ -1,8 +1,8 @@
 package io.yike.booking.reserving.adapter;
 
 import io.yike.booking.payments.Payment;
-import io.yike.booking.reserving.AttendVisit;
 import io.yike.booking.reserving.CounterPayments;
+import io.yike.booking.reserving.desk.AttendVisit;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.visits.domain.Destination;
 import io.yike.booking.visits.domain.Visit;

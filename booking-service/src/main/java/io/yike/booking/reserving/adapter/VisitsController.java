@@ -1,6 +1,6 @@
 package io.yike.booking.reserving.adapter;
 
-import io.yike.booking.reserving.AttendVisit;
+import io.yike.booking.reserving.desk.AttendVisit;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.visits.Visits;
 import io.yike.booking.visits.domain.Visit;

@@ -1,6 +1,9 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.doors;
 
+import io.yike.booking.reserving.AccessCodes;
 import io.yike.booking.reserving.AccessCodes.AccessCode;
+import io.yike.booking.reserving.BookingConsequences;
+import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.mandates.MandateEndListener;
 import java.util.Optional;

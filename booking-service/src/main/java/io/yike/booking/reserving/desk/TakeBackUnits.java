@@ -1,7 +1,13 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.desk;
 
 import io.yike.booking.facilities.domain.Condition;
+import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.ChangeBooking;
+import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.Claims.Return;
+import io.yike.booking.reserving.Corrections;
+import io.yike.booking.reserving.EndDelays;
+import io.yike.booking.reserving.FreedTimes;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal.ReportedTimeRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.UnitUnknown;

@@ -1,5 +1,8 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.desk;
 
+import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.ClaimUnits;
+import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.kit.time.Span;

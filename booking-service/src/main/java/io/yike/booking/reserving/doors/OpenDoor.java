@@ -1,9 +1,11 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.doors;
 
 import io.yike.booking.BookingSettings;
 import io.yike.booking.locks.LockCode;
 import io.yike.booking.locks.LockCodes;
 import io.yike.booking.locks.LockProvider;
+import io.yike.booking.reserving.AccessCodes;
+import io.yike.booking.reserving.ChangeBooking;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;
 import io.yike.booking.reserving.domain.Decision;

@@ -1,5 +1,8 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.desk;
 
+import io.yike.booking.reserving.BookingNotices;
+import io.yike.booking.reserving.Claims;
+import io.yike.booking.reserving.Damages;
 import io.yike.booking.reserving.Damages.Damage;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Claim;

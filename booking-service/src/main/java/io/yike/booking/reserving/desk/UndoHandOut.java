@@ -1,9 +1,19 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.desk;
 
 import io.yike.booking.availability.FindFreeTimes.RequestedResource;
 import io.yike.booking.payments.RefundParts;
+import io.yike.booking.reserving.Book;
+import io.yike.booking.reserving.BookingConsequences;
+import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.ChangeBooking;
 import io.yike.booking.reserving.ChangeBooking.Cause;
+import io.yike.booking.reserving.ClaimUnits;
+import io.yike.booking.reserving.Claims;
+import io.yike.booking.reserving.Corrections;
 import io.yike.booking.reserving.Corrections.Correction;
+import io.yike.booking.reserving.CounterPayments;
+import io.yike.booking.reserving.FreedTimes;
+import io.yike.booking.reserving.PlanRefund;
 import io.yike.booking.reserving.domain.AsBooked;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;

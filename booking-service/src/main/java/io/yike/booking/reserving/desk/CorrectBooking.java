@@ -1,10 +1,19 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.desk;
 
 import io.yike.booking.availability.FindFreeTimes.RequestedResource;
 import io.yike.booking.availability.domain.TimeRefusal;
 import io.yike.booking.facilities.domain.Condition;
 import io.yike.booking.facilities.domain.Unit;
+import io.yike.booking.reserving.Book;
+import io.yike.booking.reserving.BookingConsequences;
+import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.ChangeBooking;
 import io.yike.booking.reserving.ChangeBooking.Cause;
+import io.yike.booking.reserving.ClaimUnits;
+import io.yike.booking.reserving.Claims;
+import io.yike.booking.reserving.Corrections;
+import io.yike.booking.reserving.CounterPayments;
+import io.yike.booking.reserving.FreedTimes;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;

@@ -1,7 +1,11 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.desk;
 
 import io.yike.booking.payments.Method;
 import io.yike.booking.payments.Payment;
+import io.yike.booking.reserving.AccessCodes;
+import io.yike.booking.reserving.BookingNotices;
+import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.ChangeBooking;
 import io.yike.booking.reserving.ChangeBooking.Cause;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal;

@@ -1,6 +1,7 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.desk;
 
 import io.yike.booking.BookingSettings;
+import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.booking.reserving.domain.UnitAllocation;
 import java.time.Clock;

@@ -1,9 +1,13 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.desk;
 
 import io.yike.booking.facilities.Resources;
 import io.yike.booking.facilities.domain.Condition;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Unit;
+import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.Claims;
+import io.yike.booking.reserving.EndDelays;
+import io.yike.booking.reserving.FreedTimes;
 import io.yike.booking.reserving.domain.BookingRefusal.UnitRefusal;
 import io.yike.kit.id.Ids;
 import java.util.List;

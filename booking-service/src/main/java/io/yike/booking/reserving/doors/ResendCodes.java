@@ -1,7 +1,9 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.doors;
 
 import io.yike.booking.facilities.ManageResources;
 import io.yike.booking.locks.LockCodes;
+import io.yike.booking.reserving.AccessCodes;
+import io.yike.booking.reserving.Bookings;
 import io.yike.kit.deadline.DeadlineHandler;
 import java.time.Instant;
 import java.util.UUID;
