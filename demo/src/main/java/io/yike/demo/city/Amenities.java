@@ -11,9 +11,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The rooms and tools of the shared house, from `amenities.tsv`. A room comes before its parts.
-final class Amenities {
+public final class Amenities {
 
-    static final List<Amenity> ALL = read();
+    public static final List<Amenity> ALL = read();
 
     private static final int UNITS = 4;
 
@@ -22,7 +22,7 @@ final class Amenities {
     /// @param key its id in the demo's registry, which is its name in the first release
     /// @param partOf the key of the room that contains it; null if there is none
     /// @param people the capacity of a room; 0 for a tool
-    record Amenity(
+    public record Amenity(
             String key,
             Name name,
             String picture,
@@ -32,19 +32,19 @@ final class Amenities {
             List<String> features,
             Name description) {
 
-        boolean isTool() {
+        public boolean isTool() {
             return people == 0;
         }
 
-        ResourceKindJson kind() {
+        public ResourceKindJson kind() {
             return isTool() ? ResourceKindJson.ITEMS : ResourceKindJson.ROOM;
         }
 
-        int units() {
+        public int units() {
             return isTool() ? UNITS : 0;
         }
 
-        RulesJson rules() {
+        public RulesJson rules() {
             var rules = isTool()
                     ? new RulesJson(15, 60, 2880).overnight(true)
                     : new RulesJson(30, 60, 240).capacity(people);

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Simulates the sensors in the bins. Each reports its fill level about once a minute.
-final class BinSensors implements Runnable {
+public final class BinSensors implements Runnable {
 
     private static final System.Logger LOG = System.getLogger(BinSensors.class.getName());
 
@@ -47,7 +47,7 @@ final class BinSensors implements Runnable {
     }
 
     /// Adds the weight of a drop-off to the bin.
-    void addDropOff(Bin bin, long weight) {
+    public void addDropOff(Bin bin, long weight) {
         grams.computeIfPresent(bin, (_, before) -> {
             double after = before + weight;
             return Math.min(after, GRAMS_IN_A_FULL_BIN);
@@ -55,12 +55,12 @@ final class BinSensors implements Runnable {
     }
 
     /// Fills the bin and reports it at once.
-    void fill(Bin bin) {
+    public void fill(Bin bin) {
         fill(bin, NEARLY_FULL);
     }
 
     /// @param share the new level, from 0 to 1
-    void fill(Bin bin, double share) {
+    public void fill(Bin bin, double share) {
         grams.put(bin, share * GRAMS_IN_A_FULL_BIN);
         report(bin);
     }
@@ -70,14 +70,14 @@ final class BinSensors implements Runnable {
     }
 
     /// The weight in grams of the contents of a recycling point's bins for these materials.
-    long gramsInside(UUID pointId, Collection<MaterialJson> materials) {
+    public long gramsInside(UUID pointId, Collection<MaterialJson> materials) {
         return Math.round(binsAt(pointId, materials)
                 .mapToDouble(bin -> grams.getOrDefault(bin, 0.0))
                 .sum());
     }
 
     /// Empties these bins after a crew's visit, and reports the new level.
-    void emptyBins(UUID pointId, Collection<MaterialJson> materials) {
+    public void emptyBins(UUID pointId, Collection<MaterialJson> materials) {
         binsAt(pointId, materials).forEach(bin -> {
             grams.put(bin, 0.0);
             report(bin);

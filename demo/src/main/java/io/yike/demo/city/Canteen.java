@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 
 /// A shop's counter that serves a set lunch under a meal programme. The lunch is a separate item that only the
 /// programme sells, so the shop's other stock and its catalogue do not change.
-record Canteen(Town town, Shop shop, UUID programmeId) {
+public record Canteen(Town town, Shop shop, UUID programmeId) {
 
     private static final String SKU = "set-lunch";
     private static final Name LUNCH = new Name("两荤一素午餐", "Set lunch");
@@ -43,7 +43,7 @@ record Canteen(Town town, Shop shop, UUID programmeId) {
     /// Creates the lunch item, the sponsoring office and the programme.
     ///
     /// @param key the prefix of the idempotency keys, so that a repeated call creates nothing twice
-    static Canteen open(Town town, Shop shop, String key) {
+    public static Canteen open(Town town, Shop shop, String key) {
         var storeId = town.storeId(shop);
         var price = new PriceJson(PRICE_FEN, StoreRequests.CURRENCY);
         town.storeClientOf(shop)
@@ -106,7 +106,7 @@ record Canteen(Town town, Shop shop, UUID programmeId) {
     }
 
     /// Enrols a resident in the meal programme, and returns the code of the member's card.
-    String enrol(UUID residentId, String name, String household) {
+    public String enrol(UUID residentId, String name, String household) {
         var details = new MemberDetailsJson(name)
                 .household(household)
                 .subsidy(new PriceJson(SUBSIDY_FEN, StoreRequests.CURRENCY));
@@ -117,7 +117,7 @@ record Canteen(Town town, Shop shop, UUID programmeId) {
     }
 
     /// Orders one lunch at the counter, for cash.
-    ApiResult<OrderJson> order(String key, String card, boolean handedOver) {
+    public ApiResult<OrderJson> order(String key, String card, boolean handedOver) {
         var form = new PlaceOrderRequestJson(
                         FulfilmentJson.PICKUP,
                         List.of(new BasketLineJson(SKU, 1).name(LUNCH.zh())),

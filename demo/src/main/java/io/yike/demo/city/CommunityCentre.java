@@ -22,9 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The opening hours and prices that the shared facility has for visitors. Without them it is always open and free,
 /// which suits simulated days and tests.
-final class CommunityCentre {
+public final class CommunityCentre {
 
-    static final String DRILL = "Drill";
+    public static final String DRILL = "Drill";
     static final int OPENS = 8;
     static final int CLOSES = 22;
 
@@ -49,23 +49,23 @@ final class CommunityCentre {
         this.facilities = facilities;
     }
 
-    static Amenity amenity(String key) {
+    public static Amenity amenity(String key) {
         return Amenities.ALL.stream()
                 .filter(each -> each.key().equals(key))
                 .findFirst()
                 .orElseThrow();
     }
 
-    UUID idOf(String amenityKey) {
+    public UUID idOf(String amenityKey) {
         return Objects.requireNonNull(facilities.amenities().get(amenity(amenityKey)));
     }
 
-    void setPrices() {
+    public void setPrices() {
         PRICES.keySet().forEach(this::setPrice);
     }
 
     /// Gives a room or tool its price, unless it has one.
-    void setPrice(String amenityKey) {
+    public void setPrice(String amenityKey) {
         var path = "/v1/resources/" + idOf(amenityKey);
         var resource = (ObjectNode) town.operator().get(path, JsonNode.class).get();
         if (!resource.has("pricing")) {
@@ -76,7 +76,7 @@ final class CommunityCentre {
     }
 
     /// Replaces the weekly hours with those of a real centre.
-    synchronized void setUsualHours() {
+    public synchronized void setUsualHours() {
         var facility = read();
         var week = Arrays.stream(DayOfWeek.values())
                 .map(day ->
@@ -87,7 +87,7 @@ final class CommunityCentre {
     }
 
     /// Adds the next hours to today's and tomorrow's, if the centre would be closed in them.
-    synchronized void keepOpen() {
+    public synchronized void keepOpen() {
         var facility = read();
         var extended = withNextHours(facility.deepCopy());
         if (!extended.equals(facility)) {
@@ -101,7 +101,7 @@ final class CommunityCentre {
     }
 
     /// Adds special days to the opening hours, so that they include the next hours. No opening is removed.
-    static void extend(ObjectNode hours, Clock clock) {
+    public static void extend(ObjectNode hours, Clock clock) {
         var now = ZonedDateTime.ofInstant(clock.instant(), StoreRequests.ZONE);
         var needed = new TreeMap<LocalDate, BitSet>();
         for (var hour = now.truncatedTo(ChronoUnit.HOURS);

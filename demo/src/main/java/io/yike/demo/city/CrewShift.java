@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// A simulated crew. It polls its route, drives to the next stop, empties the bins or loads the residents' items, and
 /// unloads at the plant when it is full or has nothing left to do.
-final class CrewShift implements Runnable {
+public final class CrewShift implements Runnable {
 
     private static final System.Logger LOG = System.getLogger(CrewShift.class.getName());
 
@@ -45,13 +45,13 @@ final class CrewShift implements Runnable {
     private volatile boolean isTakenOver;
 
     /// Counts the work of all crews.
-    static final class Totals {
+    public static final class Totals {
         private final AtomicInteger points = new AtomicInteger();
         private final AtomicInteger pickups = new AtomicInteger();
         private final AtomicInteger unloadings = new AtomicInteger();
         private final AtomicLong kilograms = new AtomicLong();
 
-        String summary(int booked) {
+        public String summary(int booked) {
             return String.format(
                     Locale.ROOT,
                     "collected: %d of %d pickups booked, bins at %d points, %,d kg brought to the plant in %d trips",

@@ -5,6 +5,7 @@ import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.Item;
 import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.Shop;
+import io.yike.demo.city.setup.StoreSetup;
 import io.yike.travel.Coordinate;
 import java.util.Comparator;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.District;
+import io.yike.demo.city.setup.StoreSetup;
 import io.yike.local.ClientCredentials;
 import java.time.Clock;
 import java.util.Map;

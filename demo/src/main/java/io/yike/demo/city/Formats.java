@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 /// Formats amounts, durations and columns for the console.
-final class Formats {
+public final class Formats {
 
     private Formats() {}
 
@@ -16,11 +16,11 @@ final class Formats {
     }
 
     /// Formats seconds, e.g. `    4.2 s`, padded to a width that fits a few hours.
-    static String seconds(double seconds) {
+    public static String seconds(double seconds) {
         return String.format(Locale.ROOT, "%7.1f s", seconds);
     }
 
-    static String seconds(Duration duration) {
+    public static String seconds(Duration duration) {
         return seconds(duration.toMillis() / 1000.0).strip();
     }
 

@@ -34,6 +34,8 @@ import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.Shop;
+import io.yike.demo.city.setup.CityOfficeSetup;
+import io.yike.demo.city.setup.StoreSetup;
 import io.yike.local.ClientCredentials;
 import java.net.URI;
 import java.nio.file.Path;

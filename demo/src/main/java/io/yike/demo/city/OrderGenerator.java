@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Generates the households' orders of a day. The same seed gives the same orders every day, with other references.
-final class OrderGenerator {
+public final class OrderGenerator {
 
     private static final Set<Shelf> EVERYDAY = Set.of(Shelf.DRINKS, Shelf.SNACKS, Shelf.HOUSEHOLD);
     private static final int MOST_LINES = 4;
@@ -32,7 +32,7 @@ final class OrderGenerator {
     private final List<Item> scarce;
 
     /// @param day a prefix that makes the references of two days differ
-    OrderGenerator(District district, String day) {
+    public OrderGenerator(District district, String day) {
         this.district = district;
         this.day = day;
         this.everyday = district.catalogue().stream()
@@ -44,7 +44,7 @@ final class OrderGenerator {
         this.scarce = district.catalogue().stream().filter(Item::scarce).toList();
     }
 
-    PlannedOrder plannedOrder(int number) {
+    public PlannedOrder plannedOrder(int number) {
         var random = SeededRandom.of(district.seed(), "wish/" + number);
         var household = random.oneOf(district.households());
         int kind = random.between(0, 99);
@@ -111,7 +111,7 @@ final class OrderGenerator {
     }
 
     /// An ordinary order that most nearby stores can fulfil, for the demonstration.
-    PlannedOrder simpleOrder(int number) {
+    public PlannedOrder simpleOrder(int number) {
         var random = SeededRandom.of(district.seed(), "simple wish/" + number);
         return new PlannedOrder(
                 "%s-%05d".formatted(day, number),

@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /// Builds order-service's requests from a planned order.
-final class OrderRequests {
+public final class OrderRequests {
 
     private OrderRequests() {}
 
@@ -38,7 +38,7 @@ final class OrderRequests {
     }
 
     /// @param storeIds returns store-service's id of a shop
-    static PlaceOrderRequestJson order(PlannedOrder planned, Function<Shop, UUID> storeIds, Instant now) {
+    public static PlaceOrderRequestJson order(PlannedOrder planned, Function<Shop, UUID> storeIds, Instant now) {
         return switch (planned.fulfilment()) {
             case Fulfilment.AsSoonAsPossible() -> delivery(planned);
             case Fulfilment.InWindow(var in, var length) ->

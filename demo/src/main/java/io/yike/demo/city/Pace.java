@@ -3,20 +3,20 @@ package io.yike.demo.city;
 import java.time.Duration;
 
 /// How many times faster than real people the simulated people act. The services run in real time.
-final class Pace {
+public final class Pace {
 
     /// The speed-up for a delivery that a visitor follows on the map. A few streets take about half a minute.
     static final double WATCHED = 3;
 
     /// The speed-up for showing one order: slow enough to follow, yet delivered in about 15 seconds.
-    static final double SHOWING = 30;
+    public static final double SHOWING = 30;
 
     /// The speed-up for a simulated day, at which forty couriers deliver a few orders per second.
-    static final double DAY = 60;
+    public static final double DAY = 60;
 
     /// The speed-up for load runs, at which the couriers deliver five or more orders per second and report no
     /// positions on the way.
-    static final double RUSH = 240;
+    public static final double RUSH = 240;
 
     private volatile double speedUp;
 
@@ -24,7 +24,7 @@ final class Pace {
         this.speedUp = speedUp;
     }
 
-    void setSpeedUp(double speedUp) {
+    public void setSpeedUp(double speedUp) {
         this.speedUp = speedUp;
     }
 

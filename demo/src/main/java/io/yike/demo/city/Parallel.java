@@ -10,13 +10,13 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /// Runs the same task for many inputs, a limited number at a time.
-final class Parallel {
+public final class Parallel {
 
     private Parallel() {}
 
     /// @return the results in the order of the inputs
     /// @throws RuntimeException the first failure, after all inputs have been tried
-    static <A, B> List<B> map(Collection<A> inputs, int atOnce, Function<A, B> work) {
+    public static <A, B> List<B> map(Collection<A> inputs, int atOnce, Function<A, B> work) {
         try (var threads =
                 Executors.newFixedThreadPool(atOnce, Thread.ofVirtual().factory())) {
             var futures = threads.invokeAll(inputs.stream()

@@ -11,7 +11,7 @@ import java.util.Optional;
 ///
 /// @param reference the platform's own number, unique for each planned order
 /// @param cancelsAfter when the buyer cancels, if at all
-record PlannedOrder(
+public record PlannedOrder(
         String reference,
         Fulfilment fulfilment,
         Household household,
@@ -21,17 +21,17 @@ record PlannedOrder(
         boolean throughSmallPlatform,
         Optional<Duration> cancelsAfter) {
 
-    PlannedOrder {
+    public PlannedOrder {
         lines = List.copyOf(lines);
     }
 
     /// A line of the basket.
     ///
     /// @param substitutable whether the store may change the line
-    record Line(Item item, int quantity, boolean substitutable) {}
+    public record Line(Item item, int quantity, boolean substitutable) {}
 
     /// How the order is paid.
-    sealed interface Payment {
+    public sealed interface Payment {
 
         /// Payment by token at the provider.
         ///
@@ -44,7 +44,7 @@ record PlannedOrder(
     }
 
     /// How the order reaches the household.
-    sealed interface Fulfilment {
+    public sealed interface Fulfilment {
         record AsSoonAsPossible() implements Fulfilment {}
 
         /// Delivery within a later time window.

@@ -16,6 +16,7 @@ import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.Rider;
 import io.yike.demo.city.district.Shop;
+import io.yike.demo.city.setup.FacilitySetup;
 import io.yike.demo.stack.DemoPlatform;
 import io.yike.local.ClientCredentials;
 import io.yike.travel.Coordinate;
@@ -29,17 +30,17 @@ import org.jspecify.annotations.Nullable;
 
 /// The people whose role a visitor can take. Each gets a login on first use. All live and work near one store, so that
 /// one order can pass through all their roles.
-final class Players {
+public final class Players {
 
-    static final String RESIDENT_LOGIN = "resident";
-    static final String AGENT = "agent";
-    static final String KEEPER = "keeper";
-    static final String CLERK = "clerk";
-    static final String COURIER = "courier";
-    static final String CREW = "crew";
+    public static final String RESIDENT_LOGIN = "resident";
+    public static final String AGENT = "agent";
+    public static final String KEEPER = "keeper";
+    public static final String CLERK = "clerk";
+    public static final String COURIER = "courier";
+    public static final String CREW = "crew";
 
-    static final Name RESIDENT = new Name("林夏", "Lin Xia");
-    static final Name KEEPER_NAME = new Name("吴建国", "Wu Jianguo");
+    public static final Name RESIDENT = new Name("林夏", "Lin Xia");
+    public static final Name KEEPER_NAME = new Name("吴建国", "Wu Jianguo");
     private static final int ROOM = 301;
     private static final double A_FEW_STREETS_METRES = 250;
 
@@ -56,22 +57,22 @@ final class Players {
     private final ApiClient operator;
     private final Registry registry;
 
-    Players(District district, ApiClient operator, Registry registry) {
+    public Players(District district, ApiClient operator, Registry registry) {
         this.district = district;
         this.operator = operator;
         this.registry = registry;
     }
 
-    static UUID residentId(District district) {
+    public static UUID residentId(District district) {
         return UUID.nameUUIDFromBytes(("player " + district.seed()).getBytes(StandardCharsets.UTF_8));
     }
 
-    static Shop shop(District district) {
+    public static Shop shop(District district) {
         return district.featuredShop();
     }
 
     /// The courier who waits nearest to the featured store.
-    static Rider rider(District district) {
+    public static Rider rider(District district) {
         var shop = shop(district).address().point();
         return district.riders().stream()
                 .min(Comparator.comparingDouble(rider -> rider.home().metresTo(shop)))
@@ -80,7 +81,7 @@ final class Players {
 
     /// Chooses the demo resident's flat: a few streets from the featured shop, where that shop delivers fastest
     /// compared with all other shops.
-    static Address home(District district) {
+    public static Address home(District district) {
         var shop = shop(district);
         var corner = shop.address().point();
         return district.households().stream()
@@ -115,7 +116,7 @@ final class Players {
         return Math.max(COURIER_ARRIVES_SECONDS, shop.preparation().toSeconds()) + SECONDS_PER_METRE * route.metres();
     }
 
-    static String crew() {
+    public static String crew() {
         return RecyclingCrews.crewNames().getLast();
     }
 
@@ -137,7 +138,7 @@ final class Players {
     }
 
     /// The query that gives a resident's page her home.
-    static String homeQuery(Address home, String language) {
+    public static String homeQuery(Address home, String language) {
         return "?lat=%s&lng=%s&address=%s"
                 .formatted(home.point().latitude(), home.point().longitude(), encoded(home.in(language)));
     }
@@ -202,7 +203,7 @@ final class Players {
     }
 
     /// Adds a second operator, as the setup checklist advises. No tile logs in as her.
-    void addSecondOperator() {
+    public void addSecondOperator() {
         player("second-operator", "", "/city/", "冯琳 Feng Lin", RoleJson.OPERATOR, null);
     }
 
@@ -243,7 +244,7 @@ final class Players {
                 .orElseThrow();
     }
 
-    static String encoded(String text) {
+    public static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 ///
 /// They get the code from the platform through which they ordered. For an order that a resident placed directly, as a
 /// visitor does, the operator's client reads the code.
-final class Recipients {
+public final class Recipients {
 
     private static final double NOT_AT_HOME_PROBABILITY = 0.012;
     private static final double NO_CODE_PROBABILITY = 0.04;
@@ -48,7 +48,7 @@ final class Recipients {
     }
 
     /// Makes sure that the recipient of this order is at home and has the code.
-    void expect(UUID orderId) {
+    public void expect(UUID orderId) {
         expectedOrderIds.add(orderId);
     }
 
@@ -90,7 +90,7 @@ final class Recipients {
     /// Decides what the courier finds at the door.
     ///
     /// @param storeClient the store's client, which may read the code of a counter order
-    Door ring(DeliveryJson delivery, ApiClient storeClient) {
+    public Door ring(DeliveryJson delivery, ApiClient storeClient) {
         boolean away = random.chance(NOT_AT_HOME_PROBABILITY);
         boolean codeless = random.chance(NO_CODE_PROBABILITY);
         boolean expected = expectedOrderIds.remove(delivery.getOrderId());
@@ -147,7 +147,7 @@ final class Recipients {
     }
 
     /// What the courier finds at the recipient's door.
-    sealed interface Door {
+    public sealed interface Door {
         record Code(String code) implements Door {}
 
         /// The recipient opens but has no code at hand.

@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.UUID;
 
 /// The demo's recycling crews, which empty bins and collect bulky items.
-record RecyclingCrews(List<Crew> crews) {
+public record RecyclingCrews(List<Crew> crews) {
 
-    static final String PLANT = "Plant by the ring road";
+    public static final String PLANT = "Plant by the ring road";
 
     private static final List<String> CREWS = List.of("Crew 1", "Crew 2");
 
     /// A vehicle with its team, and the API client of its app.
-    record Crew(String name, UUID id, ApiClient app) {}
+    public record Crew(String name, UUID id, ApiClient app) {}
 
     /// A kind of item that crews collect.
     ///
     /// @param feeFen the fee for collecting a broken one
     /// @param worthFen the credit for a working one; with 0, the condition does not matter
-    record PickupItem(
+    public record PickupItem(
             String code,
             Name name,
             String picture,
@@ -36,21 +36,21 @@ record RecyclingCrews(List<Crew> crews) {
             long feeFen,
             long worthFen) {
 
-        PickupConditionJson condition(boolean works) {
+        public PickupConditionJson condition(boolean works) {
             return works && worthFen > 0 ? PickupConditionJson.WORKING : PickupConditionJson.BROKEN;
         }
     }
 
-    static List<String> crewNames() {
+    public static List<String> crewNames() {
         return CREWS;
     }
 
     /// The Chinese and English name of one of [#crewNames()].
-    static Name crewName(String key) {
+    public static Name crewName(String key) {
         return new Name("清运 %d 组".formatted(CREWS.indexOf(key) + 1), key);
     }
 
-    static List<PickupItem> pickupItems() {
+    public static List<PickupItem> pickupItems() {
         return List.of(
                 new PickupItem(
                         "fridge",
@@ -121,11 +121,11 @@ record RecyclingCrews(List<Crew> crews) {
     }
 
     /// The materials that both crews carry: all of them.
-    static List<MaterialJson> materials() {
+    public static List<MaterialJson> materials() {
         return List.of(MaterialJson.values());
     }
 
-    static List<CrewSkillJson> skills() {
+    public static List<CrewSkillJson> skills() {
         return List.of(CrewSkillJson.values());
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Stores the demo city's state between runs: ids by name, and client secrets, which the API returns only once.
-final class Registry {
+public final class Registry {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -52,25 +52,25 @@ final class Registry {
         return new Registry(folder, Contents.empty(contents.seed()));
     }
 
-    synchronized Optional<UUID> id(String name) {
+    public synchronized Optional<UUID> id(String name) {
         return Optional.ofNullable(contents.ids().get(name));
     }
 
     /// The id of something that was created earlier. Fails if there is none.
-    UUID getId(String name) {
+    public UUID getId(String name) {
         return id(name).orElseThrow(() -> new IllegalStateException(name + " was not created"));
     }
 
-    synchronized void put(String name, UUID id) {
+    public synchronized void put(String name, UUID id) {
         contents.ids().put(name, id);
     }
 
-    synchronized @Nullable ClientCredentials client(String name) {
+    public synchronized @Nullable ClientCredentials client(String name) {
         var client = contents.clients().get(name);
         return client == null ? null : new ClientCredentials(client.id(), client.secret());
     }
 
-    ClientCredentials getClient(String name) {
+    public ClientCredentials getClient(String name) {
         var client = client(name);
         if (client == null) {
             throw new IllegalStateException("client " + name + " was not created");
@@ -78,20 +78,20 @@ final class Registry {
         return client;
     }
 
-    synchronized void put(String name, ClientCredentials client) {
+    public synchronized void put(String name, ClientCredentials client) {
         contents.clients().put(name, new Client(client.clientId(), client.clientSecret()));
     }
 
-    synchronized boolean done(String step) {
+    public synchronized boolean done(String step) {
         return contents.done().contains(step);
     }
 
-    synchronized void markDone(String step) {
+    public synchronized void markDone(String step) {
         contents.done().add(step);
     }
 
     /// Runs a step unless an earlier start has finished it.
-    void once(String step, Runnable work) {
+    public void once(String step, Runnable work) {
         if (!done(step)) {
             work.run();
             markDone(step);
@@ -100,7 +100,7 @@ final class Registry {
     }
 
     /// Writes the file atomically. Only its owner can read it.
-    synchronized void save() {
+    public synchronized void save() {
         try {
             Files.createDirectories(folder);
             var attributes = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));

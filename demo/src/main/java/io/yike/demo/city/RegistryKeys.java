@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /// The keys under which the registry lists the demo city's stores, people and clients.
-final class RegistryKeys {
+public final class RegistryKeys {
 
     private static final DateTimeFormatter SECOND =
             DateTimeFormatter.ofPattern("yyMMddHHmmss").withZone(ZoneOffset.UTC);
@@ -15,23 +15,23 @@ final class RegistryKeys {
     private RegistryKeys() {}
 
     /// A prefix for the references and idempotency keys of one run.
-    static String ofRun(String kind, Clock clock) {
+    public static String ofRun(String kind, Clock clock) {
         return kind + "-" + SECOND.format(clock.instant());
     }
 
-    static String of(Shop shop) {
+    public static String of(Shop shop) {
         return "shop " + shop.key();
     }
 
-    static String of(Rider rider) {
+    public static String of(Rider rider) {
         return "rider " + rider.phone();
     }
 
-    static String terminalOf(Shop shop) {
+    public static String terminalOf(Shop shop) {
         return "Till of " + shop.key();
     }
 
-    static String phoneOf(Rider rider) {
+    public static String phoneOf(Rider rider) {
         return "Phone of " + rider.key();
     }
 }

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /// @param medicineId the medicine that the facility's box dispenses
 /// @param keypad the client of the facility's locker and medicine box
 /// @param carrier the client of the carrier that puts parcels into the locker
-record SharedFacilities(
+public record SharedFacilities(
         UUID houseId,
         Map<Amenity, UUID> amenities,
         List<Bin> bins,
@@ -37,12 +37,12 @@ record SharedFacilities(
         ApiClient keypad,
         ApiClient carrier) {
 
-    static final String HOUSE = "House by the canal";
-    static final String KEEPER = "Keepers of the house by the canal";
-    static final String BINS = "Smart bins";
-    static final String MEDICINE = "Paracetamol 500 mg";
-    static final String KEYPAD = "Locker and box of the house by the canal";
-    static final String CARRIER = "Parcel carrier";
+    public static final String HOUSE = "House by the canal";
+    public static final String KEEPER = "Keepers of the house by the canal";
+    public static final String BINS = "Smart bins";
+    public static final String MEDICINE = "Paracetamol 500 mg";
+    public static final String KEYPAD = "Locker and box of the house by the canal";
+    public static final String CARRIER = "Parcel carrier";
 
     private static final int POINTS = 30;
     private static final int RESIDENTS = 12;
@@ -53,27 +53,27 @@ record SharedFacilities(
             List.of(MaterialJson.PAPER, MaterialJson.TEXTILES));
 
     /// A bin and its device.
-    record Bin(Point point, UUID pointId, MaterialJson material, UUID deviceId) {}
+    public record Bin(Point point, UUID pointId, MaterialJson material, UUID deviceId) {}
 
     /// A simulated resident and the API client of their app.
-    record Resident(UUID id, ApiClient app) {}
+    public record Resident(UUID id, ApiClient app) {}
 
     /// A recycling point.
     ///
     /// @param key its id in the demo's registry, which is its name in the first release
-    record Point(String key, Name name, Address address, List<MaterialJson> materials) {
+    public record Point(String key, Name name, Address address, List<MaterialJson> materials) {
 
-        String bin(MaterialJson material) {
+        public String bin(MaterialJson material) {
             return key + ", " + material.getValue();
         }
     }
 
     /// The labels of the locker's cells.
-    static List<String> cells() {
+    public static List<String> cells() {
         return IntStream.rangeClosed(1, CELLS).mapToObj("A-%02d"::formatted).toList();
     }
 
-    static List<Point> points(District district) {
+    public static List<Point> points(District district) {
         var random = SeededRandom.of(district.seed(), "recycling points");
         var released = SeededRandom.of(district.seed(), "recycling points");
         return IntStream.rangeClosed(1, POINTS)
@@ -92,7 +92,7 @@ record SharedFacilities(
     }
 
     /// The registry keys of the simulated residents.
-    static List<String> residentNames() {
+    public static List<String> residentNames() {
         return IntStream.rangeClosed(1, RESIDENTS)
                 .mapToObj(number -> "Resident " + number)
                 .toList();

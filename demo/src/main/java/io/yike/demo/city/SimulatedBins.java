@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Simulates the keypad, door and scale of each bin, with the API calls of a real device.
-final class SimulatedBins implements Bins {
+public final class SimulatedBins implements Bins {
 
     private final Town town;
     private final SharedFacilities facilities;
@@ -43,21 +43,21 @@ final class SimulatedBins implements Bins {
     }
 
     /// The bin for that material that is nearest to the resident's home.
-    Bin nearest(MaterialJson material) {
+    public Bin nearest(MaterialJson material) {
         return nearestFirst.stream()
                 .filter(bin -> bin.material() == material)
                 .findFirst()
                 .orElseThrow();
     }
 
-    Optional<Bin> find(String pointId, String material) {
+    public Optional<Bin> find(String pointId, String material) {
         return nearestFirst.stream()
                 .filter(bin -> bin.pointId().toString().equals(pointId)
                         && bin.material().getValue().equals(material))
                 .findFirst();
     }
 
-    Optional<Weighed> weighed(UUID dropOffId) {
+    public Optional<Weighed> weighed(UUID dropOffId) {
         return Optional.ofNullable(weighedByDropOff.get(dropOffId));
     }
 

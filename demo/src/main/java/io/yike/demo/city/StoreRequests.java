@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds store-service's requests for a shop of the district.
-final class StoreRequests {
+public final class StoreRequests {
 
-    static final String CURRENCY = "CNY";
-    static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
+    public static final String CURRENCY = "CNY";
+    public static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
 
     private static final Shop.Hours BREAKFAST = new Shop.Hours(6, 11);
 
@@ -41,7 +41,7 @@ final class StoreRequests {
 
     private StoreRequests() {}
 
-    static StoreProfileJson profile(Shop shop, UUID chainId) {
+    public static StoreProfileJson profile(Shop shop, UUID chainId) {
         return new StoreProfileJson(
                         shop.name().zh(),
                         shop.address().text(),
@@ -66,7 +66,7 @@ final class StoreRequests {
     /// The shop's items as CSV.
     ///
     /// @param shouldSetStock whether to set an item's stock; the stock of the other items does not change
-    static String stock(Shop shop, Predicate<Item> shouldSetStock) {
+    public static String stock(Shop shop, Predicate<Item> shouldSetStock) {
         var weighed = shop.shelves().contains(Shelf.FRESH) ? Catalogue.weighed() : List.<Item>of();
         return Stream.concat(
                         shop.stock().stream().map(stocked -> row(stocked, "piece", shouldSetStock)),
@@ -77,7 +77,7 @@ final class StoreRequests {
     }
 
     /// One item that is sold by the piece, as CSV.
-    static String stock(Stocked stocked) {
+    public static String stock(Stocked stocked) {
         return COLUMNS + row(stocked, "piece", _ -> true) + "\n";
     }
 
@@ -103,7 +103,7 @@ final class StoreRequests {
                 .collect(Collectors.joining(","));
     }
 
-    static GeoPointJson point(Coordinate at) {
+    public static GeoPointJson point(Coordinate at) {
         return new GeoPointJson(at.latitude(), at.longitude());
     }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The simulated point of sale of one store. It polls for offers, lets the clerk answer them, packs orders, reports
 /// them as ready and hands over pickups.
-final class StoreTerminal implements Runnable {
+public final class StoreTerminal implements Runnable {
 
     private static final System.Logger LOG = System.getLogger(StoreTerminal.class.getName());
     private static final int WAIT_SECONDS = 20;
@@ -63,7 +63,8 @@ final class StoreTerminal implements Runnable {
         this(town, storeId, shop, town.storeClientOf(shop), recipients, executor);
     }
 
-    StoreTerminal(Town town, UUID storeId, Shop shop, ApiClient client, Recipients recipients, Executor executor) {
+    public StoreTerminal(
+            Town town, UUID storeId, Shop shop, ApiClient client, Recipients recipients, Executor executor) {
         this.town = town;
         this.shop = shop;
         this.storeId = storeId;
@@ -110,7 +111,7 @@ final class StoreTerminal implements Runnable {
     }
 
     /// Packs a counter order as soon as its stock is reserved.
-    void packCounterOrder(UUID orderId) {
+    public void packCounterOrder(UUID orderId) {
         executor.execute(() -> {
             try {
                 for (int poll = 0;

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Formats the timeline of one order as aligned lines.
-final class TimelineFormat {
+public final class TimelineFormat {
 
     private static final Set<TimelineTypeJson> ENDS = Set.of(
             TimelineTypeJson.ORDER_COMPLETED,
@@ -41,7 +41,7 @@ final class TimelineFormat {
         this.couriers = couriers;
     }
 
-    static boolean ends(TimelineEntryJson entry) {
+    public static boolean ends(TimelineEntryJson entry) {
         return ENDS.contains(entry.getType());
     }
 

@@ -8,6 +8,7 @@ import io.yike.demo.city.district.Rider;
 import io.yike.demo.city.district.Rider.Fleet;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.district.Shop.Chain;
+import io.yike.demo.city.setup.StoreSetup;
 import io.yike.local.ClientCredentials;
 import java.time.Clock;
 import java.util.Arrays;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 /// @param platform the large platform, which places most orders
 /// @param smallPlatform a second platform, which cannot see the orders of the first
 /// @param operator the operator's client, used for stores that the demo did not register
-record Town(
+public record Town(
         District district,
         Clock clock,
         Pace pace,
@@ -79,7 +80,7 @@ record Town(
                 operator);
     }
 
-    UUID storeId(Shop shop) {
+    public UUID storeId(Shop shop) {
         return shops.entrySet().stream()
                 .filter(entry -> entry.getValue().equals(shop))
                 .map(Map.Entry::getKey)
@@ -88,11 +89,11 @@ record Town(
     }
 
     /// The API client of the shop's point of sale.
-    ApiClient storeClientOf(Shop shop) {
+    public ApiClient storeClientOf(Shop shop) {
         return client(chains, shop.chain());
     }
 
-    ApiClient fleetClientOf(Rider rider) {
+    public ApiClient fleetClientOf(Rider rider) {
         return client(fleets, rider.fleet());
     }
 

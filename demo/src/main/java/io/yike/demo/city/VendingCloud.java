@@ -21,6 +21,7 @@ import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.Address;
+import io.yike.demo.city.setup.Clients;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Arrays;

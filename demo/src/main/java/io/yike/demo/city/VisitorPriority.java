@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes the simulated couriers leave deliveries to a visitor who tries the web apps. It sends no request until there
 /// is such a visitor.
-final class VisitorPriority {
+public final class VisitorPriority {
 
     private static final Duration BREAK = Duration.ofMinutes(10);
 
@@ -47,12 +47,12 @@ final class VisitorPriority {
 
     /// The ids of the sample orders in progress. The simulated couriers never leave them to a visitor, and take no
     /// break while there are any.
-    Set<UUID> sampleOrders() {
+    public Set<UUID> sampleOrders() {
         return sampleOrders;
     }
 
     /// The ids of the orders that a tour or the courier's link placed for the visitor to deliver.
-    Set<UUID> visitorsOrders() {
+    public Set<UUID> visitorsOrders() {
         return visitorsOrders;
     }
 
@@ -66,7 +66,7 @@ final class VisitorPriority {
     }
 
     /// From now on, the orders that residents place themselves are delivered slowly enough to watch.
-    void slowDownForResidents() {
+    public void slowDownForResidents() {
         slowsDown = true;
     }
 

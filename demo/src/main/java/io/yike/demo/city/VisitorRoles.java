@@ -2,6 +2,14 @@ package io.yike.demo.city;
 
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.demo.Tour;
+import io.yike.demo.city.load.Workloads;
+import io.yike.demo.city.samples.SampleStops;
+import io.yike.demo.city.tours.GuidedDropOff;
+import io.yike.demo.city.tours.GuidedLoan;
+import io.yike.demo.city.tours.GuidedOrder;
+import io.yike.demo.city.tours.GuidedTour;
+import io.yike.demo.city.tours.TourCourier;
+import io.yike.demo.city.tours.TourResident;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// What the tours, the login links and the sample data share: the people that a visitor plays, and their places.
-final class VisitorRoles {
+public final class VisitorRoles {
 
     private final Workloads city;
     private final TourResident resident;
@@ -58,7 +66,7 @@ final class VisitorRoles {
     }
 
     /// Gives the courier a packed order at her store, unless she has work.
-    void orderForCourier(String language) {
+    public void orderForCourier(String language) {
         if (courier.reportForWork()) {
             new NearbyBuyer(
                             city.town(),
@@ -68,7 +76,7 @@ final class VisitorRoles {
         }
     }
 
-    TourResident resident() {
+    public TourResident resident() {
         return resident;
     }
 
@@ -76,15 +84,15 @@ final class VisitorRoles {
         return courier;
     }
 
-    CommunityCentre centre() {
+    public CommunityCentre centre() {
         return centre;
     }
 
-    SimulatedBins bins() {
+    public SimulatedBins bins() {
         return bins;
     }
 
-    SampleStops stops() {
+    public SampleStops stops() {
         return stops;
     }
 }

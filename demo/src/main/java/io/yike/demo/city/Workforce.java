@@ -1,6 +1,8 @@
 package io.yike.demo.city;
 
 import io.yike.demo.city.api.ApiException;
+import io.yike.demo.city.load.Corrections;
+import io.yike.demo.city.load.DeliveringStores;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /// The simulated clerks, couriers and crews. Each works until the city closes or a visitor takes the role.
-final class Workforce {
+public final class Workforce {
 
     private static final System.Logger LOG = System.getLogger(Workforce.class.getName());
 
@@ -90,7 +92,7 @@ final class Workforce {
     }
 
     /// Stops simulating the player of that name.
-    void handOver(String player) {
+    public void handOver(String player) {
         handOvers.getOrDefault(player, () -> {}).run();
     }
 
@@ -100,24 +102,24 @@ final class Workforce {
                 .leaveToVisitor(orders);
     }
 
-    VisitorPriority priority() {
+    public VisitorPriority priority() {
         return priority;
     }
 
-    Recipients recipients() {
+    public Recipients recipients() {
         return recipients;
     }
 
     /// The points of sale, by the name of their store.
-    Map<String, StoreTerminal> terminals() {
+    public Map<String, StoreTerminal> terminals() {
         return terminals;
     }
 
-    CrewShift.Totals crewTotals() {
+    public CrewShift.Totals crewTotals() {
         return crewTotals;
     }
 
-    void awaitShifts() {
+    public void awaitShifts() {
         await(shifts);
     }
 

@@ -2,11 +2,11 @@ package io.yike.platform.chaos;
 
 import io.yike.demo.DemoCity;
 import io.yike.demo.StackAddresses;
-import io.yike.demo.city.SideLoad;
 import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.api.Connection;
+import io.yike.demo.city.load.SideLoad;
 import io.yike.demo.stack.LocalStack;
 import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;

@@ -1,7 +1,7 @@
 package io.yike.platform.check;
 
 import io.yike.demo.StackAddresses;
-import io.yike.demo.city.Corrections.Confirmed;
+import io.yike.demo.city.load.Corrections.Confirmed;
 import io.yike.local.invariants.Database;
 import io.yike.local.invariants.InvariantCheck.Harm;
 import io.yike.local.invariants.InvariantCheck.Invariant;

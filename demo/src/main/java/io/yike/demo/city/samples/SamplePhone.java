@@ -1,0 +1,61 @@
+package io.yike.demo.city.samples;
+
+import io.yike.demo.city.Players;
+import io.yike.demo.city.Town;
+import io.yike.demo.city.api.ApiResult.Success;
+import io.yike.demo.city.tours.TourResident;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Verifies the phone number of the resident whom a visitor plays, because a voucher requires one. The operator
+/// enters the verification code, which the sandbox provider has received.
+///
+/// @param provider the sandbox provider's URL
+/// @param key its API key
+record SamplePhone(Town town, URI provider, String key) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final int MOST_POLLS = 20;
+
+    /// Returns false if no code came, or another account has the number.
+    boolean verify() throws IOException, InterruptedException {
+        int earlier = codes().size();
+        var request = Map.of("purpose", "contact", "contact", Map.of("phone", TourResident.PHONE));
+        if (!(town.operator().post("/v1/codes", request, JsonNode.class)
+                instanceof Success<JsonNode>(var sent, var _))) {
+            return false;
+        }
+        for (int poll = 0; poll < MOST_POLLS && town.waits().wait(POLL_INTERVAL); poll++) {
+            var codes = codes();
+            if (codes.size() > earlier) {
+                var proof = Map.of("codeId", sent.path("codeId").asString(), "code", codes.getLast());
+                var path = "/v1/residents/" + Players.residentId(town.district()) + "/contacts";
+                return town.operator().put(path, proof, JsonNode.class) instanceof Success;
+            }
+        }
+        return false;
+    }
+
+    private List<String> codes() throws IOException, InterruptedException {
+        var query = "/messages?to=" + URLEncoder.encode(TourResident.PHONE, StandardCharsets.UTF_8);
+        var request = HttpRequest.newBuilder(provider.resolve(query))
+                .header("Authorization", "Bearer " + key)
+                .timeout(Duration.ofSeconds(10))
+                .build();
+        try (var http = HttpClient.newHttpClient()) {
+            return JsonMapper.shared()
+                    .readTree(http.send(request, BodyHandlers.ofString()).body())
+                    .findValuesAsString("code");
+        }
+    }
+}

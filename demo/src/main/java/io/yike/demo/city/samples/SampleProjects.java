@@ -1,0 +1,92 @@
+package io.yike.demo.city.samples;
+
+import io.yike.contracts.city.model.NewNeedJson;
+import io.yike.contracts.city.model.NewWishJson;
+import io.yike.contracts.city.model.ProjectJson;
+import io.yike.contracts.city.model.ProjectStepJson;
+import io.yike.contracts.city.model.SpaceJson;
+import io.yike.contracts.city.model.SpaceListJson;
+import io.yike.contracts.city.model.WishJson;
+import io.yike.contracts.common.model.GeoPointJson;
+import io.yike.demo.city.SharedFacilities;
+import io.yike.demo.city.StoreRequests;
+import io.yike.demo.city.Town;
+import io.yike.demo.city.district.Name;
+import io.yike.demo.city.setup.CityOfficeSetup;
+import java.time.LocalDate;
+import java.util.List;
+
+/// The operator's projects, each from a wish of residents. The kiosk and the pharmacy are left to [MissingPharmacy].
+final class SampleProjects {
+
+    /// @param dueInDays 0 for a need that the operator has yet to decide on
+    private record Plan(String category, String wish, Name title, String owner, int votes, int dueInDays) {}
+
+    private static final List<Plan> PLANS = List.of(
+            new Plan(
+                    "childcare",
+                    "希望孩子放学后有人照看 Care for children after school",
+                    new Name("社区托管班", "After-school club"),
+                    "街道妇联 Women’s federation",
+                    11,
+                    45),
+            new Plan(
+                    "restaurant",
+                    "希望有老人吃得起的食堂 Meals that pensioners can afford",
+                    new Name("长者食堂", "Community canteen"),
+                    "区民政局 Civil affairs office",
+                    9,
+                    20),
+            new Plan(
+                    "pet_care",
+                    "附近没有宠物医院 There is no vet nearby",
+                    new Name("宠物诊所", "Veterinary clinic"),
+                    "区商务局 Commerce office",
+                    5,
+                    0));
+
+    private SampleProjects() {}
+
+    static void add(Town town, SharedFacilities facilities) {
+        var spaces = town.operator().get("/v1/spaces", SpaceListJson.class).get().getItems().stream()
+                .filter(space -> !space.getName().startsWith(CityOfficeSetup.KIOSK))
+                .toList();
+        for (int at = 0; at < Math.min(PLANS.size(), spaces.size()); at++) {
+            add(PLANS.get(at), spaces.get(at), town, facilities);
+        }
+    }
+
+    private static void add(Plan plan, SpaceJson space, Town town, SharedFacilities facilities) {
+        var key = "sample-project-" + plan.category();
+        var point = new GeoPointJson(space.getPoint().getLat(), space.getPoint().getLng());
+        var wish = new NewWishJson(plan.category(), plan.wish(), point);
+        var wishId = facilities.residents().subList(0, plan.votes()).stream()
+                .map(resident -> resident.app()
+                        .post("/v1/wishes", key, wish, WishJson.class)
+                        .get()
+                        .getWishId())
+                .toList()
+                .getFirst();
+        var need = town.operator()
+                .post(
+                        "/v1/projects",
+                        key,
+                        new NewNeedJson(plan.category(), plan.title().zh(), point)
+                                .secondTitle(plan.title().en())
+                                .wishId(wishId),
+                        ProjectJson.class)
+                .get();
+        if (plan.dueInDays() > 0) {
+            var today = LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE);
+            town.operator()
+                    .post(
+                            "/v1/projects/" + need.getProjectId() + "/steps",
+                            new ProjectStepJson(ProjectStepJson.StepEnum.TAKE_UP)
+                                    .spaceId(space.getSpaceId())
+                                    .owner(plan.owner())
+                                    .dueOn(today.plusDays(plan.dueInDays())),
+                            ProjectJson.class)
+                    .get();
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.demo.city.load;
+
+import org.jspecify.annotations.NullMarked;
