@@ -53,6 +53,8 @@ class ChaosIT {
                     .contains(
                             "Every acknowledged refund is in the ledger once",
                             "Every acknowledged adjustment is in the ledger once",
+                            "Every acknowledged refund of a booking is paid and posted once",
+                            "Every acknowledged refund of a pickup is paid and posted once",
                             "No round is oversold",
                             "Every order of a failed round is cancelled and refunded once",
                             "No allowance is exceeded",

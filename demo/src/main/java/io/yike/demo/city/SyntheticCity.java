@@ -12,6 +12,7 @@ import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.api.RequestObserver;
 import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.DistrictMap;
+import io.yike.demo.city.load.ChargedFees;
 import io.yike.demo.city.load.Corrections;
 import io.yike.demo.city.load.DeliveringStores;
 import io.yike.demo.city.load.SideLoad;
@@ -394,6 +395,10 @@ public final class SyntheticCity implements DemoCity {
     /// Opens a campaign, and returns when residents have competed for its vouchers and spent them.
     public VoucherRush startVouchers() {
         return requireLoaded(workloads).startVouchers();
+    }
+
+    public ChargedFees chargedFees() {
+        return requireLoaded(workloads).chargedFees();
     }
 
     /// Lets some stores deliver their own orders, whenever they are faster than a courier.

@@ -168,11 +168,20 @@ public final class ChaosRun {
             wallets.startFaults(options.seed());
             var deliveringStores = city.startDeliveringStores();
             var invariants = new ArrayList<Invariant>();
-            var refunds = new RefundLoad(new ApiClient(connection, addresses.operator()), city.clientsByParty(), waits);
+            var operator = new ApiClient(connection, addresses.operator());
+            var refunds = new RefundLoad(operator, city.clientsByParty(), waits);
+            var fees = city.chargedFees();
+            var feeRefunds = List.of(
+                    new FeeRefundLoad(FeeRefundLoad.Subject.BOOKING, fees.createBookings(), operator, waits),
+                    new FeeRefundLoad(FeeRefundLoad.Subject.PICKUP, fees.createPickups(), operator, waits));
             var corrections = city.corrections();
             var vouchers = city.startVouchers();
             var isDrained = new AtomicBoolean();
             var refunded = CompletableFuture.runAsync(() -> refunds.runWhile(() -> !isDrained.get()), refunding);
+            var isRushing = new AtomicBoolean(true);
+            var feesRefunded = feeRefunds.stream()
+                    .map(load -> CompletableFuture.runAsync(() -> load.runWhile(isRushing::get), refunding))
+                    .toList();
             DemoCity.RushResult rushed;
             try {
                 rushed = rush(
@@ -188,6 +197,7 @@ public final class ChaosRun {
                             }
                         },
                         injector::stop);
+                isRushing.set(false);
                 duplicator.stopRepublishing();
                 links.clearFaults();
                 lines.accept("faults of the wallets: " + wallets.stopFaults());
@@ -195,9 +205,14 @@ public final class ChaosRun {
                 lines.accept(check.drain(
                         addresses, DRAINS_WITHIN, options.isPaced() ? LONGEST_DRAIN : DRAINS_WITHIN, waits));
             } finally {
+                isRushing.set(false);
                 isDrained.set(true);
             }
             refunded.join();
+            feesRefunded.forEach(CompletableFuture::join);
+            for (var load : feeRefunds) {
+                invariants.add(load.check(addresses, wallets));
+            }
             invariants.addAll(refunds.check(addresses.database("order-service")));
             invariants.add(CorrectionRules.confirmed(addresses, corrections.confirmed()));
             invariants.add(CouponRules.stored(addresses, vouchers.issued()));

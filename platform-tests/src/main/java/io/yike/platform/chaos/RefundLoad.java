@@ -117,7 +117,7 @@ public final class RefundLoad {
         }
     }
 
-    private static Optional<JsonNode> twice(ApiClient client, String path, String key, Object body) {
+    static Optional<JsonNode> twice(ApiClient client, String path, String key, Object body) {
         if (client.post(path, key, body, JsonNode.class)
                 instanceof ApiResult.Success<JsonNode>(JsonNode first, var _)) {
             client.post(path, key, body, JsonNode.class);

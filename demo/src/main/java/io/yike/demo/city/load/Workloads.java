@@ -84,6 +84,10 @@ public record Workloads(
         return CanteenRush.start(town, RegistryKeys.ofRun("lunch", town.clock()));
     }
 
+    public ChargedFees chargedFees() {
+        return new ChargedFees(town, facilities, collecting, RegistryKeys.ofRun("fee", town.clock()));
+    }
+
     public VoucherRush startVouchers() {
         return VoucherRush.start(town, connection, RegistryKeys.ofRun("voucher", town.clock()));
     }
