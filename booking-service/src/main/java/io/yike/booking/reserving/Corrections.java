@@ -55,6 +55,8 @@ public class Corrections {
         add(booking, kind, actor, null, null);
     }
 
+    /// Stores and publishes a correction.
+    ///
     /// @param booking as it was before the correction
     public void add(
             Booking booking, CorrectionKind kind, String actor, @Nullable String note, @Nullable UUID otherBookingId) {

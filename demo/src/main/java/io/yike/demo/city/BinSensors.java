@@ -59,6 +59,8 @@ public final class BinSensors implements Runnable {
         fill(bin, NEARLY_FULL);
     }
 
+    /// Fills a bin, and reports its level.
+    ///
     /// @param share the new level, from 0 to 1
     public void fill(Bin bin, double share) {
         grams.put(bin, share * GRAMS_IN_A_FULL_BIN);

@@ -37,6 +37,8 @@ public final class OrderRequests {
                 .destination(point(planned));
     }
 
+    /// Builds the request that places a planned order.
+    ///
     /// @param storeIds returns store-service's id of a shop
     public static PlaceOrderRequestJson order(PlannedOrder planned, Function<Shop, UUID> storeIds, Instant now) {
         return switch (planned.fulfilment()) {

@@ -14,6 +14,8 @@ public final class Parallel {
 
     private Parallel() {}
 
+    /// Runs the work for each input.
+    ///
     /// @return the results in the order of the inputs
     /// @throws RuntimeException the first failure, after all inputs have been tried
     public static <A, B> List<B> map(Collection<A> inputs, int atOnce, Function<A, B> work) {

@@ -123,7 +123,8 @@ public class UndoHandOut {
     private boolean restoreDroppedUnits(Booking booking, Span time) {
         Correction fewer =
                 findOfHandOut(booking.id(), CorrectionKind.FEWER_UNITS).orElse(null);
-        if (fewer == null || !(fewer.asBooked() instanceof AsBooked booked)) {
+        AsBooked booked = fewer == null ? null : fewer.asBooked();
+        if (fewer == null || booked == null) {
             return true;
         }
         List<RequestedResource> lines = book.requestedLines(booking);
@@ -140,7 +141,8 @@ public class UndoHandOut {
             bookings.setQuantity(booking.id(), line, booked.quantities().get(line));
         }
         long waived = refunds.withdrawWaivers(booking.id(), PlanRefund.FEWER_UNITS, fewer.at());
-        if (booking.charges() instanceof Charges charges) {
+        Charges charges = booking.charges();
+        if (charges != null) {
             bookings.saveCharges(booking.withCharges(booked.restore(charges, waived)));
         }
         return true;

@@ -52,6 +52,8 @@ public record Workloads(
                 .run(orders, (_, _) -> {});
     }
 
+    /// Places orders at a steady rate.
+    ///
     /// @param time the expected duration, which determines how many bookings, drop-offs and pickups run beside the
     ///     orders
     /// @param spread the time within which the residents begin those, one after another
