@@ -23,7 +23,7 @@ class PicturesIT {
     private static final int TOUR_HEIGHT = 900;
 
     /// The extra wait for illustrations and map tiles, which load after the text.
-    private static final double SETTLE_MILLIS = 2_000;
+    private static final double SETTLE_MILLIS = 5_000;
 
     @Test
     void takesTheScreenshotsOfTheManual() throws Exception {
@@ -45,6 +45,7 @@ class PicturesIT {
                     + Api.get(tour, "/tour/order/state")
                             .at("/state/view/subjectId")
                             .asString());
+            assertThat(buyer.getByText("Courier pickup")).isVisible();
             take(buyer, "order");
             OneOrderIT.press(tour, "Start again");
             tour.close();
@@ -55,6 +56,7 @@ class PicturesIT {
             buyer.navigate(app + "borrow/");
             take(buyer, "borrow");
             buyer.navigate(app + "away/");
+            assertThat(buyer.locator(".map canvas").first()).isVisible();
             take(buyer, "recycle");
 
             var storePage = demo.visit("clerk", TABLET, "en-GB");
