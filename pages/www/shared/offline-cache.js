@@ -2,7 +2,7 @@
 import { city, textLanguage } from './city.js';
 
 /** Matches the files that a page or module loads, lazily or not. */
-const ASSET_REFERENCE = /(?:from ?|import ?\(?|href=|src=|new URL\(\s*)["']([^"':]+\.(?:js|css|svg))["']/g;
+const ASSET_REFERENCE = /(?:from ?|import ?\(?|href=|src=|new URL\(\s*)["']([^"':$]+\.(?:js|css|svg))["']/g;
 /** Asset URLs begin with the version. */
 const VERSION = /^\/[0-9a-f]{16}\//;
 /** The number of parallel downloads, kept low so that the user's own requests are not delayed. */
