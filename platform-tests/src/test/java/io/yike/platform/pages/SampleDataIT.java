@@ -125,7 +125,7 @@ class SampleDataIT {
         phone.navigate(home.toString());
         phone.locator(".festive a").click();
         Locator ofCoupon = phone.locator("small " + STORE_LINK).first();
-        opensStore(ofCoupon, ofCoupon.innerText());
+        opensStore(ofCoupon, ofCoupon.innerText().replaceAll("^限|使用$", ""));
         phone.goBack();
         Locator ofFestival = phone.locator(STORE_LINK + ".row b").first();
         opensStore(ofFestival, ofFestival.innerText());
