@@ -57,7 +57,7 @@ class RecyclingSetupPageTest extends PageTest {
                                 "{'name': 'Ecocentro', 'secondName': 'Recycling centre', 'place': {'lat': 41.16, 'lng': -8.63}}"));
         assertThat(page.locator("dialog")).hasCount(0);
 
-        page.getByText("Crews", new Page.GetByTextOptions().setExact(true)).click();
+        page.getByLabel("Tabs").getByText("Crews").click();
         press(page, "New crew");
         field(page, "Name").fill("Equipa 1");
         isAccessible(page);
