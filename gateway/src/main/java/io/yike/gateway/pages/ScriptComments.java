@@ -2,6 +2,7 @@ package io.yike.gateway.pages;
 
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import org.springframework.util.StringUtils;
 
 /// Removes indentation, JSDoc comments and full-line comments from the pages' scripts and styles, which makes a first
 /// load about a quarter smaller. The line breaks stay, so the line numbers in stack traces match the sources.
@@ -22,7 +23,7 @@ final class ScriptComments {
             return content;
         }
         return REMOVED.matcher(new String(content, StandardCharsets.UTF_8))
-                .replaceAll(match -> match.group().replaceAll("[^\n]", ""))
+                .replaceAll(match -> "\n".repeat(StringUtils.countOccurrencesOf(match.group(), "\n")))
                 .getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -29,19 +29,29 @@ final class EndedTokens implements OAuth2TokenValidator<Jwt>, AutoCloseable {
     private static final OAuth2Error ENDED =
             new OAuth2Error(OAuth2ErrorCodes.INVALID_TOKEN, "The token was revoked", null);
 
+    private final Mono<Void> refresh;
     private final Disposable polling;
+    private volatile boolean hasList;
     private volatile Map<String, Instant> endedAt = Map.of();
     private volatile boolean isUnavailable;
 
     /// @param fetch requests `GET /v1/ended-tokens` from identity-service at each subscription
     /// @param interval the poll interval
     EndedTokens(Mono<String> fetch, Duration interval) {
+        this.refresh = fetch.map(EndedTokens::read)
+                .doOnNext(this::update)
+                .onErrorResume(failure -> Mono.fromRunnable(() -> onFetchFailure(failure)))
+                .then();
         this.polling = Flux.interval(Duration.ZERO, interval)
                 .onBackpressureDrop()
-                .concatMap(_ -> fetch.map(EndedTokens::read)
-                        .doOnNext(this::update)
-                        .onErrorResume(failure -> Mono.fromRunnable(() -> onFetchFailure(failure))))
+                .concatMap(_ -> refresh)
                 .subscribe();
+    }
+
+    /// Fetches the list now if no poll has succeeded yet. A gateway that started before identity-service would
+    /// otherwise accept revoked tokens until its next poll. Never fails.
+    Mono<Void> firstList() {
+        return Mono.defer(() -> hasList ? Mono.empty() : refresh);
     }
 
     @Override
@@ -71,6 +81,7 @@ final class EndedTokens implements OAuth2TokenValidator<Jwt>, AutoCloseable {
 
     private void update(Map<String, Instant> ended) {
         endedAt = ended;
+        hasList = true;
         isUnavailable = false;
     }
 

@@ -35,7 +35,8 @@ class SecurityConfiguration {
     /// Fetches the issuer's keys when the first token arrives, and again for an unknown key.
     @Bean
     ReactiveJwtDecoder jwtDecoder(GatewayProperties properties, EndedTokens endedTokens, Clock clock) {
-        IssuerKeys keys = new IssuerKeys(fetchKeys(properties.jwkSetUri()), properties.askForKeysEvery(), clock);
+        Mono<JWKSet> fetch = fetchKeys(properties.jwkSetUri()).delayUntil(_ -> endedTokens.firstList());
+        IssuerKeys keys = new IssuerKeys(fetch, properties.askForKeysEvery(), clock);
         NimbusReactiveJwtDecoder decoder = NimbusReactiveJwtDecoder.withJwkSource(keys::of)
                 .jwtProcessorCustomizer(SecurityConfiguration::acceptSameTokensAsServices)
                 .build();

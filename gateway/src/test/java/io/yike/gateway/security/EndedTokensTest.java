@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -51,6 +52,22 @@ class EndedTokensTest {
 
             await().pollDelay(Duration.ofMillis(50))
                     .until(() -> ended.validate(token("lin", NOON)).hasErrors());
+        }
+    }
+
+    @Test
+    void fetchesTheFirstListWithoutWaitingForTheNextPoll() {
+        String list = "{\"items\":[{\"subject\":\"lin\",\"endedAt\":\"2026-11-23T12:00:00.5Z\"}]}";
+        var fetches = new AtomicInteger();
+        var fetch = Mono.fromSupplier(() -> fetches.incrementAndGet() == 1 ? "still starting" : list);
+        try (var ended = new EndedTokens(fetch, Duration.ofHours(1))) {
+            await().until(() -> fetches.get() == 1);
+
+            ended.firstList().block();
+            ended.firstList().block();
+
+            assertThat(ended.validate(token("lin", NOON)).hasErrors()).isTrue();
+            assertThat(fetches).hasValue(2);
         }
     }
 
