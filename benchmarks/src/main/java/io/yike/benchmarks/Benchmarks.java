@@ -5,9 +5,11 @@ import io.yike.benchmarks.booking.AvailabilityBench;
 import io.yike.benchmarks.dispatch.CouriersBench;
 import io.yike.benchmarks.dispatch.MealDeliveryBench;
 import io.yike.benchmarks.orders.BacklogBench;
+import io.yike.benchmarks.orders.CloneBench;
 import io.yike.benchmarks.orders.DistrictBench;
 import io.yike.benchmarks.orders.OrdersBench;
 import io.yike.benchmarks.orders.PeakBench;
+import io.yike.benchmarks.orders.RestartBench;
 import io.yike.benchmarks.quiet.QuietDayBench;
 import io.yike.benchmarks.roads.RoadsBench;
 import io.yike.benchmarks.routes.RoutesBench;
@@ -50,6 +52,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             BacklogBench.class,
             DistrictBench.class,
             PeakBench.class,
+            RestartBench.class,
+            CloneBench.class,
             PausesBench.class,
             ImportBench.class,
             QuietDayBench.class,

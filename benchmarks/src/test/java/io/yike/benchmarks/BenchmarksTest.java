@@ -2,8 +2,11 @@ package io.yike.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +35,8 @@ class BenchmarksTest {
                         "backlog",
                         "district",
                         "peak",
+                        "restart",
+                        "clone",
                         "pauses",
                         "import",
                         "quiet-day");
@@ -55,6 +60,8 @@ class BenchmarksTest {
                 "backlog",
                 "district",
                 "peak",
+                "restart",
+                "clone",
                 "pauses",
                 "import",
                 "quiet-day"
@@ -70,8 +77,8 @@ class BenchmarksTest {
         assertThat(errors.toString())
                 .startsWith(
                         "yike bench: unknown name 'rankin' (there are: ranking stores assortment mdrp couriers roads routes"
-                                + " sites addresses availability ingestion orders backlog district peak pauses import"
-                                + " quiet-day help)");
+                                + " sites addresses availability ingestion orders backlog district peak restart clone"
+                                + " pauses import quiet-day help)");
     }
 
     @ParameterizedTest
@@ -99,6 +106,9 @@ class BenchmarksTest {
                 "mdrp one two",
                 "backlog 2 1",
                 "district --minutes 0",
+                "restart --runs 0",
+                "restart --against /nowhere/at/all",
+                "clone --runs many",
                 "district --streets /nowhere/at/all",
                 "mdrp /nowhere/at/all",
                 "mdrp . --city 10",
@@ -127,6 +137,16 @@ class BenchmarksTest {
     void rejectsInvalidArgumentsWithAOneLineError(String line) {
         assertThat(run(line.split(" ", -1))).isEqualTo(2);
         assertThat(errors.toString().lines()).hasSize(1).allMatch(error -> error.startsWith("yike bench"));
+    }
+
+    /// `routes` and `sites` read instances from files, so their own tests start them on small ones.
+    @Test
+    void theReleaseRunStartsEveryBenchmark() throws IOException {
+        String steps = Files.readString(Path.of("../.ci/steps"));
+
+        assertThat(Benchmarks.commandLine().getSubcommands().keySet())
+                .filteredOn(name -> !steps.contains("./yike bench " + name))
+                .containsExactly("routes", "sites", "help");
     }
 
     private int run(String... arguments) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -16,6 +17,10 @@ import java.util.stream.Stream;
 record CpuTimes(Map<String, Duration> busy) {
 
     private static final Duration CLOCK_TICK = Duration.ofMillis(10);
+    /// The fields `utime` and `cutime` of proc_pid_stat(5). The system time follows each.
+    private static final int OWN_TIME = 14;
+
+    private static final int CHILDREN_TIME = 16;
 
     static CpuTimes of(LocalStack stack, StackAddresses addresses) throws IOException {
         var busy = new LinkedHashMap<String, Duration>();
@@ -23,21 +28,49 @@ record CpuTimes(Map<String, Duration> busy) {
                 .forEach((part, processes) -> busy.put(
                         part,
                         processes.stream().map(CpuTimes::withEndedChildren).reduce(Duration.ZERO, Duration::plus)));
+        for (ProcessHandle services :
+                stack.process(RunningPlatform.SERVICES).stream().toList()) {
+            Duration compiling = ofCompilers(services);
+            busy.merge(RunningPlatform.SERVICES, compiling, Duration::minus);
+            busy.put("the services' JIT compilers", compiling);
+        }
         return new CpuTimes(busy);
+    }
+
+    /// The CPU time of a JVM's compiler threads, on Linux. With many processors, the JVM ends idle ones, whose time
+    /// is then missing.
+    static Duration ofCompilers(ProcessHandle jvm) {
+        try (var threads = Files.list(Path.of("/proc", Long.toString(jvm.pid()), "task"))) {
+            return threads.flatMap(thread -> stat(thread).stream())
+                    .filter(stat -> stat.contains(" CompilerThre"))
+                    .map(stat -> userAndSystemTime(stat, OWN_TIME))
+                    .reduce(Duration.ZERO, Duration::plus);
+        } catch (IOException notLinuxOrEnded) {
+            return Duration.ZERO;
+        }
     }
 
     /// The CPU time of a process and of its children that have ended, such as PostgreSQL's closed connections. Only
     /// Linux reports the children's.
     static Duration withEndedChildren(ProcessHandle process) {
         Duration own = process.info().totalCpuDuration().orElse(Duration.ZERO);
+        return stat(Path.of("/proc", Long.toString(process.pid())))
+                .map(stat -> own.plus(userAndSystemTime(stat, CHILDREN_TIME)))
+                .orElse(own);
+    }
+
+    private static Optional<String> stat(Path processOrThread) {
         try {
-            String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
-            // proc_pid_stat(5): cutime and cstime are fields 16 and 17, and field 3 follows the name in parentheses.
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            return own.plus(CLOCK_TICK.multipliedBy(Long.parseLong(fields[13]) + Long.parseLong(fields[14])));
+            return Optional.of(Files.readString(processOrThread.resolve("stat")));
         } catch (IOException notLinuxOrEnded) {
-            return own;
+            return Optional.empty();
         }
+    }
+
+    private static Duration userAndSystemTime(String stat, int field) {
+        // Field 3 follows the name in parentheses.
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return CLOCK_TICK.multipliedBy(Long.parseLong(fields[field - 3]) + Long.parseLong(fields[field - 2]));
     }
 
     /// The process of each running part, with its descendants.

@@ -11,13 +11,14 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +47,7 @@ final class DistrictPeople implements AutoCloseable {
     private final CityFacts.Point centre;
     private final ApiClient operator;
     private final ApiClient buyers;
-    private final Map<String, ApiClient> stores = new ConcurrentHashMap<>();
+    private final SequencedMap<String, ApiClient> stores = new LinkedHashMap<>();
     private final Map<String, ApiClient> couriers = new HashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
@@ -273,6 +274,18 @@ final class DistrictPeople implements AutoCloseable {
         var order = request(1, "delivery", lines(STORES, 0), point(1));
         return new FixedRateLoad(
                 connection.gateway(), buyers.bearer(), JsonMapper.shared().writeValueAsString(order));
+    }
+
+    /// Prepares an order for delivery from the first store. The tokens are issued now, as in pages that are open.
+    ImpatientOrder impatientOrder() throws IOException, InterruptedException {
+        var store = Objects.requireNonNull(stores.firstEntry());
+        var order = request(orderNumbers.incrementAndGet(), "delivery", lines(0, 0), point(1));
+        return new ImpatientOrder(
+                connection.gateway(),
+                connection.write(order),
+                buyers.bearer(),
+                store.getKey(),
+                store.getValue().bearer());
     }
 
     ApiClient operator() {

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A new city that `yike init` and `yike serve` of this checkout run in a temporary folder. PostgreSQL counts
+/// A new city that `yike init` and `yike serve` of a checkout run in a temporary folder. PostgreSQL counts
 /// statements and the JVMs log their pauses; all else is the default. Closing it stops the city and deletes the data.
 ///
 /// @param supervisor the process of `yike serve`
@@ -40,12 +40,20 @@ record ServedCity(DataFolder data, Settings settings, Process supervisor) implem
 
     /// Creates and starts the city, and waits until it is ready.
     static ServedCity start(Optional<Path> streets) throws IOException, InterruptedException {
-        Path checkout = Path.of(System.getenv().getOrDefault("YIKE_HOME", "")).toAbsolutePath();
+        return start(thisCheckout(), streets);
+    }
+
+    static Path thisCheckout() {
+        return Path.of(System.getenv().getOrDefault("YIKE_HOME", "")).toAbsolutePath();
+    }
+
+    /// The same with another checkout, such as that of an earlier release.
+    static ServedCity start(Path checkout, Optional<Path> streets) throws IOException, InterruptedException {
         var data = new DataFolder(Files.createTempDirectory("yike-bench"));
         ServedCity city;
         try {
             initialise(checkout, data, streets);
-            preloadStatementCounter(checkout, data);
+            preloadStatementCounter(thisCheckout(), data);
             Files.createDirectories(data.logs());
             ProcessBuilder serve = yike(checkout, "serve", data, List.of())
                     .redirectOutput(data.log(OUTPUT).toFile());
@@ -56,7 +64,7 @@ record ServedCity(DataFolder data, Settings settings, Process supervisor) implem
             throw failure;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(city::stop));
-        city.awaitReady();
+        city.awaitOutput("ready in ", 1);
         return city;
     }
 
@@ -94,14 +102,25 @@ record ServedCity(DataFolder data, Settings settings, Process supervisor) implem
         return new ProcessBuilder(command).redirectErrorStream(true);
     }
 
-    private void awaitReady() throws IOException, InterruptedException {
-        while (!Files.readString(data.log(OUTPUT)).contains("ready in ")) {
+    /// Waits until `yike serve` has printed a text so many times.
+    void awaitOutput(String text, int times) throws IOException, InterruptedException {
+        while (Files.readString(data.log(OUTPUT))
+                        .lines()
+                        .filter(line -> line.contains(text))
+                        .count()
+                < times) {
             if (supervisor.waitFor(Duration.ofMillis(500))) {
                 List<String> lastLines = LogFiles.tail(data.log(OUTPUT), 10);
                 close();
                 throw new IOException("yike serve failed: " + String.join(" | ", lastLines));
             }
         }
+    }
+
+    /// Kills the services' process, which the supervisor then restarts.
+    void killServices() throws IOException {
+        ProcessHandle services = part(RunningPlatform.SERVICES).process().find().orElseThrow();
+        services.destroyForcibly();
     }
 
     URI gateway() {

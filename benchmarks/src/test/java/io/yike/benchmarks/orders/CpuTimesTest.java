@@ -22,4 +22,12 @@ class CpuTimesTest {
             parent.destroy();
         }
     }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void findsTheCompilersShareOfAJvm() {
+        ProcessHandle jvm = ProcessHandle.current();
+
+        assertThat(CpuTimes.ofCompilers(jvm)).isPositive().isLessThan(CpuTimes.withEndedChildren(jvm));
+    }
 }
