@@ -453,13 +453,23 @@
 
   <profiles>
     <profile>
-      <!-- A service's ContractTest runs with its other service tests, so that only one JVM starts the servers. -->
+      <!-- A service's tests. Its ContractTest runs with its other service tests, so that only one JVM starts the servers. -->
       <id>service</id>
       <activation>
         <file>
           <exists>${basedir}/src/main/resources/db/migration</exists>
         </file>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
       </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.yike</groupId>
+          <artifactId>service-kit-testing</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <pluginManagement>
           <plugins>

@@ -47,11 +47,6 @@
       <artifactId>ical4j</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.yike</groupId>
-      <artifactId>service-kit-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
