@@ -92,10 +92,10 @@ public record GatewayProperties(
     /// @param calls Number of a route's latest calls that the circuit breaker evaluates.
     /// @param failurePercent Percentage of failed calls at which the circuit breaker opens.
     /// @param open How long an open circuit breaker rejects calls.
-    /// @param trials Number of trial calls while the circuit breaker is half-open.
+    /// @param trials Number of trial calls while the circuit breaker is half-open. Long polls have more.
     public record Breaker(
             @Min(2) @DefaultValue("20") int calls,
             @Min(1) @DefaultValue("50") int failurePercent,
-            @NotNull @DefaultValue("5s") Duration open,
+            @NotNull @DefaultValue("2s") Duration open,
             @Min(1) @DefaultValue("5") int trials) {}
 }

@@ -617,6 +617,26 @@ class GatewayTest {
     }
 
     @Test
+    void waitingLongPollsDoNotKeepOthersOutAfterAnOutage(@Autowired CircuitBreakerRegistry breakers) {
+        String path = "/v1/courier-offers";
+        gateway.get(path);
+        CircuitBreaker breaker = breakers.find("courier-offers").orElseThrow();
+        breaker.transitionToOpenState();
+        breaker.transitionToHalfOpenState();
+        CountDownLatch allAreWaiting = new CountDownLatch(4);
+        DISPATCH.handleWith(exchange -> {
+            allAreWaiting.countDown();
+            await(allAreWaiting);
+            Upstream.respond(exchange, 200, "application/json", "{}");
+        });
+
+        assertThat(Collections.nCopies(4, path).stream().gather(Gatherers.mapConcurrent(4, gateway::get)))
+                .extracting(GatewayClient.Response::status)
+                .containsOnly(200);
+        Awaitility.await().until(() -> breaker.getState() == CircuitBreaker.State.CLOSED);
+    }
+
+    @Test
     void passesAStreamEventByEventAndBeyondTheTimeLimit() throws IOException {
         CountDownLatch firstWasRead = new CountDownLatch(1);
         ORDERS.handleWith(exchange -> {

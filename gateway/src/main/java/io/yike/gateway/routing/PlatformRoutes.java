@@ -6,6 +6,7 @@ import static org.springframework.http.HttpMethod.HEAD;
 
 import io.yike.gateway.GatewayProperties.Limits;
 import java.util.List;
+import java.util.Set;
 
 /// All public routes; the first match wins. Any other path returns 404, including the operations between services
 /// (`POST /v1/serviceability`, `GET /v1/orders/{id}/recipient`, `GET /v1/residents/{id}/record`).
@@ -19,6 +20,9 @@ final class PlatformRoutes {
     private static final String RECYCLING = "recycling-service";
     private static final String BOOKINGS = "booking-service";
     private static final String CITY = "city-service";
+
+    /// The routes on which many clients wait for news.
+    static final Set<String> LONG_POLLS = Set.of("store-offers", "courier-offers", "event-feed");
 
     static final List<RouteSpec> ALL = List.of(
             route(

@@ -16,6 +16,11 @@ import org.springframework.web.server.ResponseStatusException;
 @LoadBalancerClients(defaultConfiguration = StaticInstances.class)
 class RoutingConfiguration {
 
+    /// A long poll holds its trial call while it waits. With only a few trials, a service that is back would stay
+    /// unavailable to all other stores and couriers for that long. The breaker still decides after the usual number of
+    /// results.
+    private static final int LONG_POLL_TRIALS = 10_000;
+
     /// Configures the circuit breakers. They count timeouts and broken connections, but no response of a service,
     /// not even 500. The timeout is set on the route instead, because one here would cut off long responses.
     @Bean
@@ -28,7 +33,7 @@ class RoutingConfiguration {
                         .failureRateThreshold(breaker.failurePercent())
                         .slowCallDurationThreshold(Duration.ofHours(1))
                         .waitDurationInOpenState(breaker.open())
-                        .permittedNumberOfCallsInHalfOpenState(breaker.trials())
+                        .permittedNumberOfCallsInHalfOpenState(PlatformRoutes.LONG_POLLS.contains(id) ? LONG_POLL_TRIALS : breaker.trials())
                         .recordException(RoutingConfiguration::isTheServicesFault)
                         .build())
                 .build());
