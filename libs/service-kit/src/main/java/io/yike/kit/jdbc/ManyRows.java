@@ -2,6 +2,7 @@ package io.yike.kit.jdbc;
 
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Disables cached query plans for transactions that access thousands of rows at once.
 ///
@@ -19,9 +20,10 @@ public final class ManyRows {
         jdbc.sql("SET LOCAL plan_cache_mode = force_custom_plan").update();
     }
 
-    /// Runs a query in the current transaction, with a new plan if it requests many rows.
+    /// Runs a query, with a new plan if it requests many rows. That needs a transaction, because PostgreSQL ignores
+    /// `SET LOCAL` outside one and logs a warning.
     public static <T> T read(JdbcClient jdbc, int rows, Supplier<T> query) {
-        if (rows < MIN_ROWS_FOR_NEW_PLAN) {
+        if (rows < MIN_ROWS_FOR_NEW_PLAN || !TransactionSynchronizationManager.isActualTransactionActive()) {
             return query.get();
         }
         expect(jdbc);

@@ -14,6 +14,7 @@ import org.springframework.jdbc.core.PreparedStatementCreatorFactory;
 import org.springframework.jdbc.core.SqlProvider;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+import org.springframework.util.ConcurrentLruCache;
 
 /// Makes PostgreSQL plan a statement with an optional filter, `:x is null or …`, for each call.
 ///
@@ -26,6 +27,9 @@ final class OptionalFilterTemplate extends NamedParameterJdbcTemplate {
     private static final Pattern OPTIONAL_FILTER =
             Pattern.compile(":\\w+(?:\\[])?(?i:(?: as \\w+(?:\\[])?\\))? is null\\s+or\\b)");
 
+    private final ConcurrentLruCache<String, Boolean> hasOptionalFilter = new ConcurrentLruCache<>(
+            DEFAULT_CACHE_LIMIT, sql -> OPTIONAL_FILTER.matcher(sql).find());
+
     OptionalFilterTemplate(JdbcOperations jdbc) {
         super(jdbc);
     }
@@ -34,7 +38,7 @@ final class OptionalFilterTemplate extends NamedParameterJdbcTemplate {
     protected PreparedStatementCreator getPreparedStatementCreator(
             String sql, SqlParameterSource parameters, @Nullable Consumer<PreparedStatementCreatorFactory> customizer) {
         PreparedStatementCreator creator = super.getPreparedStatementCreator(sql, parameters, customizer);
-        return OPTIONAL_FILTER.matcher(sql).find() ? new PlannedForEachCall(creator) : creator;
+        return hasOptionalFilter.get(sql) ? new PlannedForEachCall(creator) : creator;
     }
 
     private record PlannedForEachCall(PreparedStatementCreator creator)
