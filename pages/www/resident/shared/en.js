@@ -11,7 +11,7 @@ export default {
   daysLong: count => many(count, 'day', 'days'),
   walk: minutes => `${minutes} min walk`,
   older: 'Show more',
-  lost: 'You are offline. This may be out of date.',
+  lost: 'Reconnecting. This may be out of date.',
   nearMe: 'Use my location',
   whereAreYou: 'Turn on location to sort by distance',
   noPlace: 'Location unavailable. Sorted by name.',

@@ -13,7 +13,7 @@ export default {
   daysLong: count => many(count, 'dia', 'dias'),
   walk: minutes => `${minutes} min a pé`,
   older: 'Ver mais',
-  lost: 'Sem ligação. A mostrar os últimos dados.',
+  lost: 'A restabelecer a ligação. A mostrar os últimos dados.',
   nearMe: 'Usar a minha localização',
   whereAreYou: 'Permita a localização para ordenar por distância',
   noPlace: 'Sem localização: ordenado por nome.',

@@ -8,7 +8,7 @@ export default {
   daysLong: (/** @type {number} */ count) => `${count} 天`,
   walk: (/** @type {number} */ minutes) => `步行 ${minutes} 分钟`,
   older: '加载更多',
-  lost: '网络不可用，当前显示的是上次的内容。',
+  lost: '正在重连，当前显示的是上次的内容。',
   nearMe: '使用当前位置',
   whereAreYou: '开启定位后按距离排序',
   noPlace: '无法获取位置，已按名称排序。',

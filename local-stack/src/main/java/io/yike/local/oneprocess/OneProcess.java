@@ -25,16 +25,20 @@ import reactor.core.publisher.Hooks;
 
 /// Runs services in one JVM, each with its own Spring context, database, port and queue.
 ///
-/// The first argument is the folder for logs. Each further one is a file named after its service: the first line
-/// is the main class, the others are the class path. `ORDER_SERVICE__YIKE_PORT` in the environment is
+/// The first argument is the folder for logs. Each further one but [#THEN] is a file named after its service: the first
+/// line is the main class, the others are the class path. `ORDER_SERVICE__YIKE_PORT` in the environment is
 /// `YIKE_PORT` for order-service alone.
 public final class OneProcess {
+
+    /// The argument that separates the services for orders from those that start after them.
+    public static final String THEN = "--then";
 
     /// A listener order that comes after Spring has read `application.yaml` and derived the log format.
     private static final int AFTER_CONFIGURATION = Ordered.LOWEST_PRECEDENCE;
 
     private final ServiceLogs logs;
     private final List<ConfigurableApplicationContext> running = new CopyOnWriteArrayList<>();
+    private int begun;
 
     private OneProcess(ServiceLogs logs) {
         this.logs = logs;
@@ -48,16 +52,25 @@ public final class OneProcess {
         var process = new OneProcess(ServiceLogs.install(Path.of(arguments[0])));
         Runtime.getRuntime().addShutdownHook(new Thread(process::stop, "stop"));
         int processors = Runtime.getRuntime().availableProcessors();
-        var turns = new Semaphore(processors);
-        for (int index = 1; index < arguments.length; index++) {
-            Path plan = Path.of(arguments[index]);
-            boolean isFirst = index == 1;
+        List<String> plans = List.of(arguments).subList(1, arguments.length);
+        int then = plans.indexOf(THEN);
+        process.startAll(plans.subList(0, then), processors);
+        // One processor stays free for the requests that have waited for the first group.
+        process.startAll(plans.subList(then + 1, plans.size()), Math.max(1, processors - 1));
+    }
+
+    /// Starts the services in their order, some at a time, and waits for all of them.
+    private void startAll(List<String> plans, int atOnce) throws InterruptedException {
+        var turns = new Semaphore(atOnce);
+        for (String plan : plans) {
+            boolean isFirst = begun++ == 0;
             turns.acquire();
             Thread.ofPlatform().name("main").start(() -> {
-                process.startOrExit(plan, isFirst);
+                startOrExit(Path.of(plan), isFirst);
                 turns.release();
             });
         }
+        turns.acquire(atOnce);
     }
 
     private void startOrExit(Path plan, boolean isFirst) {

@@ -18,7 +18,7 @@ public final class JvmOptions {
     /// For all services of a demo in one JVM. A larger initial heap, metaspace and code cache spare their start
     /// many full collections, and the classes that they load need no verification.
     public static final List<String> QUICK_START = small(
-            isLinux() ? "-XX:+UseTransparentHugePages" : "-XX:-UseLargePages",
+            hugePages(),
             "-Xms512m",
             "-XX:MetaspaceSize=384m",
             "-XX:ReservedCodeCacheSize=240m",
@@ -28,7 +28,8 @@ public final class JvmOptions {
 
     private JvmOptions() {}
 
-    /// For the services of a real city, and for Qpid: short pauses, and a heap that shrinks after a peak.
+    /// For the services of a real city, and for Qpid: short pauses, a heap that shrinks after a peak, and a C2
+    /// compiler that leaves more of a small server to the services.
     public static List<String> server(long heapMebibytes) {
         return List.of(
                 "-Xmx" + heapMebibytes + "m",
@@ -38,6 +39,12 @@ public final class JvmOptions {
                 "-XX:MinHeapFreeRatio=10",
                 "-XX:MaxHeapFreeRatio=30",
                 "-XX:TrimNativeHeapInterval=" + (isLinux() ? 10_000 : 0),
+                "-XX:-G1UseAdaptiveIHOP",
+                "-XX:InitiatingHeapOccupancyPercent=70",
+                hugePages(),
+                "-XX:FreqInlineSize=100",
+                "-XX:InlineSmallCode=1000",
+                "-XX:MaxInlineLevel=9",
                 "-XX:+UseCompactObjectHeaders",
                 "-XX:+ExitOnOutOfMemoryError");
     }
@@ -47,6 +54,10 @@ public final class JvmOptions {
         var options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         options.addAll(List.of(further));
         return List.copyOf(options);
+    }
+
+    private static String hugePages() {
+        return isLinux() ? "-XX:+UseTransparentHugePages" : "-XX:-UseLargePages";
     }
 
     private static boolean isLinux() {

@@ -1,5 +1,6 @@
 package io.yike.local.stack;
 
+import io.yike.local.oneprocess.OneProcess;
 import io.yike.local.process.Health;
 import io.yike.local.process.JavaProgram;
 import io.yike.local.process.JvmOptions;
@@ -75,6 +76,8 @@ public record OneProcessPart(String name, List<ServicePart> services, Layout.One
             String prefix = service.name().toUpperCase(Locale.ROOT).replace('-', '_') + "__";
             service.environment().forEach((name, value) -> environment.put(prefix + name, value));
         }
+        long forOrders = services.stream().filter(OneProcessPart::isForOrders).count();
+        arguments.add(1 + (int) forOrders, OneProcess.THEN);
         libraries.add(launcher());
         var flags = new ArrayList<String>();
         if (layout.isOptimised()) {
@@ -88,19 +91,18 @@ public record OneProcessPart(String name, List<ServicePart> services, Layout.One
                 JavaProgram.onClassPath(classPath, MAIN, flags, arguments), environment, data.of("services"), log());
     }
 
-    /// A demo starts the services for orders first, so that its first order need not wait for the others. A real city
-    /// starts the gateway last, so that no request arrives early.
+    /// The gateway is first, so that it can answer 503 for the others. The services for orders follow.
     private List<ServicePart> inStartOrder() {
-        return layout.isOptimised()
-                ? services
-                : services.stream()
-                        .sorted(Comparator.comparing(service -> !isForOrders(service)))
-                        .toList();
+        return services.stream()
+                .sorted(Comparator.comparing(
+                                (ServicePart part) -> part.program().service() != Service.GATEWAY)
+                        .thenComparing(part -> part.program().service().purpose))
+                .toList();
     }
 
     /// Whether the services that an order needs are healthy. The others may still be starting.
     public boolean isReadyForOrders() {
-        return services.reversed().stream()
+        return inStartOrder().reversed().stream()
                 .filter(OneProcessPart::isForOrders)
                 .noneMatch(service -> service.health() instanceof Health.Down);
     }
@@ -126,7 +128,7 @@ public record OneProcessPart(String name, List<ServicePart> services, Layout.One
     /// The last to start is polled first, so the others are not polled over and over during the start.
     @Override
     public Health health() {
-        for (var service : services.reversed()) {
+        for (var service : inStartOrder().reversed()) {
             if (service.health() instanceof Health.Down(String reason)) {
                 return Health.down(service.name() + " " + reason);
             }

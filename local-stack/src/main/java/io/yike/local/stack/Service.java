@@ -58,7 +58,7 @@ public enum Service {
         return Arrays.stream(values()).filter(service -> service != GATEWAY).toList();
     }
 
-    /// What a service is needed for, which decides when a demo starts it.
+    /// What a service is needed for, which decides when it starts.
     public enum Purpose {
         /// Every request needs the service, for authentication or routing.
         LOGIN,
