@@ -1,4 +1,4 @@
-/// Loads the gateway's map metadata. The formats are in docs/operate/maps.md.
+/// Loads the gateway's map metadata. The formats are in docs/integrate/maps.md.
 
 /**
  * @typedef {{lat: number, lng: number}} Point

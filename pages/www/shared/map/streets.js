@@ -1,4 +1,5 @@
-/// The city's streets and other map data, loaded from the gateway tile by tile. The format is in docs/operate/maps.md.
+/// The city's streets and other map data, loaded from the gateway tile by tile.
+/// The format is in docs/integrate/maps.md.
 import { mapInfo } from './map-info.js';
 
 /**

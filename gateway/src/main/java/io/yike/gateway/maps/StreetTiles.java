@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Cuts streets and shapes into the tiles of the usual Web Mercator grid. The format is in docs/operate/maps.md.
+/// Cuts streets and shapes into the tiles of the usual Web Mercator grid.
+/// The format is in docs/integrate/maps.md.
 ///
 /// A segment that crosses a tile's edge is stored whole in both tiles, so clients can join lines by their points.
 final class StreetTiles {
