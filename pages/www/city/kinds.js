@@ -166,6 +166,7 @@ export const KINDS = {
             /** @type {Field} */ ({
               name: 'minutes',
               label: texts.packsIn,
+              isFolded: true,
               kind: 'number',
               value: minutesOf(store),
               min: 0,
@@ -175,12 +176,13 @@ export const KINDS = {
       {
         name: 'cap',
         label: texts.ordersAtOnce,
+        isFolded: true,
         kind: 'number',
         value: store?.loadCap ?? (isMachine(store) ? 50 : 10),
         min: 1,
         max: 1000,
       },
-      zone('timeZone', store?.timeZone),
+      { ...zone('timeZone', store?.timeZone), isFolded: true },
       ...(store ? [] : isMachine() ? NEW_MACHINE : NEW_STORE),
     ],
     read: id => sendRequest('GET', `/v1/stores/${id}`),

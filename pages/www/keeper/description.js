@@ -1,7 +1,7 @@
 /// The fields with which a keeper describes a room or tool to residents.
 import { city } from '../shared/city.js';
 import { html, nothing } from '../shared/render.js';
-import { folded } from './resource-forms.js';
+import { folded } from '../shared/forms.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Resource} Resource */

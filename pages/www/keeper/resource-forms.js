@@ -63,22 +63,6 @@ export const field = (
       autocomplete="off"
   /></label>`;
 
-/**
- * Folds fields away. They unfold if one is invalid, because the browser cannot point to a hidden field.
- * @param {string} title
- * @param {unknown} fields
- */
-export const folded = (title, fields) =>
-  html`<details @invalid=${{ capture: true, handleEvent: unfold }}>
-    <summary>${title}</summary>
-    <div class="stack">${fields}</div>
-  </details>`;
-
-/** @param {Event & {currentTarget: HTMLDetailsElement}} event */
-function unfold({ currentTarget }) {
-  currentTarget.open = true;
-}
-
 export const checkbox = (/** @type {string} */ text, /** @type {string} */ name, /** @type {boolean} */ isOn) =>
   html`<label class="tick"
     ><input type="checkbox" name=${name} value="1" .checked=${isOn} /><span>${text}</span></label

@@ -2,14 +2,14 @@
 import { groupFields, tickedGroups } from '../shared/care/groups.js';
 import { texts as careTexts } from '../shared/care/texts.js';
 import { city } from '../shared/city.js';
-import { formValuesOf, formField, parseFormValues } from '../shared/forms.js';
+import { folded, formValuesOf, formField, parseFormValues } from '../shared/forms.js';
 import { html, icon, nothing, repeat } from '../shared/render.js';
 import { isHomeService, isStall } from '../shared/features.js';
 import { commonTexts } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
 import { descriptionField, descriptionOf, moreDescriptionFields } from './description.js';
 import { facilityState } from './facility.js';
-import { checkbox, edit, editing, fail, field, fieldReader, folded } from './resource-forms.js';
+import { checkbox, edit, editing, fail, field, fieldReader } from './resource-forms.js';
 import { moreRulesFields, moreRulesOf, refundTiersOf, usedGroups } from './rules/resource.js';
 import { texts as ruleTexts } from './rules/texts.js';
 import { texts } from './texts.js';

@@ -11,6 +11,7 @@ import { currencySign, errorMessage, commonTexts, toMajor } from './i18n.js';
  *   value?: string | number | boolean,
  *   options?: readonly (readonly [string, string])[],
  *   isOptional?: boolean,
+ *   isFolded?: boolean,
  *   min?: number,
  *   max?: number,
  *   step?: number,
@@ -113,6 +114,32 @@ export function formField(field) {
 }
 
 /**
+ * Folds fields away. They unfold if one is invalid, because the browser cannot point to a hidden field.
+ * @param {string} title
+ * @param {unknown} fields
+ */
+export const folded = (title, fields) =>
+  html`<details @invalid=${{ capture: true, handleEvent: unfold }}>
+    <summary>${title}</summary>
+    <div class="stack">${fields}</div>
+  </details>`;
+
+/** @param {Event & {currentTarget: HTMLDetailsElement}} event */
+function unfold({ currentTarget }) {
+  currentTarget.open = true;
+}
+
+/**
+ * Renders a form's fields, with those that have `isFolded` under "More settings".
+ * @param {Field[]} fields
+ * @param {(fields: Field[]) => unknown} [render]
+ */
+export function formFields(fields, render = some => some.map(formField)) {
+  const rare = fields.filter(field => field.isFolded);
+  return html`${render(fields.filter(field => !field.isFolded))}${rare.length ? folded(commonTexts.moreSettings, render(rare)) : nothing}`;
+}
+
+/**
  * @param {SubmitEvent} event
  * @returns {FormValues}
  */
@@ -180,7 +207,7 @@ export const dialogView = () =>
         currentDialog.title,
         html` ${currentDialog.text?.() ?? nothing}
           <form class="stack" @submit=${submitDialog}>
-            ${(currentDialog.fields ?? []).map(formField)}
+            ${formFields(currentDialog.fields ?? [])}
             <p class="wrong" role="alert">${error ? html`${icon('warn')}${error}` : nothing}</p>
             <button class="big ${currentDialog.isDestructive ? 'hot' : 'go'}" ?disabled=${isRunning('question')}>
               ${isRunning('question') ? commonTexts.sending : currentDialog.button}

@@ -52,8 +52,8 @@ function roundForm({ programmeId, name, secondName, storeIds, goods }) {
       { name: 'day', label: texts.day, kind: 'date', value: addDays(today, 2) },
       { name: 'start', label: texts.start, kind: 'time', value: '09:00' },
       { name: 'end', label: texts.end, kind: 'time', value: '12:00' },
-      { name: 'mostOrders', label: texts.mostOrders, kind: 'number', min: 1, max: 1000, value: 200 },
-      { name: 'headStart', label: texts.headStart, kind: 'number', min: 0, max: 10_000, value: 0 },
+      { name: 'mostOrders', label: texts.mostOrders, isFolded: true, kind: 'number', min: 1, max: 1000, value: 200 },
+      { name: 'headStart', label: texts.headStart, isFolded: true, kind: 'number', min: 0, max: 10_000, value: 0 },
     ],
     run: async ({ title, storeId, place, closesOn, closesAt, day, start, end, mostOrders, headStart, ...second }) => {
       const carried = new Set((await fetchAll(`/v1/stores/${storeId}/items`)).map(item => item.sku));

@@ -1,7 +1,7 @@
 /// One store, courier, facility, recycling point or organisation: loading it, its form, and retiring it.
 import { ApiError } from '../../shared/api.js';
 import { navigate, viewLink, urlState } from '../../shared/url-state.js';
-import { formValuesOf, formField, isRunning, runAction, parseFormValues } from '../../shared/forms.js';
+import { formValuesOf, formField, formFields, isRunning, runAction, parseFormValues } from '../../shared/forms.js';
 import { redraw, html, nothing, repeat, showToast } from '../../shared/render.js';
 import { linePlaceholder, lazyView, queueImport } from '../../shared/lazy.js';
 import { errorMessage, commonTexts } from '../../shared/i18n.js';
@@ -181,7 +181,7 @@ function form(name, id) {
   const { record, error } = opened;
   const isLocked = Boolean(name === 'stores' && record && awaitsDecision(record));
   return html`<form class="card" @submit=${(/** @type {SubmitEvent} */ event) => save(name, event)}>
-    ${repeat(kind.fields(record), field => `${id} ${field.name} ${field.value}`, formField)}
+    ${formFields(kind.fields(record), fields => repeat(fields, field => `${id} ${field.name} ${field.value}`, formField))}
     ${kind.point ? placePart(kind, record) : nothing}
     <p class="wrong" role="alert">${isLocked ? texts.decideFirst : error}</p>
     <button class="go" ?disabled=${isLocked || isRunning('save')}>${record ? commonTexts.save : texts.addIt}</button>

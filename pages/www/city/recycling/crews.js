@@ -57,6 +57,7 @@ const fields = crew => [
   {
     name: 'breakStart',
     label: texts.breakStart,
+    isFolded: true,
     hint: texts.optional,
     kind: 'time',
     value: crew?.breakStart,
@@ -65,6 +66,7 @@ const fields = crew => [
   {
     name: 'breakMinutes',
     label: texts.breakMinutes,
+    isFolded: true,
     hint: texts.optional,
     kind: 'number',
     min: 1,
@@ -75,12 +77,21 @@ const fields = crew => [
   {
     name: 'maxKilograms',
     label: texts.maxKilograms,
+    isFolded: true,
     kind: 'number',
     min: 1,
     max: 40_000,
     value: crew?.maxKilograms ?? 1500,
   },
-  { name: 'maxLitres', label: texts.maxLitres, kind: 'number', min: 1, max: 100_000, value: crew?.maxLitres ?? 12_000 },
+  {
+    name: 'maxLitres',
+    label: texts.maxLitres,
+    isFolded: true,
+    kind: 'number',
+    min: 1,
+    max: 100_000,
+    value: crew?.maxLitres ?? 12_000,
+  },
   ...SKILLS.map(
     skill =>
       /** @type {Field} */ ({

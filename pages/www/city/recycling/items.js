@@ -96,6 +96,7 @@ function itemForm(item, match) {
       {
         name: 'keywords',
         label: texts.keywords,
+        isFolded: true,
         hint: texts.keywordsHint,
         value: item?.keywords,
         max: 200,
@@ -104,6 +105,7 @@ function itemForm(item, match) {
       {
         name: 'picture',
         label: texts.picture,
+        isFolded: true,
         kind: 'choice',
         value: item?.picture,
         options: pictures(item?.picture),

@@ -1,9 +1,9 @@
 /// The less common rules of a room or tool: arrival, cleaning, refund tiers, and a share for a group.
 import { groupFields } from '../../shared/care/groups.js';
-import { formField } from '../../shared/forms.js';
+import { folded, formField } from '../../shared/forms.js';
 import { html, nothing, repeat } from '../../shared/render.js';
 import { facilityState } from '../facility.js';
-import { checkbox, field, folded } from '../resource-forms.js';
+import { checkbox, field } from '../resource-forms.js';
 import { texts as visitTexts } from '../visits/texts.js';
 import { texts } from './texts.js';
 

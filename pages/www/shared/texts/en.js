@@ -8,6 +8,7 @@ export default {
   comma: ', ',
   yike: 'Yike',
   back: 'Back',
+  moreSettings: 'More settings',
   undo: 'Undo',
   save: 'Save',
   saved: 'Saved',

@@ -10,6 +10,7 @@ export default {
   comma: ', ',
   yike: 'Yike',
   back: 'Voltar',
+  moreSettings: 'Mais definições',
   undo: 'Anular',
   save: 'Guardar',
   saved: 'Guardado',

@@ -4,6 +4,7 @@ export default {
   comma: '，',
   yike: '一刻',
   back: '返回',
+  moreSettings: '更多设置',
   undo: '撤销',
   save: '保存',
   saved: '已保存',

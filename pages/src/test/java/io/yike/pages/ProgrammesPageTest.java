@@ -136,6 +136,7 @@ class ProgrammesPageTest extends PageTest {
 
         page.getByText("Rounds", new Page.GetByTextOptions().setExact(true)).click();
         press(page, "Open a round");
+        page.getByText("More settings").click();
         page.getByLabel("Head start for priority members").fill("60");
         page.locator("dialog button.big").click();
         assertThat(api.received("POST /v1/rounds").path("programmeId").asString())

@@ -60,6 +60,8 @@ class RecyclingSetupPageTest extends PageTest {
         page.getByLabel("Tabs").getByText("Crews").click();
         press(page, "New crew");
         field(page, "Name").fill("Equipa 1");
+        assertThat(page.getByText("More settings")).isVisible();
+        assertThat(page.getByLabel("Vehicle payload")).isHidden();
         isAccessible(page);
         recycling.stub("POST /v1/crews", CREW);
         recycling.lists("/v1/crews", CREW);
