@@ -6,6 +6,7 @@ import { scanButton } from '../shared/camera-scan.js';
 import { formatTime, localDate, formatDay, addDays, startOfDay, formatMoney, commonTexts } from '../shared/i18n.js';
 import { heldDepositOf, isRunning } from './actions.js';
 import { bookingsByUnit, facilityState, isToolBooking, today, selectDay, bookingLabel } from './facility.js';
+import { hasDamagedUnit, isReturnPending, toggleReturn } from './quick-return.js';
 import { shortDay, relativeTime } from './times.js';
 import { texts } from './texts.js';
 
@@ -76,6 +77,29 @@ export function nextActionOf(booking) {
   return null;
 }
 
+/**
+ * Says what a pending return will do, or else links to the form for a return with a problem.
+ * @param {Booking} booking
+ */
+function returnLine(booking) {
+  const id = booking.bookingId;
+  const deposit = heldDepositOf(booking);
+  return isReturnPending(id) || isRunning(id)
+    ? html`<small class="return-line hot" role="alert"
+        >${deposit ? texts.refunding(formatMoney(deposit)) : texts.allIsWell}</small
+      >`
+    : html`<a class="return-line" href="#/damage/${id}">${texts.damageOrProblem}</a>`;
+}
+
+/**
+ * @param {Booking} booking
+ * @param {string} text
+ */
+const returnButton = (booking, text) =>
+  html`<button class="button" ?disabled=${isRunning(booking.bookingId)} @click=${() => toggleReturn(booking)}>
+    ${isRunning(booking.bookingId) ? commonTexts.sending : isReturnPending(booking.bookingId) ? commonTexts.undo : text}
+  </button>`;
+
 /** @param {Booking} booking */
 function row(booking) {
   const next = nextActionOf(booking);
@@ -96,6 +120,7 @@ function row(booking) {
                 : `${commonTexts.comma}${texts.until(relativeTime(booking.end, facilityState.day))}`
             }</small
           >`;
+  const isQuickReturn = next?.path === 'back' && !hasDamagedUnit(booking);
   const isWaiting = booking.state === 'overdue' || booking.state === 'requested';
   return html`<li>
     ${isWaiting ? nothing : html`<time>${timeOf(nextAt(booking))}</time>`}<span class="grow"
@@ -105,17 +130,19 @@ function row(booking) {
         booking.dueAtCounter
           ? html`<small class="hot">${texts.toPay(formatMoney(booking.dueAtCounter))}</small>`
           : nothing
-      }</span
+      }${isQuickReturn ? returnLine(booking) : nothing}</span
     >
     ${
-      next
-        ? html`<a
-            class="button ${next.isDue ? 'go' : ''}"
-            href="#/${next.path}/${booking.bookingId}"
-            aria-disabled=${isRunning(booking.bookingId) || nothing}
-            >${isRunning(booking.bookingId) ? commonTexts.sending : next.text}</a
-          >`
-        : html`<a href="#/booking/${booking.bookingId}">${texts.states[booking.state]}</a>`
+      isQuickReturn
+        ? returnButton(booking, next.text)
+        : next
+          ? html`<a
+              class="button ${next.isDue ? 'go' : ''}"
+              href="#/${next.path}/${booking.bookingId}"
+              aria-disabled=${isRunning(booking.bookingId) || nothing}
+              >${isRunning(booking.bookingId) ? commonTexts.sending : next.text}</a
+            >`
+          : html`<a href="#/booking/${booking.bookingId}">${texts.states[booking.state]}</a>`
     }
   </li>`;
 }

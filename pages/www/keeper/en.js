@@ -67,6 +67,8 @@ export default {
   conditions: { good: 'Good', worn: 'Worn', damaged: 'Damaged', lost: 'Lost', later: 'Not returned' },
   dueBack: time => `due ${time}`,
   allIsWell: 'Nothing is damaged or missing.',
+  refunding: sum => `Refunding the ${sum} deposit…`,
+  damageOrProblem: 'Damage or problem',
   somethingWrong: 'Report damage or loss',
   whatIsMissing: 'Missing parts',
   missingExample: 'Charger, manual',

@@ -142,7 +142,8 @@ function view(name, id) {
     case 'paper':
       return printout(({ printoutPage }) => printoutPage(id));
     case 'back':
-      return takeBack(module => module.takeBackPage(id));
+    case 'damage':
+      return takeBack(module => module.takeBackPage(id, name === 'damage'));
     case 'fix':
       return withPolling(() => remedies(({ remediesPage }) => remediesPage(id)));
     case 'series':

@@ -77,6 +77,8 @@ export default {
   },
   dueBack: time => `até ${time}`,
   allIsWell: 'Não há danos nem faltas.',
+  refunding: sum => `A devolver a caução de ${sum}…`,
+  damageOrProblem: 'Dano ou problema',
   somethingWrong: 'Registar danos ou faltas',
   whatIsMissing: 'O que falta',
   missingExample: 'Carregador, manual',

@@ -6,6 +6,7 @@ import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
 import { residentLabel } from './day.js';
 import { heldDepositOf, isRunning, runAction, reportDamage, settleDeposit, takeBack } from './actions.js';
 import { bookingOf, facilityState, isToolBooking, goToDayList, bookingLabel } from './facility.js';
+import { dropPendingReturn, unitsOut } from './quick-return.js';
 import { relativeTime } from './times.js';
 import { texts } from './texts.js';
 
@@ -45,9 +46,6 @@ const keptAmount = currency => toMinor(form.keeps.trim() || '0', currency);
  * @param {string} unitId
  */
 const conditionOf = unitId => form.conditions.get(unitId) ?? facilityState.units.get(unitId)?.condition ?? 'good';
-
-/** @param {Booking} booking */
-const unitsOut = booking => booking.lines.flatMap(line => line.units.filter(unit => unit.out));
 
 /** @param {Booking} booking */
 async function finish(booking) {
@@ -149,8 +147,12 @@ const field = (label, name, placeholder = '') =>
       }}
   /></label>`;
 
-/** @param {string} id */
-export function takeBackPage(id) {
+/**
+ * @param {string} id
+ * @param {boolean} showsDamage whether the fields for damage are open from the start
+ */
+export function takeBackPage(id, showsDamage) {
+  dropPendingReturn(id);
   const booking = bookingOf(id);
   if (!booking)
     return html`<main class="narrow">
@@ -166,7 +168,10 @@ export function takeBackPage(id) {
   const isTool = isToolBooking(booking);
   // A completed booking is opened only to deduct from its deposit.
   const hasProblem =
-    form.hasProblem || booking.state === 'completed' || units.some(({ unitId }) => conditionOf(unitId) === 'damaged');
+    showsDamage ||
+    form.hasProblem ||
+    booking.state === 'completed' ||
+    units.some(({ unitId }) => conditionOf(unitId) === 'damaged');
   const amountToKeep = keptAmount(deposit?.currency);
   const error = !deposit
     ? ''

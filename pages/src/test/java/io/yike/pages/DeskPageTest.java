@@ -83,6 +83,42 @@ class DeskPageTest extends PageTest {
     }
 
     @Test
+    void aGoodReturnIsOneTapAndRefundsTheDepositOnlyAfterTheTimeToUndo() {
+        Page page = openWithAnOverdueDrill();
+        press(page, "Check in");
+        assertThat(page.locator(".hours")).containsText("Refunding the ¥50.00 deposit");
+        page.clock().runFor(1000);
+        press(page, "Undo");
+        page.clock().runFor(7000);
+        check(page, "today");
+        assertThat(platform.requests).noneMatch(request -> request.startsWith("POST /v1/bookings"));
+
+        page.getByText("Check in").dblclick();
+        page.clock().runFor(7000);
+
+        assertThat(page.locator(".toast")).containsText("checked in");
+        assertThat(api.received("POST /v1/bookings/drill-b/take-back").path("units"))
+                .isEqualTo(json("[{'unitId': 'u', 'condition': 'worn'}]"));
+        assertThat(api.received("POST /v1/bookings/drill-b/deposit").path("keep"))
+                .isEqualTo(json(yuan(0)));
+    }
+
+    @Test
+    void damageIsOneTapAwayAndAHiddenPageSendsItsReturnAtOnce() {
+        Page page = openWithAnOverdueDrill();
+        page.getByText("Damage or problem").click();
+        assertThat(page.getByLabel("Deduct from the ¥50.00 deposit")).isVisible();
+        page.goBack();
+
+        press(page, "Check in");
+        page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+        page.clock().runFor(100);
+
+        assertThat(page.getByText("Undo").count()).isZero();
+        assertThat(page.locator(".toast")).containsText("checked in");
+    }
+
+    @Test
     void aToolShowsFiveFieldsAndUnfoldsAnInvalidRule() {
         Page page = open("/keeper/#/things/drill", 390);
         assertThat(page.locator("main form :is(input, textarea, select):visible"))
@@ -264,6 +300,22 @@ class DeskPageTest extends PageTest {
         submit(page, "member");
         assertThat(api.received("PUT /v1/facilities/f/members/ana"))
                 .isEqualTo(json("{'groups': [], 'cancelsAtMost': 1}"));
+    }
+
+    private Page openWithAnOverdueDrill() {
+        api.lists("/v1/facilities/f/resources", FakeFacility.DRILL.replace("'D-01'", "'D-01', 'condition': 'worn'"));
+        String deposit = "'payments': [{'purpose': 'deposit', 'state': 'authorised', 'amount': " + yuan(5000) + "}],";
+        var loan =
+                json(FakeFacility.booking("drill", "overdue", -60, -58, deposit).replace("'u'}", "'u', 'out': true}"));
+        platform.handlers.put(
+                "GET /v1/bookings",
+                request -> Map.of("items", request.query().contains("overdue") ? List.of(loan) : List.of()));
+        api.stub("POST /v1/bookings/drill-b/take-back", FakeFacility.booking("drill", "completed", -60, -58, deposit));
+        api.stub("POST /v1/bookings/drill-b/deposit", FakeFacility.booking("drill", "completed", -60, -58, ""));
+        Page page = browsers.open("about:blank", 390, "en-GB");
+        page.clock().install();
+        page.navigate(platform.uri() + "/keeper/");
+        return page;
     }
 
     private void affectOneBooking(String request) {

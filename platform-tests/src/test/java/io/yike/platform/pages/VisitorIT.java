@@ -102,6 +102,8 @@ class VisitorIT {
         awaitStep(tour, "CHECK_OUT");
         tap(app(tour, "keeper").locator("dialog"), "Check out");
         awaitStep(tour, "CHECK_IN");
+        // The day's list, which the tour is leaving, has such buttons too.
+        assertThat(control(tour, "keeper", "Report damage or loss")).isVisible();
         tap(tour, "keeper", "Check in");
 
         assertReturned(tour);
