@@ -53,6 +53,32 @@ class ResidentOrdersPageTest extends PageTest {
     }
 
     @Test
+    void homeShowsOneRowOfEachListAndTheShopHasTheRest() {
+        new FakeShop(platform);
+        var products = IntStream.range(0, 6)
+                .mapToObj(at -> FakeShop.product("牛奶 " + at, "Milk " + at, FakeShop.size("m" + at, "牛奶", "1 L", 990)))
+                .toList();
+        var categories = IntStream.range(0, 10)
+                .mapToObj("{'id': 'c%1$s', 'name': 'Aisle %1$s'}"::formatted)
+                .toList();
+        var lines = IntStream.range(0, 6).mapToObj("{'sku': 'm%s'}"::formatted).toList();
+        api.stub("GET /v1/products", "{'items': %s, 'categories': %s}".formatted(products, categories));
+        api.lists("/v1/orders", "{'state': 'completed', 'lines': %s}".formatted(lines));
+        Page phone = browsers.open(
+                platform.uri() + "/resident/",
+                390,
+                "en-GB",
+                "kept doors ana=[{\"address\":\"Lane 3\",\"point\":{\"lat\":31.23,\"lng\":121.47}}]");
+        assertThat(phone.getByText("Order again")).isVisible();
+        assertThat(phone.locator(".tiles li:visible")).hasCount(6);
+        assertThat(phone.locator(".sortgrid li:visible")).hasCount(5);
+
+        phone.getByText("See all").first().click();
+
+        assertThat(phone.locator(".rail")).containsText("Aisle 9");
+    }
+
+    @Test
     void listsTheRestWhileOneServiceIsUnavailable() {
         platform.stubs.put("GET /v1/bookings", _ -> Reply.problem(503, "unavailable"));
 
