@@ -16,7 +16,7 @@ export const TABLES = {
     'shared/booking-history.kinds -available_again',
     'message:booking.corrected -lent_early -unit_swapped -hand_out_undone',
   ],
-  'booking.refused.reason': ['keeper.refusals'],
+  'booking.refused.reason': ['keeper.refusals', 'resident/changes.refusals'],
   'cell.hold_refused.reason': [CONSOLE],
   'cell.hold_released.reason': [`${CONSOLE} -collected -taken_back`],
   'delivery.unassigned.reason': [CONSOLE],
@@ -57,7 +57,7 @@ export const TABLES = {
     'resident/receipt.reasons',
     'shared/refund.orderReasons',
   ],
-  'Refusal.reason': ['keeper.refusals'],
+  'Refusal.reason': ['keeper.refusals', 'resident/changes.refusals'],
   'TableSkippedRow.reason': ['shared/import.reasons'],
   'UnavailableCartLine.reason': [
     'resident/shop/groups -sold_out not_sold=notSold out_of_reach=outOfReach store_closed=storeClosed',

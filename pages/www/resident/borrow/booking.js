@@ -5,7 +5,7 @@ import { countdownDial, html, icon, nothing } from '../../shared/render.js';
 import { lazyView } from '../../shared/lazy.js';
 import { nameOf } from '../../shared/names.js';
 import { localDate, formatMoney, commonTexts } from '../../shared/i18n.js';
-import { changeNote } from '../changes/notices.js';
+import { changeNote, refusalNote } from '../changes/notices.js';
 import { receiptLink } from '../receipt/link.js';
 import { tryAction, actionState, actionError } from '../shared/action.js';
 import { agentScript, me } from '../shared/frame.js';
@@ -183,7 +183,7 @@ function depositNote({ payments }) {
 const endedCard = (booking, title) =>
   html`<section class="card">
     <h2>${title}<small>${dayAndSpan(booking.start, booking.end)}</small></h2>
-    ${booking.refused?.note ? html`<p>${booking.refused.note}</p>` : nothing}${booking.visit ? visitOutcome(booking) : nothing}
+    ${refusalNote(booking)}${booking.visit ? visitOutcome(booking) : nothing}
     ${booking.kept?.amount ? html`<p class="soft">${texts.kept(formatMoney(booking.kept))}</p>` : nothing}
     ${depositNote(booking)}${booking.state === 'completed' ? receiptLink('booking', booking.bookingId) : nothing}
     <a

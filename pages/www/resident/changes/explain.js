@@ -92,6 +92,13 @@ function pickupCorrection(data) {
   ];
 }
 
+/** @param {{reason: string, note?: string}} refusal */
+export const refusalSentences = ({ reason, note }) => [
+  note && reason === 'other' ? '' : textIn(texts.refusals, reason),
+  because(note),
+  texts.free,
+];
+
 /** @type {Record<import('./feed.js').ChangeType, (data: Data) => unknown[]>} */
 const SENTENCES = {
   'order.cancelled.v1': ({ actor, reason, fee }) => [
@@ -115,6 +122,7 @@ const SENTENCES = {
     texts.newTime(dayAndSpan(window.start, window.end)),
   ],
   'order.refunded.v1': data => [refund(data.refunded), orderRefund(data)],
+  'delivery.delivered.v1': () => [moneyTexts.handOverRecorded],
   'refund.due.v1': data => [
     texts.cashAt(formatMoney(data.amount), storeNameIn(data) || texts.theStore),
     orderRefund(data),
@@ -130,7 +138,10 @@ const SENTENCES = {
     textIn(texts.cancellations, reason) ?? texts.cancellations.cancelled_by_keeper,
     texts.free,
   ],
-  'booking.refused.v1': ({ reason }) => [texts.refused, textIn(texts.refusals, reason), texts.free],
+  'booking.refused.v1': ({ bookingId, reason }) => [
+    texts.refused,
+    ...refusalSentences({ ...cachedGet(`/v1/bookings/${bookingId}`)?.refused, reason }),
+  ],
   'booking.changed.v1': ({ reason, end }) => [
     reason === 'closed' ? texts.dueLater(dayAndTime(end)) : reason === 'move_refused' ? texts.moveRefused : texts.moved,
   ],

@@ -16,6 +16,8 @@ const IS_BY_OTHERS = {
   'order.passed_on.v1': always,
   'order.postponed.v1': always,
   'order.refunded.v1': ({ byHand, refunded }) => !byHand && refunded.amount,
+  // Only the delivery's history names the actor: see `isOperatorsHandOver`.
+  'delivery.delivered.v1': always,
   'refund.due.v1': always,
   'claim.declined.v1': always,
   'booking.cancelled.v1': ({ reason }) => reason && reason !== 'withdrawn',
@@ -42,6 +44,8 @@ const IS_BY_OTHERS = {
 const PAGE_SIZE = 100;
 const STORED = 'read changes';
 const MAX_REMEMBERED = 1000;
+/** Each hand-over costs a request, so a new device checks only the latest ones. */
+const MAX_HAND_OVERS = 5;
 
 /** @returns {Change[]} oldest first; none for an agent, who may not read the feed */
 export function allChanges() {
@@ -64,7 +68,35 @@ export function allChanges() {
 export const recordOf = ({ data }) =>
   data.orderId ?? data.bookingId ?? data.pickupId ?? data.weighInId ?? data.waitingId;
 
+/** @param {Change} change */
+const isHandOver = ({ type }) => type === 'delivery.delivered.v1';
+
+/**
+ * @param {Change} change
+ * @returns {boolean | undefined} undefined until the delivery's history has loaded
+ */
+export function isOperatorsHandOver(change) {
+  if (!isHandOver(change)) return false;
+  /** @type {{state: string, actor: string}[] | undefined} */
+  const steps = cachedGet(`/v1/deliveries/${change.data.deliveryId}/history`)?.changes;
+  return steps && steps.find(step => step.state === 'delivered')?.actor === 'operator';
+}
+
+/** @param {string[]} ids */
+const storeAsRead = ids => saveStored(STORED, [...ids, ...(loadStored(STORED) ?? [])].slice(0, MAX_REMEMBERED));
+
 export function unreadChanges() {
+  const latest = allChanges().filter(isHandOver).slice(-MAX_HAND_OVERS);
+  return unreadEvents().filter(change => {
+    if (!latest.includes(change)) return !isHandOver(change);
+    const isByOperator = isOperatorsHandOver(change);
+    // An ordinary hand-over is checked only once.
+    if (isByOperator === false) storeAsRead([change.id]);
+    return isByOperator;
+  });
+}
+
+function unreadEvents() {
   const read = new Set(loadStored(STORED));
   return allChanges().filter(({ id }) => !read.has(id));
 }
@@ -74,9 +106,8 @@ export function unreadChanges() {
  * @param {string} recordId
  */
 export function markRead(recordId) {
-  const ids = unreadChanges()
+  const ids = unreadEvents()
     .filter(change => recordOf(change) === recordId)
     .map(({ id }) => id);
-  if (ids.length && !document.hidden)
-    saveStored(STORED, [...ids, ...(loadStored(STORED) ?? [])].slice(0, MAX_REMEMBERED));
+  if (ids.length && !document.hidden) storeAsRead(ids);
 }

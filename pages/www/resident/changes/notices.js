@@ -14,6 +14,9 @@ export function unreadNotices() {
   return changes.length ? views(({ notices }) => notices(changes)) : nothing;
 }
 
+/** @param {import('../../types.js').Booking} booking */
+export const refusalNote = ({ refused }) => (refused ? views(({ refusalLines }) => refusalLines(refused)) : nothing);
+
 /**
  * The changes on the page of a booking or pickup.
  * @param {string} recordId

@@ -5,7 +5,7 @@ import { bookingTitle, pickupTitle } from '../home/entries.js';
 import { goodsSummary, shortNumber } from '../orders.js';
 import { cachedGet } from '../shared/cache.js';
 import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
-import { explain } from './explain.js';
+import { explain, refusalSentences } from './explain.js';
 import { markRead, recordOf } from './feed.js';
 import { texts } from './texts.js';
 
@@ -18,6 +18,7 @@ const MAX_NOTICES = 2;
 const ON_THE_RECORD = new Set([
   'booking.corrected.v1',
   'booking.refunded.v1',
+  'booking.refused.v1',
   'booking.no_show.v1',
   'recycling.pickup_collected.v1',
   'recycling.pickup_not_collected.v1',
@@ -69,6 +70,10 @@ function notice(latest, unread) {
     </div>
   </section>`;
 }
+
+/** @param {{reason: string, note?: string}} refusal */
+export const refusalLines = refusal =>
+  html`${refusalSentences(refusal).map(text => (text ? html`<p>${text}</p>` : nothing))}`;
 
 /** @param {Change[]} unread oldest first */
 export function notices(unread) {

@@ -3,6 +3,7 @@ import { html, icon, nothing } from '../../../shared/render.js';
 import { weight } from '../../../shared/weights.js';
 import { formatMoney } from '../../../shared/i18n.js';
 import { lineNameOf } from '../../../shared/names.js';
+import { allChanges, isOperatorsHandOver } from '../../changes/feed.js';
 import { expectedAt, hasEnded, formatMoment, stageOf } from '../../orders.js';
 import { lineTotal, totalOf } from '../lines.js';
 import { setbacks } from './reason.js';
@@ -54,6 +55,9 @@ export function changes(order, entries) {
   const saved = lines.reduce((sum, line) => sum + totalOf(line) - lineTotal(line), 0);
   const notes = [
     ...setbacks(order, entries),
+    allChanges().some(each => each.data.orderId === order.orderId && isOperatorsHandOver(each))
+      ? texts.handOverRecorded
+      : '',
     delay(order),
     ...lines.map(change),
     saved > 0 ? texts.payLess(formatMoney({ ...order.total, amount: saved })) : '',

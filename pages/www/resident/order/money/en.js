@@ -95,6 +95,7 @@ export default {
   },
   passedOn: store => `${store} passed the order on.`,
   noOtherStore: 'No other store could take it.',
+  handOverRecorded: 'The city’s staff recorded the hand-over for the courier. This does not change the price.',
   noHigherPrice: 'You will not pay more.',
   setbacks: {
     picked_up_undone: 'The pickup was recorded by mistake. Your order is still at the store, at the same price.',

@@ -101,6 +101,7 @@ export default {
   },
   passedOn: store => `${store} passou a encomenda a outra loja.`,
   noOtherStore: 'Nenhuma outra loja a pôde aceitar.',
+  handOverRecorded: 'O apoio ao cliente registou a entrega em nome do estafeta. Isto não altera o preço.',
   noHigherPrice: 'Não paga mais por isso.',
   setbacks: {
     picked_up_undone: 'A recolha foi registada por engano. A encomenda continua na loja, ao mesmo preço.',

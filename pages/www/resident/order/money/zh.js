@@ -92,6 +92,7 @@ export default {
   },
   passedOn: (/** @type {string} */ store) => `${store}转出了订单。`,
   noOtherStore: '没有其他门店能接单。',
+  handOverRecorded: '客服已代骑手登记送达，订单金额不受影响。',
   noHigherPrice: '您不会多付钱。',
   setbacks: {
     picked_up_undone: '“已取货”是误操作，商品还在门店，金额不变。',

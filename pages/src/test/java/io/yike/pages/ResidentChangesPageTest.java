@@ -180,6 +180,40 @@ class ResidentChangesPageTest extends PageTest {
     }
 
     @Test
+    void aRefusalShowsTheKeepersReasonEvenWithoutItsEvent() {
+        stub(
+                BOOKING,
+                booking("kitchen", "refused", 9, 10, "'refused': {'reason': 'needed_otherwise', 'note': 'Choir'},"));
+        publish("booking.refused 'reason': 'needed_otherwise'");
+        Page phone = open("order/");
+        assertThat(phone.locator(".notice p")).containsText("needed for something else. Reason: Choir.");
+
+        events.clear();
+        phone.getByText("Details").click();
+
+        assertThat(phone.locator("main .card p"))
+                .containsText(new String[] {"needed for something else", "Reason: Choir.", "You pay nothing"});
+    }
+
+    @Test
+    void onlyAHandOverThatAnOperatorRecordedHasANotice() {
+        stub("/v1/deliveries/" + ID + "/history", "{'changes': [{'state': 'delivered', 'actor': 'operator'}]}");
+        stub(
+                "/v1/deliveries/" + FakeCourier.DELIVERY + "/history",
+                "{'changes': [{'state': 'delivered', 'actor': 'courier:c'}, {'state': 'delivered', 'actor': 'operator'}]}");
+        publish("delivery.delivered 'deliveryId': '" + FakeCourier.DELIVERY + "'");
+        publish("delivery.delivered");
+        Page phone = open("");
+        phone.waitForCondition(
+                () -> (boolean) phone.evaluate("Object.keys(localStorage).some(key => key.includes('read changes'))"));
+        assertThat(phone.locator(".notice p")).containsText("staff recorded the hand-over");
+
+        phone.getByText("Details").click();
+
+        assertThat(phone.locator("main .note[role=status]")).containsText("staff recorded the hand-over");
+    }
+
+    @Test
     void stopsRequestingTheCodeAndTheTermsOfABookingThatHasEnded() {
         String charges = "'charges': {'fee': ¥1500, 'deposit': ¥0},";
         stub("/v1/bookings/kitchen-b", booking("kitchen", "confirmed", 9, 10, charges));
