@@ -14,6 +14,11 @@ export const trip = {
   id: '',
   /** @type {Courier | null} */
   courier: null,
+  /**
+   * The copy that the page started with, which may be out of date.
+   * @type {Courier | null}
+   */
+  storedCourier: null,
   /** @type {CourierOffer | null} */
   offer: null,
   /**

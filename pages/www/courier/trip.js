@@ -59,6 +59,7 @@ export async function loadTrip(id) {
   trip.id = id;
   clearStoredTrips(id);
   Object.assign(trip, JSON.parse(localStorage.getItem(`trip ${id}`) ?? '{}'), { offer: null });
+  trip.storedCourier = trip.courier;
   onSent(action => {
     const delivery = trip.deliveries[action.about];
     const state = STATE_AFTER_ACTION[action.name];
@@ -117,7 +118,10 @@ export async function refreshTrip(waitSeconds = 0) {
   const task = await longPoll(`/v1/couriers/${trip.id}/next-task?waitSeconds=${waitSeconds}`, 30_000);
   trip.offer = task.offer ?? null;
   trip.waitAt = task.waitAt ?? null;
-  trip.courier = await requestJson('GET', `/v1/couriers/${trip.id}`);
+  const known = trip.courier;
+  const courier = await requestJson('GET', `/v1/couriers/${trip.id}`);
+  // A late response must not overwrite the courier's own change.
+  if (trip.courier === known) trip.courier = courier;
   const { stops } = await requestJson('GET', `/v1/couriers/${trip.id}/trip`);
   trip.stops = stops;
   const openIds = new Set(trip.stops.flatMap(stop => stop.deliveries.map(each => each.deliveryId)));

@@ -1,6 +1,13 @@
 /// Explains to a courier what a store, a buyer, an operator or a deadline has changed.
-import { formatMoney } from '../../shared/i18n.js';
-import { findDetails, isOwn, watchNotices } from '../../shared/notices/notices.js';
+import { now } from '../../shared/api.js';
+import { formatMoney, formatTime } from '../../shared/i18n.js';
+import {
+  findDetails,
+  isOwn,
+  noticeState,
+  noticesView as unreadNotices,
+  watchNotices,
+} from '../../shared/notices/notices.js';
 import {
   actorOf,
   adjustmentNotice,
@@ -13,8 +20,6 @@ import { texts as noticeTexts } from '../../shared/notices/texts.js';
 import { texts as courierTexts } from '../texts.js';
 import { trip } from '../trip-state.js';
 import { texts } from './texts.js';
-
-export { noticesView } from '../../shared/notices/notices.js';
 
 /** The feed has an event a moment after the trip shows its effect. */
 const FEED_DELAYS_MS = [0, 1500, 4000];
@@ -50,7 +55,7 @@ const ifByOthers = explain => async (/** @type {import('../../shared/notices/not
 const readFeed = watchNotices({
   party: `courier:${trip.id}`,
   account: `/v1/accounts/courier:${trip.id}`,
-  ownWrites: /\/withdraw$/,
+  ownWrites: /\/withdraw$|\/shift\//,
   postings: { adjustment: adjustmentNotice, compensation: compensationNotice, delivery_refund: refundNotice },
   events: {
     'delivery.cancelled.v1': async ({ data }) => ({
@@ -85,5 +90,30 @@ const readFeed = watchNotices({
     })),
   },
 });
+
+let checkedCourier = trip.storedCourier;
+
+/** A shift has no events and no history, so the notice cannot name who changed it. */
+function checkShift() {
+  if (!trip.courier || trip.courier === checkedCourier) return;
+  checkedCourier = trip.courier;
+  const { onShift, shiftEndsAt } = trip.courier;
+  const what = !onShift
+    ? texts.shiftEnded
+    : shiftEndsAt
+      ? texts.shiftEndsAt(formatTime(shiftEndsAt))
+      : texts.shiftStarted;
+  noticeState(
+    onShift ? `until ${Date.parse(shiftEndsAt ?? '') || 'ended'}` : 'off',
+    isOwn('/shift/', new Date(now()).toISOString())
+      ? undefined
+      : { what, why: texts.changedElsewhere, money: texts.payStays },
+  );
+}
+
+export function noticesView() {
+  checkShift();
+  return unreadNotices();
+}
 
 trip.onChanged = () => FEED_DELAYS_MS.forEach(delay => setTimeout(readFeed, delay));

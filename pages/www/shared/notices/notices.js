@@ -24,6 +24,7 @@ import { texts } from './texts.js';
  * @property {(Notice & {id: string})[]} unread newest first
  * @property {string} position the query at which the feed continues
  * @property {import('./ledger.js').Position} [ledger]
+ * @property {string} [state] the last value of `noticeState`
  * @property {{path: string, at: number}[]} writes
  */
 
@@ -88,6 +89,20 @@ async function addNotices(changes, explain, position) {
     unread: [...added.filter(({ id }) => !unread.some(each => each.id === id)), ...unread].slice(0, MAX_STORED),
   }));
   if (added.length) redraw();
+}
+
+/**
+ * Adds a notice if a state that has no events differs from the last one on this device. It replaces the previous one.
+ * @param {string} state
+ * @param {Notice} [notice] omitted if this device caused the change
+ */
+export function noticeState(state, notice) {
+  const before = stored()?.state;
+  if (state === before) return;
+  update(({ unread }) => ({
+    state,
+    unread: [...(before && notice ? [{ ...notice, id: 'state' }] : []), ...unread.filter(({ id }) => id !== 'state')],
+  }));
 }
 
 /** @param {Sources} sources */

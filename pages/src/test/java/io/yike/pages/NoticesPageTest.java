@@ -61,6 +61,28 @@ class NoticesPageTest extends PageTest {
     }
 
     @Test
+    void aCourierReadsThatSomeoneElseChangedTheShift() {
+        openAsCourier();
+        String courier = "GET /v1/couriers/" + FakeCourier.ID;
+        api.stub(courier, "{'onShift': true, 'shiftEndsAt': '" + FakeFacility.at(10) + "'}");
+        reads("Your shift now ends at", "by an operator", "You keep");
+
+        page.navigate("about:blank");
+        platform.courier.assignDelivery("");
+        api.stub(courier, "{'onShift': false}");
+        page.navigate(platform.uri() + "/courier/");
+        reads("Your shift was ended");
+
+        platform.stubs.put("POST /v1/couriers/" + FakeCourier.ID + "/shift/start", _ -> {
+            api.stub(courier, "{'onShift': true}");
+            return Map.of("onShift", true);
+        });
+        press(page, "Start shift");
+        assertThat(page.getByText("You are off shift")).hasCount(0);
+        assertThat(notices()).hasCount(0);
+    }
+
+    @Test
     void aCourierReadsEachCorrectionButNotTheirOwnSteps() {
         openAsCourier();
         publish("delivery.corrected", "'from': 'picked_up', 'to': 'at_pickup', 'actor': 'carrier'");
