@@ -50,6 +50,24 @@ class StoreDeliveryPageTest extends PageTest {
     }
 
     @Test
+    void takesOverABagThatWaitedBeforeOwnDeliveryWasTurnedOn() {
+        Map<String, Object> delivery = packedDelivery();
+        delivery.remove("ownDelivery");
+        Page page = openOnAPhone();
+        assertThat(page.locator("article")).isVisible();
+        assertThat(page.getByText("自己配送")).hasCount(0);
+
+        Map<String, Object> profile = platform.store.profile();
+        profile.put("ownDelivery", "optional");
+        platform.stubs.put("GET /v1/stores/" + FakeStore.ID, _ -> profile);
+        page.reload();
+        press(page, "自己配送");
+
+        assertThat(page.getByText("取货出发")).isVisible();
+        assertThat(delivery).containsEntry("handledBy", "store");
+    }
+
+    @Test
     void leavesWithSeveralBagsAndHandsAPhoneOrderOverWithoutItsCode() {
         Map<String, Object> first = packedDelivery();
         Map<String, Object> second = packedDelivery();

@@ -94,18 +94,7 @@ class StoreGoodsPageTest extends PageTest {
 
     @Test
     void aBagIsRestockedInABrowserThatNeverSawItsOrder() throws InterruptedException {
-        String id = platform.store.offer(A_MINUTE);
-        platform.store.find(id).put("lines", List.of(orderedPork()));
-        platform.store.respondToOffer(id, "accept", Map.of());
-        platform.store.end(id, "released");
-        String bags = "GET " + STORE + "/returned-bags";
-        platform.stubs.put(bags, _ -> Map.of("items", List.of(platform.store.find(id))));
-        capture("POST /v1/offers/" + id + "/restock", () -> {
-            platform.stubs.put(bags, _ -> Map.of("items", List.of()));
-            return platform.store.find(id);
-        });
-        String order = "/v1/orders/" + platform.store.find(id).get("orderId");
-        platform.stubs.put("GET " + order + "/money", _ -> Map.of("resalePossible", true));
+        String order = returnAChargedBag();
         capture("POST " + order + "/resale", Map::of);
         Page page = store("");
         assertThat(page.getByText("猪五花")).isVisible();
@@ -117,6 +106,18 @@ class StoreGoodsPageTest extends PageTest {
 
         assertThat(next()).isEqualTo(Map.of("lines", List.of(Map.of("line", 1, "sku", "10001"))));
         assertThat(next()).isEqualTo(Map.of("lines", List.of(1)));
+        assertThat(page.getByText("加回库存")).hasCount(0);
+    }
+
+    @Test
+    void aRestockWhoseRefundFailsSaysToRefundLater() {
+        platform.stubs.put("GET " + returnAChargedBag() + "/money", _ -> Reply.problem(503, "unavailable"));
+        Page page = store("");
+
+        press(page, "加回库存");
+        page.locator("dialog .go").click();
+
+        assertThat(page.locator(".toast")).containsText("商品已恢复库存，请稍后在“营业”中办理退款");
         assertThat(page.getByText("加回库存")).hasCount(0);
     }
 
@@ -291,6 +292,23 @@ class StoreGoodsPageTest extends PageTest {
                     Map.of("name", "可乐", "size", size, "fullName", "可乐 " + size, "price", money(300), "reserved", 0));
             return 9;
         });
+    }
+
+    /// @return the order's path
+    private String returnAChargedBag() {
+        String id = platform.store.offer(A_MINUTE);
+        platform.store.find(id).put("lines", List.of(orderedPork()));
+        platform.store.respondToOffer(id, "accept", Map.of());
+        platform.store.end(id, "released");
+        String bags = "GET " + STORE + "/returned-bags";
+        platform.stubs.put(bags, _ -> Map.of("items", List.of(platform.store.find(id))));
+        capture("POST /v1/offers/" + id + "/restock", () -> {
+            platform.stubs.put(bags, _ -> Map.of("items", List.of()));
+            return platform.store.find(id);
+        });
+        String order = "/v1/orders/" + platform.store.find(id).get("orderId");
+        platform.stubs.put("GET " + order + "/money", _ -> Map.of("resalePossible", true));
+        return order;
     }
 
     private Map<String, Object> labelled() {
