@@ -17,8 +17,7 @@ import org.springframework.web.server.ResponseStatusException;
 class RoutingConfiguration {
 
     /// A long poll holds its trial call while it waits. With only a few trials, a service that is back would stay
-    /// unavailable to all other stores and couriers for that long. The breaker still decides after the usual number of
-    /// results.
+    /// unavailable to all other stores and couriers for that long. The breaker still decides after `calls` results.
     private static final int LONG_POLL_TRIALS = 10_000;
 
     /// Configures the circuit breakers. They count timeouts and broken connections, but no response of a service,
@@ -33,7 +32,8 @@ class RoutingConfiguration {
                         .failureRateThreshold(breaker.failurePercent())
                         .slowCallDurationThreshold(Duration.ofHours(1))
                         .waitDurationInOpenState(breaker.open())
-                        .permittedNumberOfCallsInHalfOpenState(PlatformRoutes.LONG_POLLS.contains(id) ? LONG_POLL_TRIALS : breaker.trials())
+                        .permittedNumberOfCallsInHalfOpenState(
+                                PlatformRoutes.LONG_POLLS.contains(id) ? LONG_POLL_TRIALS : breaker.trials())
                         .recordException(RoutingConfiguration::isTheServicesFault)
                         .build())
                 .build());

@@ -64,12 +64,22 @@ class PicturesIT {
             demo.orderNextDoor();
             assertThat(storePage.locator(".ring").first()).isVisible();
             take(storePage, "store");
+            take(demo.visit("clerk", TABLET, "zh-CN"), "store.zh");
+
+            takeKeepersDesk(demo.visit("keeper", PHONE, "en-GB"), "");
+            takeKeepersDesk(demo.visit("keeper", PHONE, "zh-CN"), ".zh");
 
             var city = demo.visit("operator", DESKTOP, "en-GB");
             city.locator(".sections").getByText("Map").click();
             assertThat(city.locator(".map canvas").first()).isVisible();
             take(city, "city");
         }
+    }
+
+    private static void takeKeepersDesk(Page desk, String suffix) {
+        take(desk, "keeper-today" + suffix);
+        desk.evaluate("location.hash = '#/things'");
+        take(desk, "keeper-inventory" + suffix);
     }
 
     private static void take(Page page, String name) {
