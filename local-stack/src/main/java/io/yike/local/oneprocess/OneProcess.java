@@ -30,7 +30,7 @@ import reactor.core.publisher.Hooks;
 /// `YIKE_PORT` for order-service alone.
 public final class OneProcess {
 
-    /// The argument that separates the services for orders from those that start after them.
+    /// An optional argument that separates the services for orders from those that start after them.
     public static final String THEN = "--then";
 
     /// A listener order that comes after Spring has read `application.yaml` and derived the log format.
@@ -53,10 +53,11 @@ public final class OneProcess {
         Runtime.getRuntime().addShutdownHook(new Thread(process::stop, "stop"));
         int processors = Runtime.getRuntime().availableProcessors();
         List<String> plans = List.of(arguments).subList(1, arguments.length);
-        int then = plans.indexOf(THEN);
-        process.startAll(plans.subList(0, then), processors);
+        List<String> first =
+                plans.stream().takeWhile(plan -> !plan.equals(THEN)).toList();
+        process.startAll(first, processors);
         // One processor stays free for the requests that have waited for the first group.
-        process.startAll(plans.subList(then + 1, plans.size()), Math.max(1, processors - 1));
+        process.startAll(plans.stream().skip(first.size() + 1L).toList(), Math.max(1, processors - 1));
     }
 
     /// Starts the services in their order, some at a time, and waits for all of them.
