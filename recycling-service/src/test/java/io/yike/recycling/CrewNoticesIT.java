@@ -91,6 +91,24 @@ class CrewNoticesIT extends WithBookedPickups {
     }
 
     @Test
+    void omitsTheReasonForACorrectionOnceTheAddressIsErased() {
+        UUID pickup = sofas(2, "at_door");
+        ok(city.crew(crewId).post(visit(pickup) + "/finish", ALL));
+        ok(city.operator().post(path(pickup) + "/corrections", with(partly(1), "cashReceived", money(3000))));
+
+        jdbc.sql("UPDATE pickup SET address = NULL, forgotten = true WHERE pickup_id = :id")
+                .param("id", pickup)
+                .update();
+
+        assertThat(notices(crewId)).containsExactly("stop_corrected 65000 3000");
+        assertThat(jdbc.sql("SELECT count(reason) FROM crew_notice WHERE crew_id = :id")
+                        .param("id", crewId)
+                        .query(Long.class)
+                        .single())
+                .isZero();
+    }
+
+    @Test
     void explainsWhatAnOperatorDoesForTheCrew() {
         UUID other = city.newCrew(Map.of());
         String stop = visits().atPoint(crewId, city.point());

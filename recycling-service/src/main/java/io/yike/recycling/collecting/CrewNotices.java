@@ -79,11 +79,17 @@ public class CrewNotices {
                 .update();
     }
 
-    /// Lists the crew's recent notices, latest first. A resident's reason is private, and is left out.
+    /// Lists the crew's recent notices, latest first. A resident's reason is private, and is left out. So is the
+    /// reason for a correction once the pickup's address is erased.
     public List<CrewNotice> list(UUID crewId) {
         return jdbc.sql("""
                 SELECT n.*, c.actor_role,
-                    coalesce(n.reason, CASE WHEN c.actor_role <> 'resident' THEN c.reason END) AS shown_reason
+                    CASE WHEN n.kind = 'stop_corrected' THEN (
+                            SELECT s.reason FROM stop s JOIN collection_job j USING (job_id)
+                                LEFT JOIN pickup p ON p.pickup_id = j.pickup_id
+                            WHERE s.stop_id = n.stop_id AND p.forgotten IS NOT TRUE)
+                        WHEN c.actor_role <> 'resident' THEN c.reason
+                        ELSE n.reason END AS shown_reason
                 FROM crew_notice n LEFT JOIN pickup_change c USING (change_id)
                 WHERE n.crew_id = :crewId AND n.at > :since
                 ORDER BY n.at DESC, n.notice_id DESC LIMIT 100

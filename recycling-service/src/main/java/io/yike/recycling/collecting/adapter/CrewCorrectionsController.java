@@ -112,7 +112,6 @@ class CrewCorrectionsController implements CrewCorrectionsApi {
         return CrewWire.doneOrThrow(notifyCrew.ofReport(
                         stopId,
                         CrewNotice.Kind.STOP_CORRECTED,
-                        report.reason(),
                         () -> correctStop.correct(stopId, report, views.actor())))
                 .stop();
     }

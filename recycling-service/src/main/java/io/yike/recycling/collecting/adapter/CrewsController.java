@@ -386,7 +386,6 @@ class CrewsController implements CrewsApi {
         return receipt(notifyCrew.ofReport(
                 accessibleId,
                 CrewNotice.Kind.STOP_FINISHED,
-                null,
                 () -> driveRoute.finish(accessibleId, stopReport, at)));
     }
 

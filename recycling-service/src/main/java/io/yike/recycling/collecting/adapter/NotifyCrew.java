@@ -54,11 +54,11 @@ class NotifyCrew {
                 () -> crews.shift(crew.id(), day), action, _ -> notices.add(crew.id(), kind, null, reason, null));
     }
 
-    <T> T ofReport(UUID stopId, CrewNotice.Kind kind, @Nullable String reason, Supplier<T> action) {
+    <T> T ofReport(UUID stopId, CrewNotice.Kind kind, Supplier<T> action) {
         return ifChanged(
                 () -> stops.findStop(stopId).filter(stop -> stop.outcome() != null),
                 action,
-                _ -> notices.add(stops.findStop(stopId).orElseThrow().crewId(), kind, stopId, reason, null));
+                _ -> notices.add(stops.findStop(stopId).orElseThrow().crewId(), kind, stopId, null, null));
     }
 
     <T> T ofUnloading(UUID crewId, Supplier<T> action) {
