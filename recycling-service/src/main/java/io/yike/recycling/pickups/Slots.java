@@ -14,6 +14,9 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class Slots {
 
+    /// The most upcoming slots that the API lists. Quotes and the setup check cover the same slots.
+    public static final int MAX_LISTED = 200;
+
     private final JdbcClient jdbc;
 
     Slots(JdbcClient jdbc) {

@@ -17,9 +17,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class SuitableSlots {
 
-    /// As many as the public list of slots has.
-    private static final int MAX_LISTED = 200;
-
     private final Slots slots;
     private final PickupCoverage coverage;
     private final RecyclingSettings settings;
@@ -39,7 +36,7 @@ public class SuitableSlots {
 
     public Unserved unserved(PickupNeeds needs) {
         return new Unserved(
-                slots.listAfter(clock.instant(), MAX_LISTED).stream()
+                slots.listAfter(clock.instant(), Slots.MAX_LISTED).stream()
                         .filter(coverage.servedSlots(needs).negate())
                         .map(Slot::id)
                         .toList(),
@@ -50,7 +47,7 @@ public class SuitableSlots {
     public List<Slot> listFor(Pickup pickup, Actor actor) {
         Instant now = clock.instant();
         return slots
-                .listAfter(actor.isStaff() ? now : now.plus(settings.pickups().lead()), MAX_LISTED)
+                .listAfter(actor.isStaff() ? now : now.plus(settings.pickups().lead()), Slots.MAX_LISTED)
                 .stream()
                 .filter(slot -> !slot.closed())
                 .filter(slot -> pickup.state().endedAt() != null || !slot.id().equals(pickup.slotId()))

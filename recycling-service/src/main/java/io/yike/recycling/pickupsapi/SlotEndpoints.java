@@ -28,8 +28,6 @@ import org.springframework.stereotype.Component;
 @Component
 class SlotEndpoints {
 
-    private static final int MAX_LISTED_SLOTS = 200;
-
     private final Slots slots;
     private final OpenSlot openSlot;
     private final RecyclingSettings settings;
@@ -69,7 +67,7 @@ class SlotEndpoints {
     }
 
     ResponseEntity<PickupSlotListJson> list() {
-        return ResponseEntity.ok(new PickupSlotListJson(slots.listAfter(clock.instant(), MAX_LISTED_SLOTS).stream()
+        return ResponseEntity.ok(new PickupSlotListJson(slots.listAfter(clock.instant(), Slots.MAX_LISTED).stream()
                 .map(this::json)
                 .toList()));
     }

@@ -22,9 +22,6 @@ import org.springframework.stereotype.Component;
 @Component
 class CheckSetup {
 
-    /// The maximum number of slots to check, which equals the number that `listPickupSlots` returns.
-    private static final int MAX_LISTED_SLOTS = 200;
-
     private final Crews crews;
     private final Catalogue catalogue;
     private final Slots slots;
@@ -59,7 +56,7 @@ class CheckSetup {
                 .filter(item -> pickupCrews.stream().noneMatch(crew -> crew.canCarry(item)))
                 .map(CatalogueItem::code)
                 .toList();
-        List<Slot> freeSlots = slots.listFreeAfter(now.plus(settings.pickups().lead()), MAX_LISTED_SLOTS);
+        List<Slot> freeSlots = slots.listFreeAfter(now.plus(settings.pickups().lead()), Slots.MAX_LISTED);
         List<Material> materialsWithDevice = points.listMaterialsWithDevice();
         Set<Material> pricedMaterials = prices.listPricedMaterials(now);
         // A step is compared with a related step (such as slots with crews) only once that step is done, so
@@ -82,7 +79,7 @@ class CheckSetup {
         return new SetupStatus(
                 missing,
                 itemsWithoutCrew,
-                slots.listAfter(now, MAX_LISTED_SLOTS).stream()
+                slots.listAfter(now, Slots.MAX_LISTED).stream()
                         .filter(slot -> !isStaffed(slot, pickupCrews))
                         .map(Slot::id)
                         .toList());
