@@ -11,6 +11,8 @@ import { onWake } from './wake.js';
  */
 
 const TICK_MS = 1000;
+/** The delay before a retry while the API is unavailable. */
+const RETRY_MS = 3000;
 /** @type {Set<{isDue: (isForced: boolean) => boolean, reload: () => Promise<void>}>} */
 const pollers = new Set();
 
@@ -25,7 +27,8 @@ export function polled(read, seconds) {
   let usedAt = -Infinity;
   let isReading = false;
   let needsReload = false;
-  const intervalMs = () => 1000 * (typeof seconds === 'number' ? seconds : seconds());
+  let retryMs = Infinity;
+  const intervalMs = () => Math.min(retryMs, 1000 * (typeof seconds === 'number' ? seconds : seconds()));
   /** @type {Polled<T>} */
   const state = {
     value: null,
@@ -38,6 +41,7 @@ export function polled(read, seconds) {
       isReading = true;
       do {
         needsReload = false;
+        retryMs = Infinity;
         triedAt = performance.now();
         try {
           state.value = await read();
@@ -45,6 +49,9 @@ export function polled(read, seconds) {
           state.error = null;
         } catch (failure) {
           state.error = failure;
+          // A slow failure may be a query that timed out, so it is not repeated early.
+          if (failure instanceof UnavailableError && performance.now() - triedAt < RETRY_MS)
+            retryMs = Math.max(RETRY_MS, failure.retryAfter ?? 0);
         }
       } while (needsReload);
       isReading = false;
@@ -91,9 +98,8 @@ export function startPolling() {
   onWake(() => reloadDue(true));
 }
 
-/** How long a resource is cached, and the delay before a retry while the API is unavailable. */
+/** How long a resource is cached. */
 const CACHE_MS = 60_000;
-const RETRY_MS = 3000;
 /** @type {Map<string, {resource: any, requestedAt: number}>} */
 const resources = new Map();
 

@@ -11,7 +11,7 @@ import { linkPanel, shortLink } from '../../shared/short-link/link.js';
 import { topDown } from '../../shared/top-down.js';
 import { offerList } from '../coupons/offers.js';
 import { storesSection } from '../coupons/stores.js';
-import { cachedGet, loadErrorOf, refreshEvery, retryReads, withData } from '../shared/cache.js';
+import { cachedGet, loadErrorOf, refreshEvery, withData } from '../shared/cache.js';
 import { openPage } from '../shared/frame.js';
 import { walkText } from '../shared/walks.js';
 import { texts } from './texts.js';
@@ -124,7 +124,6 @@ function view() {
 openPage(
   view,
   () => {
-    retryReads();
     refreshEvery(60_000);
   },
   { guests: true },

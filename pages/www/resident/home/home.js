@@ -8,15 +8,7 @@ import { illustration, itemPicture } from '../../shared/goods.js';
 import { lazyView } from '../../shared/lazy.js';
 import { cityName, setTextSize, commonTexts, language, textSize } from '../../shared/i18n.js';
 import { me, openPage, tabs } from '../shared/frame.js';
-import {
-  errorNote,
-  refreshOnEvents,
-  cachedGet,
-  refreshEvery,
-  refresh,
-  retryReads,
-  loadErrorOf,
-} from '../shared/cache.js';
+import { errorNote, refreshOnEvents, cachedGet, refreshEvery, refresh, loadErrorOf } from '../shared/cache.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
 import { openBasket, syncBasketAcrossTabs } from '../shop/basket.js';
 import { cartBar } from '../shop/cart-bar.js';
@@ -223,7 +215,6 @@ openPage(
   () => {
     openBasket();
     syncBasketAcrossTabs();
-    retryReads();
     import('../../shared/announcements/watch.js').catch(() => {});
     if (!me.id) return;
     importAddresses().catch(() => {});

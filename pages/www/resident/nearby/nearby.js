@@ -1,7 +1,6 @@
 /// Nearby: the places around the resident, and at `#/circle` what is within a 15-minute walk. It needs no login.
 import { lazyView } from '../../shared/lazy.js';
 import { openPage, routeParts } from '../shared/frame.js';
-import { retryReads } from '../shared/cache.js';
 import { texts } from './texts.js';
 
 /** @returns {import('../shared/frame.js').View} */
@@ -13,6 +12,6 @@ const coverage = lazyView(() => import('./coverage/coverage.js'), loadingView);
 openPage(
   () =>
     routeParts()[0] === 'circle' ? coverage(module => module.coverageView()) : places(module => module.placesView()),
-  retryReads,
+  undefined,
   { guests: true },
 );

@@ -18,7 +18,7 @@ import {
 import { texts as roundsTexts } from '../../shared/rounds/texts.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { goTo, routeParts, lazyPage, me, openPage } from '../shared/frame.js';
-import { cachedGet, refreshEvery, retryReads, withData } from '../shared/cache.js';
+import { cachedGet, refreshEvery, withData } from '../shared/cache.js';
 import { basket, openBasket, pieceCount, scope, syncBasketAcrossTabs, basketTotal } from '../shop/basket.js';
 import { recentOrders } from '../shop/catalogue.js';
 import { priceOf, stepper } from '../shop/controls.js';
@@ -111,7 +111,6 @@ openPage(
     basket.fulfilment = 'pickup';
     openBasket();
     syncBasketAcrossTabs();
-    retryReads();
     refreshEvery(15_000);
     importAddresses().catch(() => {});
     // Rerenders regularly, because the quote may expire or the round may close.

@@ -16,7 +16,7 @@ import { connection, onConnectionChange, watchConnection } from '../../shared/co
 import { commonTexts, textSize } from '../../shared/i18n.js';
 import { saveStored, takeFromGuest, loadCurrentUser } from '../offline.js';
 import { actingFor, stopActing } from './acting.js';
-import { errorNote } from './cache.js';
+import { errorNote, retryReads } from './cache.js';
 import { loadHome } from './place.js';
 import { texts } from './texts.js';
 
@@ -223,6 +223,7 @@ async function identifyUser(allowsGuests) {
 export function openPage(view, onReady = () => {}, { guests = false } = {}) {
   watchConnection();
   onConnectionChange(redraw);
+  retryReads();
   addEventListener('hashchange', () => {
     scrollTo(0, 0);
     redraw();

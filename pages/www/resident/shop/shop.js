@@ -5,7 +5,7 @@ import { queueImport } from '../../shared/lazy.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { loadStored } from '../offline.js';
 import { goTo, routeParts, lazyPage, me, openPage } from '../shared/frame.js';
-import { cachedGet, retryReads, withData } from '../shared/cache.js';
+import { cachedGet, withData } from '../shared/cache.js';
 import {
   basket,
   chooseFulfilment,
@@ -133,7 +133,6 @@ openPage(
     else scope.storeId = encodeURIComponent(new URLSearchParams(location.search).get('store') ?? '');
     openBasket();
     syncBasketAcrossTabs();
-    retryReads();
     // Preloads the checkout code.
     if (me.id)
       setTimeout(

@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { visit } from './visit.js';
+
+/** Opens a page whose API answers with `server.status`. `pass` moves the clock, and runs each interval once. */
+function openPage(context) {
+  const server = { status: 503 };
+  const intervals = [];
+  let time = 0;
+  context.mock.method(globalThis.performance, 'now', () => time);
+  const load = visit({
+    fetch: async () => Response.json({}, { status: server.status, headers: { 'Retry-After': '2' } }),
+  });
+  Object.defineProperty(globalThis, 'setInterval', { value: run => intervals.push(run), configurable: true });
+  function pass(ms) {
+    time += ms;
+    for (const run of intervals) run();
+  }
+  return { server, load, pass };
+}
+
+test('polled data is retried early after a quick failure, but not after a timeout', async context => {
+  const { load, pass } = openPage(context);
+  const { UnavailableError, sleep } = await load('shared/api.js');
+  const { polled, startPolling } = await load('shared/polling.js');
+  let attempts = 0;
+  const source = polled(async () => {
+    if (++attempts === 2) pass(8000);
+    throw new UnavailableError(1000);
+  }, 300);
+  startPolling();
+
+  for (let round = 0; round < 3; round++) {
+    source();
+    await sleep(0);
+    pass(4000);
+  }
+
+  assert.equal(attempts, 2);
+});
