@@ -1,5 +1,6 @@
 /// What the views of a delivery's steps share: the form's state, the keypad, and recording a step.
 import { redraw, html, icon, nothing, showToast } from '../shared/render.js';
+import { connection } from '../shared/connection.js';
 import { inLanguage } from '../shared/names.js';
 import { directionsButton } from '../shared/directions.js';
 import { blockedActions, outbox, enqueue, undoAction } from '../shared/outbox.js';
@@ -106,13 +107,15 @@ export const collectNote = ({ method, amount }) =>
  */
 export function outboxStatus(showsAllSent = false, explained = []) {
   const unsentCount = outbox.actions.filter(action => !action.wrong && action.due < Date.now() - 3000).length;
+  const isWaiting = unsentCount > 0 || !connection.isUp;
+  const idleText = connection.isUp ? courierTexts.allSent : commonTexts.reconnecting;
   const hasRejected = outbox.actions.some(action => action.wrong && !explained.some(step => step.id === action.about));
   return html`<span role="status" class=${showsAllSent ? nothing : 'own'}
     >${
       showsAllSent || unsentCount || hasRejected
-        ? html`<a class="chip ${hasRejected ? 'hot' : unsentCount ? 'dark' : ''}" href="#/waiting"
-            >${icon(hasRejected ? 'warn' : unsentCount ? 'offline' : 'check')}${
-              hasRejected ? courierTexts.refused : unsentCount ? courierTexts.waits(unsentCount) : courierTexts.allSent
+        ? html`<a class="chip ${hasRejected ? 'hot' : isWaiting ? 'dark' : ''}" href="#/waiting"
+            >${icon(hasRejected ? 'warn' : isWaiting ? 'offline' : 'check')}${
+              hasRejected ? courierTexts.refused : unsentCount ? courierTexts.waits(unsentCount) : idleText
             }</a
           >`
         : nothing

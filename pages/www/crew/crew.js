@@ -1,5 +1,6 @@
 // The crew app: the route on a map, the next stop in large type, then the others in order. It also works offline.
 import { redraw, html, icon, nothing, setTitle, showPage } from '../shared/render.js';
+import { connection } from '../shared/connection.js';
 import { linePlaceholder, lazyView } from '../shared/lazy.js';
 import { chooseMapApp, mapAppDialog } from '../shared/directions.js';
 import { loadUserOrCached } from '../shared/offline-session.js';
@@ -56,13 +57,15 @@ function title() {
 
 function bar() {
   const unsentCount = outbox.actions.filter(action => !action.wrong && action.due < Date.now() - 3000).length;
+  const isWaiting = unsentCount > 0 || !connection.isUp;
+  const idleText = connection.isUp ? texts.allSent : commonTexts.reconnecting;
   const hasRejected = outbox.actions.some(action => action.wrong);
   return html`<header class="bar">
     <h1>${title()}</h1>
     <span role="status"
-      ><a class="chip ${hasRejected ? 'hot' : unsentCount ? 'dark' : ''}" href="#/waiting"
-        >${icon(hasRejected ? 'warn' : unsentCount ? 'offline' : 'check')}${
-          hasRejected ? texts.refused : unsentCount ? texts.waits(unsentCount) : texts.allSent
+      ><a class="chip ${hasRejected ? 'hot' : isWaiting ? 'dark' : ''}" href="#/waiting"
+        >${icon(hasRejected ? 'warn' : isWaiting ? 'offline' : 'check')}${
+          hasRejected ? texts.refused : unsentCount ? texts.waits(unsentCount) : idleText
         }</a
       ></span
     >

@@ -64,6 +64,9 @@ export const errorMessages = { load: async () => {} };
 /** `onSuccess` gets the path of each successful write. */
 export const writes = { onSuccess: /** @type {(path: string) => void} */ (() => {}) };
 
+/** connection.js sets `onEnd`, which gets the outcome of each GET that its caller did not abort. */
+export const reads = { onEnd: /** @type {(path: string, isUnavailable: boolean) => void} */ (() => {}) };
+
 const RETRYABLE_STATUSES = new Set([429, 502, 503, 504]);
 
 /**
@@ -105,11 +108,13 @@ export async function sendRequest(method, path, options = {}) {
             : JSON.stringify(options.body),
     });
   } catch {
+    if (method === 'GET' && !options.signal?.aborted) reads.onEnd(path, true);
     throw new UnavailableError();
   } finally {
     clearTimeout(timer);
   }
   updateClockOffset(response);
+  if (method === 'GET') reads.onEnd(path, response.status > 501);
   if (response.ok && ['POST', 'PUT'].includes(method)) writes.onSuccess(path);
   if (response.ok || response.status === 304) return response;
   // A reverse proxy may send `Retry-After` as a date, which counts as one second; callers add their own backoff.

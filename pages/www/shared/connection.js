@@ -1,10 +1,14 @@
-/// Tracks whether the gateway is reachable, and restarts long polls after an outage.
-import { requestJson, sendRequest } from './api.js';
+/// Tracks whether the gateway and the API are reachable, and restarts long polls after an outage.
+import { reads, requestJson, sendRequest } from './api.js';
 import { onWake } from './wake.js';
 
 const PING_INTERVAL_MS = 2500;
 /** The default ping timeout, long enough for a slow connection. */
 const TIMEOUT_MS = 5000;
+/** A read that has failed for this long means an outage. One failure does not. */
+const MIN_OUTAGE_MS = 1000;
+/** A failed read that is not retried within this time is a background check, or belongs to a closed view. */
+const RETRIED_WITHIN_MS = 8000;
 
 /** The connection status that views render. */
 export const connection = { isUp: true, lostAt: 0 };
@@ -18,6 +22,11 @@ const listeners = new Set();
 export const longPolls = new Map();
 /** Paths whose long poll fails although the gateway may be reachable. */
 export const failingPaths = new Set();
+/**
+ * The times of each path's first and last failure. The gateway answers pings while the services still start.
+ * @type {Map<string, {first: number, last: number}>}
+ */
+const failedReads = new Map();
 let isReachable = true;
 let unreachableSince = 0;
 let isPinging = false;
@@ -26,12 +35,25 @@ let isPinging = false;
 export const onConnectionChange = listener => listeners.add(listener);
 
 export function updateConnection() {
-  const isUp = isReachable && failingPaths.size === 0;
+  for (const [path, { last }] of failedReads)
+    if (performance.now() - last > RETRIED_WITHIN_MS) failedReads.delete(path);
+  const hasOutage = [...failedReads.values()].some(({ first, last }) => last - first >= MIN_OUTAGE_MS);
+  const isUp = isReachable && failingPaths.size === 0 && !hasOutage;
   if (isUp === connection.isUp) return;
   connection.isUp = isUp;
   connection.lostAt = isUp ? 0 : Date.now();
   for (const listener of listeners) listener();
 }
+
+reads.onEnd = (url, isUnavailable) => {
+  const [path = ''] = url.split('?');
+  if (!path.startsWith('/v1/')) return;
+  const last = performance.now();
+  if (isUnavailable) failedReads.set(path, { first: failedReads.get(path)?.first ?? last, last });
+  else failedReads.delete(path);
+  updateConnection();
+};
+setInterval(updateConnection, 1000);
 
 /** Aborts the long polls that started before `before`, so that they restart. Sleep can kill a connection silently. */
 function restartLongPolls(before = Infinity) {
@@ -69,7 +91,10 @@ async function ping() {
     if (wasReachable) unreachableSince = performance.now();
   }
   isPinging = false;
-  if (!wasReachable && isReachable) restartLongPolls(unreachableSince);
+  if (!wasReachable && isReachable) {
+    failedReads.clear();
+    restartLongPolls(unreachableSince);
+  }
   updateConnection();
 }
 

@@ -38,3 +38,29 @@ test('polled data is retried early after a quick failure, but not after a timeou
 
   assert.equal(attempts, 2);
 });
+
+test('the connection is lost while a retried read gets 503', async context => {
+  const { server, load, pass } = openPage(context);
+  const { requestJson } = await load('shared/api.js');
+  const { connection } = await load('shared/connection.js');
+  async function isUpAfter(ms, status, path = '/v1/bookings') {
+    pass(ms);
+    server.status = status;
+    await requestJson('GET', path).catch(() => {});
+    return connection.isUp;
+  }
+
+  assert.equal(await isUpAfter(0, 503), true);
+  for (let poll = 0; poll < 12; poll++) assert.equal(await isUpAfter(5000, 503), false);
+  assert.equal(await isUpAfter(0, 200, '/v1/orders'), false);
+  assert.equal(await isUpAfter(5000, 200), true);
+
+  // Neither a rate limit nor a rare background check means an outage.
+  for (let poll = 0; poll < 2; poll++) assert.equal(await isUpAfter(2000, 429), true);
+  for (let poll = 0; poll < 2; poll++) assert.equal(await isUpAfter(10_000, 503), true);
+
+  // The page has stopped reading that path.
+  assert.equal(await isUpAfter(2000, 503), false);
+  pass(9000);
+  assert.equal(connection.isUp, true);
+});

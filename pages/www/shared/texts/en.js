@@ -26,6 +26,7 @@ export default {
   copied: 'Copied',
   copyByHand: 'Select the text and copy it',
   notForThisLogin: 'Your account has no access to this page',
+  reconnecting: 'Reconnecting',
   lineLost: 'No connection. Reconnecting; your changes will be sent automatically.',
 
   largeType: 'Large text',

@@ -28,6 +28,7 @@ export default {
   copied: 'Copiado',
   copyByHand: 'Selecione e copie à mão',
   notForThisLogin: 'A sua conta não tem acesso a esta página',
+  reconnecting: 'A religar',
   lineLost: 'Sem ligação, a tentar de novo. O que fizer é enviado depois.',
 
   largeType: 'Letra grande',

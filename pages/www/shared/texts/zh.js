@@ -22,6 +22,7 @@ export default {
   copied: '已复制',
   copyByHand: '请选中后手动复制',
   notForThisLogin: '您的账号无权访问此页面',
+  reconnecting: '正在重连',
   lineLost: '网络已断开，正在重连。您的操作会在联网后自动提交。',
 
   largeType: '大字',
