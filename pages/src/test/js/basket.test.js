@@ -50,6 +50,21 @@ test("pins specials and a store's own goods, and keeps two stores' item numbers 
   );
 });
 
+test('opens and changes a cart that release 0.5.0 stored', async () => {
+  const device = newDevice();
+  const lines = [
+    { ...MILK, storeId: 'a', quantity: 2 },
+    { ...PORK, quantity: 1, grams: 750 },
+  ];
+  device.localStorage.setItem('kept basket ana', JSON.stringify({ lines, fulfilment: 'delivery', method: 'cash' }));
+  const cart = await openCart({ device });
+
+  cart.setWeight({ ...PORK, storeId: 'a' }, 500);
+
+  assert.deepEqual(linesOf(cart), ['2 milk', '1 pork']);
+  assert.deepEqual(cart.basketTotal(), yuan(2500 + 1490));
+});
+
 test('has no total while a price is unknown', async () => {
   const cart = await openCart();
 
