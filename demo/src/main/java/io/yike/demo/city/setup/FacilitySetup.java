@@ -137,7 +137,7 @@ public final class FacilitySetup {
                         HOUSE.zh(),
                         place(centre),
                         StoreRequests.ZONE.getId(),
-                        new HoursJson(dayAndNight, List.of(newYearsDay())))
+                        new HoursJson(dayAndNight, List.of(newYearsDay(clock))))
                 .secondName(HOUSE.en())
                 .address(district.streets().homeNear(centre).text())
                 .secondAddress(district.streets().homeNear(centre).english());
@@ -227,8 +227,10 @@ public final class FacilitySetup {
         }
     }
 
-    private SpecialDayJson newYearsDay() {
-        int nextYear = clock.instant().atZone(ZoneOffset.UTC).getYear() + 1;
+    /// An example of a special day. It is at least three months away, because sample data, load runs and tests book the
+    /// coming days at any hour.
+    static SpecialDayJson newYearsDay(Clock clock) {
+        int nextYear = clock.instant().atZone(ZoneOffset.UTC).plusMonths(3).getYear() + 1;
         return new SpecialDayJson(LocalDate.of(nextYear, 1, 1), List.of(new DayOpeningJson("10:00", "16:00")));
     }
 
