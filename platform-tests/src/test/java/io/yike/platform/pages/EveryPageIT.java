@@ -62,6 +62,7 @@ class EveryPageIT {
             "() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))";
 
     private static @Nullable RunningDemo running;
+    private static boolean residentHasOrder;
 
     /// @param setting a stored preference of the browser
     record Display(String language, int width, String setting) {
@@ -154,7 +155,25 @@ class EveryPageIT {
             running = RunningDemo.withSampleData();
         }
         assertThat(running.awaitSampleData()).startsWith("sample data added");
+        if (!residentHasOrder) {
+            placeAndCancelAnOrder(running);
+            residentHasOrder = true;
+        }
         return running;
+    }
+
+    /// The resident starts without an order, but her order's pages and her saved address need one. The tour cancels its
+    /// order when it starts again.
+    private static void placeAndCancelAnOrder(RunningDemo demo) {
+        Page tour = demo.open(demo.frontPage().resolve("/tour"), 1440, "en-GB");
+        assertThat(tour.locator(".guide")).hasAttribute("data-step", "ORDER");
+        OneOrderIT.press(tour, "Do it for me");
+        assertThat(tour.locator(".guide")).hasAttribute("data-step", "ACCEPT_ORDER");
+        OneOrderIT.press(tour, "Start again");
+        assertThat(tour.locator(".guide")).not().hasAttribute("data-step", "ACCEPT_ORDER");
+        tour.context().close();
+        // The tour has its own tests. Its errors would count against the first view.
+        var _ = demo.browserErrors();
     }
 
     private static List<String> faultsOf(Page page, URI origin, String view, boolean measuresShift) {
