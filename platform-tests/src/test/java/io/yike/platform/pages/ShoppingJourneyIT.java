@@ -106,7 +106,10 @@ class ShoppingJourneyIT {
                 .isAfter(Instant.now().plus(Duration.ofDays(2)));
         assertThat(Api.get(phone, path + "/invoice").path("title").asString()).isEqualTo("Ninghai Trading");
         phone.navigate(URI.create(phone.url()).resolve("/resident/").toString());
-        assertThat(phone.locator(".mine")).containsText("Lager");
+        // Home shows the two most urgent entries, and other journeys may have left earlier ones open.
+        assertThat(phone.locator(".mine")).containsText(Pattern.compile("Lager|\\d+ more in Orders"));
+        phone.navigate(URI.create(phone.url()).resolve("/resident/order/").toString());
+        assertThat(phone.locator("main h2:text-is('Current') + ul")).containsText("Lager");
         Api.post(phone, path + "/cancel", Map.of("reason", "changed_mind"));
         assertThat(demo.browserErrors()).isEmpty();
     }
