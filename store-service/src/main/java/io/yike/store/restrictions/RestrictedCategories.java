@@ -1,5 +1,8 @@
 package io.yike.store.restrictions;
 
+import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import io.yike.facts.CityFacts;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.jdbc.StatementTimeout;
@@ -25,7 +28,6 @@ public class RestrictedCategories {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final StoreChanges changes;
-    private final StoreCategories storeCategories;
     private final CityFacts city;
     private final Clock clock;
 
@@ -35,13 +37,11 @@ public class RestrictedCategories {
             JdbcClient jdbc,
             JsonMapper json,
             StoreChanges changes,
-            StoreCategories storeCategories,
             CityFacts city,
             Clock clock) {
         this.jdbc = jdbc;
         this.json = json;
         this.changes = changes;
-        this.storeCategories = storeCategories;
         this.city = city;
         this.clock = clock;
     }
@@ -52,6 +52,9 @@ public class RestrictedCategories {
     public record Versioned(CategoryList list, long version) {}
 
     private record Compiled(RestrictionRules rules, long version) {}
+
+    /// The list's version with one of a store's settings. A store without settings has one row without a category.
+    private record RulesRow(long version, @Nullable String category, CategorySetting setting) {}
 
     public Versioned get() {
         return jdbc.sql("SELECT * FROM restricted_categories")
@@ -67,9 +70,12 @@ public class RestrictedCategories {
 
     /// The rules in force. The version is read on every call, because another instance may have saved a list.
     public RestrictionRules rules() {
-        long version = jdbc.sql("SELECT version FROM restricted_categories")
+        return rulesAt(jdbc.sql("SELECT version FROM restricted_categories")
                 .query(Long.class)
-                .single();
+                .single());
+    }
+
+    private RestrictionRules rulesAt(long version) {
         Compiled cached = compiled;
         if (cached == null || cached.version() != version) {
             Versioned stored = get();
@@ -79,9 +85,21 @@ public class RestrictedCategories {
         return cached.rules();
     }
 
-    /// The rules in force for a store's items.
+    /// The rules in force for a store's items. Every order needs them, so one statement reads both parts.
     public StoreRules rulesOf(UUID storeId) {
-        return new StoreRules(rules(), storeCategories.of(storeId));
+        Map<String, CategorySetting> settings = new HashMap<>();
+        List<RulesRow> rows = jdbc.sql("SELECT version, category, " + StoreCategories.COLUMNS
+                        + "FROM restricted_categories LEFT JOIN store_category ON store_id = :store")
+                .param("store", storeId)
+                .query(Row.to(row -> new RulesRow(
+                        row.number("version"), row.findText("category").orElse(null), StoreCategories.setting(row))))
+                .list();
+        for (RulesRow row : rows) {
+            if (row.category() != null) {
+                settings.put(row.category(), row.setting());
+            }
+        }
+        return new StoreRules(rulesAt(rows.getFirst().version()), settings);
     }
 
     /// Saves the list, and makes every instance's index reload the items that it affects.

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
@@ -36,17 +35,6 @@ public class StoreCategories {
     StoreCategories(JdbcClient jdbc, StoreChanges changes) {
         this.jdbc = jdbc;
         this.changes = changes;
-    }
-
-    /// Returns the store's settings by category.
-    Map<String, CategorySetting> of(UUID storeId) {
-        return jdbc
-                .sql("SELECT category, " + COLUMNS + "FROM store_category WHERE store_id = :store")
-                .param("store", storeId)
-                .query(Row.to(row -> Map.entry(row.text("category"), setting(row))))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     public static CategorySetting setting(Row row) throws SQLException {
