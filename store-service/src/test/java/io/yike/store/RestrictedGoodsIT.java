@@ -153,11 +153,13 @@ class RestrictedGoodsIT {
         city.awaitRouting(counterOrder(store, "smoke", "pickup"), "accepted");
     }
 
-    @Test
-    void aSubstituteNeedsItsLicence() {
+    @ParameterizedTest
+    @ValueSource(strings = {"啤酒", "Stamps"})
+    void aSubstituteNeedsItsLicenceAndAVisibleCategory(String category) {
         UUID store = licensed();
         stock(store, "juice", "Drinks");
-        stock(store, "beer", "啤酒");
+        stock(store, "other", category);
+        city.pos(store).put("/v1/stores/" + store + "/categories", Map.of("items", List.of(Map.of("name", "Stamps", "hidden", true))));
         UUID offer = city.awaitOffer(city.place(List.of(city.line(1, "juice", 1, true))), store);
 
         ApiResponse answer = city.pos(store)
@@ -171,7 +173,7 @@ class RestrictedGoodsIT {
                                         "quantity",
                                         0,
                                         "substitute",
-                                        Map.of("sku", "beer", "quantity", 1)))));
+                                        Map.of("sku", "other", "quantity", 1)))));
 
         assertThat(answer.code()).isEqualTo("substitute_not_sellable");
     }

@@ -104,7 +104,7 @@ class PackBag {
 
     /// Returns the requested substitutes that the store may sell, by SKU. One may be age-restricted only if the
     /// order already is, because only then is the age checked. Items that only rounds and programmes sell are
-    /// excluded, because their limits did not count a substitute.
+    /// excluded, because their limits did not count a substitute. So are those of a hidden category.
     private Map<String, Replacement> replacements(
             List<LineChange> changes, LockedOffer locked, Store store, Instant now) {
         Map<String, Replacement> replacements = new HashMap<>();
@@ -117,6 +117,7 @@ class PackBag {
                                 && !item.sale().kept()
                                 && locked.routing().order().permitsAsSubstitute(item)
                                 && isOffered(item, store, now)
+ && !licences.rules().settingOf(item.description().category()).isHidden()
                                 && licences.allows(item)
                                 && (locked.offer().ageRestricted() || !licences.isAgeRestricted(item)))
                         .ifPresent(item -> replacements.put(
