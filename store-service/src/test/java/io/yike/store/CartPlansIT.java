@@ -126,6 +126,18 @@ class CartPlansIT {
     }
 
     @Test
+    void onlyABarcodeMatchesElsewhereOnceTheShownItemIsGone() {
+        UUID greens = city.store("Greens", 900);
+        importItems(city.store("Snacks", 100), "1001,Noodles,300,CNY,9\n6901234567892,Cola,300,CNY,9\n");
+
+        JsonNode plan =
+                plan("delivery", List.of(new Pick("1001", greens, false), new Pick("6901234567892", greens, false)));
+
+        assertThat(plan.path("unavailable").findValuesAsString("index")).containsExactly("0");
+        assertThat(plan.path("groups").findValuesAsString("index")).containsExactly("1");
+    }
+
+    @Test
     void saysWhyALineIsUnavailableAndLetsTheBuyerCollectFromAfar() {
         UUID near = city.store("Near", 100);
         UUID far = city.store("Far", 20_000);

@@ -150,6 +150,10 @@ class PlanCart {
 
     private List<Supply> supplies(Line line, List<StoreShelf> shelves) {
         ShelfItem shown = storeOf(line).map(store -> store.find(line.sku())).orElse(null);
+        if (shown == null && line.storeId() != null && !MANUFACTURERS_BARCODE.matcher(line.sku()).matches()) {
+            // The item is gone, so nothing says which goods the store meant by its own SKU.
+            return List.of();
+        }
         List<Supply> supplies = new ArrayList<>();
         for (int rank = 0; rank < shelves.size(); rank++) {
             StoreShelf shelf = shelves.get(rank);
