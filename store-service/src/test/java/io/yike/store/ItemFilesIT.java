@@ -1,5 +1,6 @@
 package io.yike.store;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
@@ -328,7 +329,7 @@ class ItemFilesIT {
             public void close() {}
         };
 
-        assertThat(importItems.read(startImport(), lines, ImportReview.NONE, "hash"))
+        assertThat(importItems.read(startImport(), lines, new ImportReview(false, Set.of()), "hash"))
                 .isInstanceOf(ImportItems.ReadOutcome.Superseded.class);
         assertThat(price("milk")).isEqualTo(200);
     }

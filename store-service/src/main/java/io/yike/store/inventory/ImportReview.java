@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// @param confirmedLines the doubted lines that are right
 public record ImportReview(boolean isRequested, Set<Long> confirmedLines) {
 
-    public static final ImportReview NONE = new ImportReview(false, Set.of());
-
     /// Returns the line as it is to be imported.
     Line apply(Line.Valid line, @Nullable ImportDoubt doubt) {
         if (doubt == null) {
