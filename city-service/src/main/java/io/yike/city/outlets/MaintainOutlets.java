@@ -246,10 +246,10 @@ public class MaintainOutlets {
 
     /// Records that the outlet served a customer.
     public void recordService(Source source, UUID key, Evidence.Kind kind, Instant at) {
-        Outlet outlet = outlets.findBySource(source, key.toString()).orElse(null);
+        Outlets.Serving serving = outlets.findServing(source, key.toString()).orElse(null);
         // Refreshes the outlet's last activity about once a day, to avoid writing the row for every order.
-        if (outlet != null && needsUpdate(outlet, at)) {
-            Outlet locked = outlets.lock(outlet.id()).orElseThrow();
+        if (serving != null && (serving.isAwaitedByProject() || needsUpdate(serving.outlet(), at))) {
+            Outlet locked = outlets.lock(serving.outlet().id()).orElseThrow();
             outlets.save(locked, locked.withEvidence(Evidence.of(kind, at, liveness()), clock.instant(), halfLife()));
         }
     }
@@ -260,8 +260,7 @@ public class MaintainOutlets {
         return outlet.closing() != null
                 || !last.kind().isService()
                 || last.at().isBefore(at.minus(Duration.ofDays(1)))
-                || (doubtedAt != null && doubtedAt.isAfter(last.at()))
-                || outlets.isAwaitedByProject(outlet);
+                || (doubtedAt != null && doubtedAt.isAfter(last.at()));
     }
 
     private Liveness liveness() {

@@ -147,13 +147,24 @@ public class Outlets {
                 .optional();
     }
 
+    /// An outlet that has served a customer.
+    ///
+    /// @param isAwaitedByProject whether a project in one of its categories started after its last recorded activity.
+    ///     Such a project needs newer activity to count as opened
+    record Serving(Outlet outlet, boolean isAwaitedByProject) {}
+
     /// Returns the outlet that the source's entry belongs to.
-    Optional<Outlet> findBySource(Source source, String key) {
-        return jdbc.sql(COLUMNS + """
-                        WHERE outlet_id = (SELECT outlet_id FROM outlet_source WHERE source = :source AND source_key = :key)""")
+    Optional<Serving> findServing(Source source, String key) {
+        return jdbc.sql("""
+                        SELECT found.*, EXISTS (SELECT FROM project
+                                                 WHERE project.state = 'project' AND project.category = ANY (found.categories)
+                                                   AND project.state_at > found.sign_at) AS awaited
+                          FROM (""" + COLUMNS + """
+                        ) AS found
+                         WHERE outlet_id = (SELECT outlet_id FROM outlet_source WHERE source = :source AND source_key = :key)""")
                 .param("source", wireValue(source))
                 .param("key", key)
-                .query(Row.to(this::outlet))
+                .query(Row.to(row -> new Serving(outlet(row), row.flag("awaited"))))
                 .optional();
     }
 
@@ -265,19 +276,6 @@ public class Outlets {
         if (renewedCount > 0) {
             changes.markChanged();
         }
-    }
-
-    /// Whether a project in one of the outlet's categories started after the outlet's last recorded activity. Such
-    /// a project needs newer activity to count as opened.
-    boolean isAwaitedByProject(Outlet outlet) {
-        return jdbc.sql("""
-                        SELECT EXISTS (SELECT FROM project
-                                        WHERE state = 'project' AND category = ANY (CAST(:categories AS text[]))
-                                          AND state_at > :signAt) AS found""")
-                .param("categories", outlet.profile().categories().toArray(String[]::new))
-                .param("signAt", Row.utc(outlet.evidence().at()))
-                .query(Row.to(row -> row.flag("found")))
-                .single();
     }
 
     void setDoubtPublished(UUID outletId, Instant at) {
