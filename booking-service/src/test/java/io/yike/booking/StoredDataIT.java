@@ -25,7 +25,9 @@ class StoredDataIT extends StoredDataTest {
                         INSERT INTO deadline (kind, id, failures, token, due)
                         VALUES ('forget-old-hand-overs', '', 0,
                                 (SELECT token FROM public.deadline WHERE kind = 'forget-old-hand-overs'), '2026-01-01Z')
-                        """));
+                        """),
+                "V830__listings_have_own_special_days.sql",
+                List.of("UPDATE facility SET listed = false FROM special_day WHERE facility_id = facility.id"));
     }
 
     @Test

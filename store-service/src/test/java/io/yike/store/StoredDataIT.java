@@ -11,12 +11,19 @@ class StoredDataIT extends StoredDataTest {
     protected Map<String, List<String>> intendedChanges() {
         return Map.of(
                 "V370__listings_have_the_second_name.sql",
-                List.of("""
+                listedAgain("second_name IS NOT NULL"),
+                "V830__listings_have_own_special_days.sql",
+                listedAgain("EXISTS (SELECT FROM jsonb_object_keys(hours -> 'exceptions'))"));
+    }
+
+    /// Changing a store also logs it for the index.
+    private static List<String> listedAgain(String condition) {
+        return List.of("""
                 INSERT INTO index_change OVERRIDING SYSTEM VALUE
                 SELECT logged.* FROM public.index_change logged JOIN store ON store.id = logged.store_id
-                WHERE store.listed AND store.second_name IS NOT NULL
+                WHERE store.listed AND %s
                     AND logged.id > (SELECT coalesce(max(id), 0) FROM index_change)
-                """, "UPDATE store SET listed = false WHERE listed AND second_name IS NOT NULL"));
+                """.formatted(condition), "UPDATE store SET listed = false WHERE listed AND " + condition);
     }
 
     @Test
