@@ -1,6 +1,5 @@
 package io.yike.store;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
@@ -23,6 +22,7 @@ import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;

@@ -159,7 +159,10 @@ class RestrictedGoodsIT {
         UUID store = licensed();
         stock(store, "juice", "Drinks");
         stock(store, "other", category);
-        city.pos(store).put("/v1/stores/" + store + "/categories", Map.of("items", List.of(Map.of("name", "Stamps", "hidden", true))));
+        city.pos(store)
+                .put(
+                        "/v1/stores/" + store + "/categories",
+                        Map.of("items", List.of(Map.of("name", "Stamps", "hidden", true))));
         UUID offer = city.awaitOffer(city.place(List.of(city.line(1, "juice", 1, true))), store);
 
         ApiResponse answer = city.pos(store)

@@ -149,8 +149,8 @@ public class Outlets {
 
     /// An outlet that has served a customer.
     ///
-    /// @param isAwaitedByProject whether a project in one of its categories started after its last recorded activity.
-    ///     Such a project needs newer activity to count as opened
+    /// @param isAwaitedByProject whether a project in one of its categories started after its last recorded
+    ///     activity. Such a project needs newer activity to count as opened
     record Serving(Outlet outlet, boolean isAwaitedByProject) {}
 
     /// Returns the outlet that the source's entry belongs to.

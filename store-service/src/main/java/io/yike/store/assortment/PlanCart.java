@@ -150,7 +150,9 @@ class PlanCart {
 
     private List<Supply> supplies(Line line, List<StoreShelf> shelves) {
         ShelfItem shown = storeOf(line).map(store -> store.find(line.sku())).orElse(null);
-        if (shown == null && line.storeId() != null && !MANUFACTURERS_BARCODE.matcher(line.sku()).matches()) {
+        if (shown == null
+                && line.storeId() != null
+                && !MANUFACTURERS_BARCODE.matcher(line.sku()).matches()) {
             // The item is gone, so nothing says which goods the store meant by its own SKU.
             return List.of();
         }

@@ -1,13 +1,13 @@
 package io.yike.store.restrictions;
 
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
 import io.yike.facts.CityFacts;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.jdbc.StatementTimeout;
 import io.yike.store.StoreChanges;
 import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +33,7 @@ public class RestrictedCategories {
 
     private volatile @Nullable Compiled compiled;
 
-    RestrictedCategories(
-            JdbcClient jdbc,
-            JsonMapper json,
-            StoreChanges changes,
-            CityFacts city,
-            Clock clock) {
+    RestrictedCategories(JdbcClient jdbc, JsonMapper json, StoreChanges changes, CityFacts city, Clock clock) {
         this.jdbc = jdbc;
         this.json = json;
         this.changes = changes;

@@ -117,7 +117,9 @@ class PackBag {
                                 && !item.sale().kept()
                                 && locked.routing().order().permitsAsSubstitute(item)
                                 && isOffered(item, store, now)
- && !licences.rules().settingOf(item.description().category()).isHidden()
+                                && !licences.rules()
+                                        .settingOf(item.description().category())
+                                        .isHidden()
                                 && licences.allows(item)
                                 && (locked.offer().ageRestricted() || !licences.isAgeRestricted(item)))
                         .ifPresent(item -> replacements.put(

@@ -384,9 +384,7 @@ class CrewsController implements CrewsApi {
                 photoIds == null ? List.of() : photoIds);
         Instant at = Wire.happenedAt(report.getHappenedAt(), clock.instant());
         return receipt(notifyCrew.ofReport(
-                accessibleId,
-                CrewNotice.Kind.STOP_FINISHED,
-                () -> driveRoute.finish(accessibleId, stopReport, at)));
+                accessibleId, CrewNotice.Kind.STOP_FINISHED, () -> driveRoute.finish(accessibleId, stopReport, at)));
     }
 
     private ResponseEntity<StopReceiptJson> receipt(StopAnswer answer) {
