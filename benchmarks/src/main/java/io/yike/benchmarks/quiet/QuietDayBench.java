@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 public final class QuietDayBench implements Callable<Integer> {
 
-    private static final int RESIDENTS = 120;
+    private static final int FULL_DAY_ORDERS = 120;
 
     @Option(
             names = "--existing-city",
@@ -35,11 +35,18 @@ public final class QuietDayBench implements Callable<Integer> {
     @Option(names = "--seed", description = "Random seed for the people (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
+    @Option(names = "--orders", description = "Fewer orders make a shorter day (default: ${DEFAULT-VALUE}).")
+    private int orderCount = FULL_DAY_ORDERS;
+
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 
     @Override
     public Integer call() throws IOException, StartFailed {
+        if (orderCount < 1 || orderCount > FULL_DAY_ORDERS) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--orders must be between 1 and " + FULL_DAY_ORDERS + ", not " + orderCount);
+        }
         PrintWriter out = spec.commandLine().getOut();
         try (RunningPlatform platform = RunningPlatform.start(new ScaledSettings(isExistingCity), out);
                 Connection connection = new Connection(platform.addresses().gateways(), Clock.systemUTC())) {
@@ -58,7 +65,7 @@ public final class QuietDayBench implements Callable<Integer> {
         }
     }
 
-    private static List<Outcome> play(Day day, Courier courier) {
+    private List<Outcome> play(Day day, Courier courier) {
         day.note("the day begins");
         day.execute(courier);
         for (Store store : day.district().stores()) {
@@ -67,10 +74,10 @@ public final class QuietDayBench implements Callable<Integer> {
                 day.execute(new StoreCarrier(day, store));
             }
         }
-        List<CompletableFuture<Outcome>> orders = IntStream.rangeClosed(1, RESIDENTS)
+        List<CompletableFuture<Outcome>> orders = IntStream.rangeClosed(1, orderCount)
                 .mapToObj(number -> {
                     var outcome = new CompletableFuture<Outcome>();
-                    day.execute(() -> outcome.complete(new Resident(day, number).order()));
+                    day.execute(() -> outcome.complete(new Resident(day, number, orderCount).order()));
                     return outcome;
                 })
                 .toList();

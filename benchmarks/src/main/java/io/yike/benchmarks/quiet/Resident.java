@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 /// courier was found, the resident changes to a pickup within 5 minutes, unless a carrier has taken the order by then.
 final class Resident {
 
-    /// Residents order during this many minutes.
-    static final int ORDERING_MINUTES = 150;
+    /// Residents order this many minutes apart, on average.
+    private static final double MINUTES_PER_ORDER = 1.25;
 
     /// An order that is open for this long counts as failed.
     private static final int LONGEST_ORDER_MINUTES = 90;
@@ -34,12 +34,12 @@ final class Resident {
     private String deliveryRefusal = "";
     private boolean hadNoCarrier;
 
-    Resident(Day day, int number) {
+    Resident(Day day, int number, int ordersOfDay) {
         SeededRandom random = day.random("resident/" + number);
         this.day = day;
         this.api = day.district().buyers();
         this.number = number;
-        this.ordersAt = random.between(0.0, ORDERING_MINUTES);
+        this.ordersAt = random.between(0.0, ordersOfDay * MINUTES_PER_ORDER);
         this.home = new Place(
                 random.between(-FARTHEST_HOME_METRES, FARTHEST_HOME_METRES),
                 random.between(-FARTHEST_HOME_METRES, FARTHEST_HOME_METRES));
