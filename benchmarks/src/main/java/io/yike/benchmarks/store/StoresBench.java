@@ -43,6 +43,7 @@ public final class StoresBench implements Callable<Integer> {
     private static final int STORES_PER_CITY = 3_500;
     private static final int MAX_CITIES = 100;
     private static final int ROUNDS = 7;
+    private static final long WARM_UP_NANOS = 10_000_000_000L;
 
     /// The number of distinct orders that are timed. A real order is in the CPU cache because it was just parsed, and
     /// more than these would not fit.
@@ -177,6 +178,7 @@ public final class StoresBench implements Callable<Integer> {
             int stores,
             Map<String, List<Point>> lines)
             throws Exception {
+        warmUp(finders.values(), orders);
         Map<String, List<Double>> micros = new LinkedHashMap<>();
         long[] decisionNanos = new long[orders.size()];
         for (int round = 0; round < ROUNDS; round++) {
@@ -210,6 +212,16 @@ public final class StoresBench implements Callable<Integer> {
         out.printf(
                 "yike, wall time: p50 %.1f µs, p99 %.1f µs%n",
                 decisionNanos[decisionNanos.length / 2] / 1e3, decisionNanos[decisionNanos.length * 99 / 100] / 1e3);
+    }
+
+    /// With few stores, the rounds would otherwise be over before the JIT compiler has finished.
+    private static void warmUp(Iterable<Finder> finders, List<RankingRequest> orders) throws Exception {
+        long began = System.nanoTime();
+        for (int i = 0; System.nanoTime() - began < WARM_UP_NANOS; i++) {
+            for (Finder finder : finders) {
+                finder.first(orders.get(i % orders.size()));
+            }
+        }
     }
 
     /// Measures the CPU cost of 10,000 index updates per second, to stock and to open-order counts.
