@@ -84,9 +84,13 @@ export function nextActionOf(booking) {
 function returnLine(booking) {
   const id = booking.bookingId;
   const deposit = heldDepositOf(booking);
+  const isCash = booking.payments?.some(
+    ({ purpose, method, state }) => purpose === 'deposit' && method === 'cash' && state === 'authorised',
+  );
+  const describeRefund = isCash ? texts.handBackDeposit : texts.refunding;
   return isReturnPending(id) || isRunning(id)
     ? html`<small class="return-line hot" role="alert"
-        >${deposit ? texts.refunding(formatMoney(deposit)) : texts.allIsWell}</small
+        >${deposit ? describeRefund(formatMoney(deposit)) : texts.allIsWell}</small
       >`
     : html`<a class="return-line" href="#/damage/${id}">${texts.damageOrProblem}</a>`;
 }

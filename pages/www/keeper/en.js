@@ -67,6 +67,7 @@ export default {
   conditions: { good: 'Good', worn: 'Worn', damaged: 'Damaged', lost: 'Lost', later: 'Not returned' },
   dueBack: time => `due ${time}`,
   allIsWell: 'Nothing is damaged or missing.',
+  handBackDeposit: sum => `Hand back the ${sum} cash deposit.`,
   refunding: sum => `Refunding the ${sum} deposit…`,
   damageOrProblem: 'Damage or problem',
   somethingWrong: 'Report damage or loss',

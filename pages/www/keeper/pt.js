@@ -77,6 +77,7 @@ export default {
   },
   dueBack: time => `até ${time}`,
   allIsWell: 'Não há danos nem faltas.',
+  handBackDeposit: sum => `Devolva a caução de ${sum} em dinheiro.`,
   refunding: sum => `A devolver a caução de ${sum}…`,
   damageOrProblem: 'Dano ou problema',
   somethingWrong: 'Registar danos ou faltas',

@@ -63,6 +63,7 @@ export default {
   conditions: { good: '完好', worn: '有磨损', damaged: '损坏', lost: '遗失', later: '未归还' },
   dueBack: (/** @type {string} */ time) => `${time} 到期`,
   allIsWell: '没有损坏或缺件。',
+  handBackDeposit: (/** @type {string} */ sum) => `请退还现金押金 ${sum}。`,
   refunding: (/** @type {string} */ sum) => `即将退还押金 ${sum}…`,
   damageOrProblem: '损坏或其他问题',
   somethingWrong: '登记损坏或缺件',

@@ -83,6 +83,15 @@ class DeskPageTest extends PageTest {
     }
 
     @Test
+    void aGoodReturnTellsTheKeeperToHandBackACashDeposit() {
+        Page page = openWithAnOverdueDrill("cash");
+
+        press(page, "Check in");
+
+        assertThat(page.locator(".hours")).containsText("Hand back the ¥50.00 cash deposit");
+    }
+
+    @Test
     void aGoodReturnIsOneTapAndRefundsTheDepositOnlyAfterTheTimeToUndo() {
         Page page = openWithAnOverdueDrill();
         press(page, "Check in");
@@ -303,8 +312,13 @@ class DeskPageTest extends PageTest {
     }
 
     private Page openWithAnOverdueDrill() {
+        return openWithAnOverdueDrill("provider");
+    }
+
+    private Page openWithAnOverdueDrill(String depositMethod) {
         api.lists("/v1/facilities/f/resources", FakeFacility.DRILL.replace("'D-01'", "'D-01', 'condition': 'worn'"));
-        String deposit = "'payments': [{'purpose': 'deposit', 'state': 'authorised', 'amount': " + yuan(5000) + "}],";
+        String deposit = "'payments': [{'purpose': 'deposit', 'method': '%s', 'state': 'authorised', 'amount': %s}],"
+                .formatted(depositMethod, yuan(5000));
         var loan =
                 json(FakeFacility.booking("drill", "overdue", -60, -58, deposit).replace("'u'}", "'u', 'out': true}"));
         platform.handlers.put(
