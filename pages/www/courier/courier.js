@@ -14,17 +14,19 @@ import { returnPage, pickUpPage } from './at-store.js';
 import { watchPosition } from './position.js';
 import { form, runStepAction, outboxStatus } from './step.js';
 import { loadTrip, refreshTrip, changeShift, openSteps } from './trip.js';
+import { connection } from '../shared/connection.js';
 import { trip } from './trip-state.js';
 import { fetchMap } from './trip-map.js';
 import { outboxPage } from './outbox-page.js';
 import { idlePage, offerPage, offerSecondsLeft, travelPage } from './task-pages.js';
 import { texts as courierTexts } from './texts.js';
 
+/** The day's earnings make room for the longer status while the app reconnects. */
 const bar = () =>
   html`<header class="bar">
     ${outboxStatus(true)}
     <a class="button plain push" href="#/earnings"
-      >${trip.earned ? courierTexts.today(formatMoney(trip.earned)) : courierTexts.earnings}</a
+      >${trip.earned && connection.isUp ? courierTexts.today(formatMoney(trip.earned)) : courierTexts.earnings}</a
     ><a class="button plain square" href="#/me" aria-label=${courierTexts.me}>${icon('user')}</a>
   </header>`;
 
