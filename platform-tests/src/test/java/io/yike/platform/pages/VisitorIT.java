@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static io.yike.platform.pages.ShoppingJourneyIT.button;
 import static io.yike.platform.pages.ShoppingJourneyIT.link;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
@@ -13,6 +14,7 @@ import com.microsoft.playwright.options.AriaRole;
 import io.yike.local.invariants.InvariantCheck.Invariant;
 import io.yike.pages.Browsers;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -219,17 +221,20 @@ class VisitorIT {
                         bin -> assertThat(bin.path("fillPercent").asDouble(-1)).isZero());
     }
 
+    /// Follows the guide until the crew's app shows the bin. The app shows the previous stop until its next poll, and a
+    /// new plan may meanwhile put another stop first.
     private static void driveToTheBin(Page tour) {
         awaitStep(tour, "EARLIER_STOPS|ARRIVE");
-        if ("EARLIER_STOPS".equals(tour.locator(".guide").getAttribute("data-step"))) {
-            doItForMe(tour, "EARLIER_STOPS");
-        }
-        awaitStep(tour, "ARRIVE");
-        // The crew's app shows the previous stop until its next poll.
         String bin = Api.get(tour, "/tour/recycle/state")
                 .at("/state/view/facts/bin/secondName")
                 .asString();
-        assertThat(app(tour, "crew").locator(".stop h2")).containsText(bin);
+        await().pollInSameThread().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            if ("EARLIER_STOPS".equals(tour.locator(".guide").getAttribute("data-step"))) {
+                doItForMe(tour, "EARLIER_STOPS");
+            }
+            awaitStep(tour, "ARRIVE");
+            assertThat(app(tour, "crew").locator(".stop h2").innerText()).contains(bin);
+        });
     }
 
     private long credit() {
