@@ -91,6 +91,18 @@ class CrewNoticesIT extends WithBookedPickups {
     }
 
     @Test
+    void explainsACorrectionOfTheCashAlone() {
+        UUID pickup = sofas(2, "at_door");
+        ok(city.crew(crewId).post(visit(pickup) + "/finish", ALL));
+
+        twice(
+                path(pickup) + "/corrections",
+                Map.of("outcome", "collected", "cashReceived", money(1000), "reason", "Counted again"));
+
+        assertThat(notices(crewId)).containsExactly("stop_corrected Counted again 130000 1000");
+    }
+
+    @Test
     void omitsTheReasonForACorrectionOnceTheAddressIsErased() {
         UUID pickup = sofas(2, "at_door");
         ok(city.crew(crewId).post(visit(pickup) + "/finish", ALL));

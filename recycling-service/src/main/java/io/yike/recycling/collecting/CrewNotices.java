@@ -85,7 +85,11 @@ public class CrewNotices {
         return jdbc.sql("""
                 SELECT n.*, c.actor_role,
                     CASE WHEN n.kind = 'stop_corrected' THEN (
-                            SELECT s.reason FROM stop s JOIN collection_job j USING (job_id)
+                            SELECT coalesce((
+                                SELECT reason FROM pickup_change
+                                WHERE pickup_id = j.pickup_id AND kind = 'corrected' AND at <= n.at
+                                ORDER BY at DESC, change_id DESC LIMIT 1), s.reason)
+                            FROM stop s JOIN collection_job j USING (job_id)
                                 LEFT JOIN pickup p ON p.pickup_id = j.pickup_id
                             WHERE s.stop_id = n.stop_id AND p.forgotten IS NOT TRUE)
                         WHEN c.actor_role <> 'resident' THEN c.reason

@@ -2,15 +2,20 @@ package io.yike.recycling.collecting.adapter;
 
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.payments.Money;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.collecting.CrewNotices;
 import io.yike.recycling.collecting.Crews;
 import io.yike.recycling.collecting.Stops;
 import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.collecting.domain.CrewNotice;
+import io.yike.recycling.collecting.domain.Stop;
+import io.yike.recycling.pickups.PickupCharges;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,6 +30,7 @@ class NotifyCrew {
 
     private final Crews crews;
     private final Stops stops;
+    private final PickupCharges charges;
     private final CrewNotices notices;
     private final CurrentCaller currentCaller;
     private final TransactionTemplate transactions;
@@ -34,6 +40,7 @@ class NotifyCrew {
     NotifyCrew(
             Crews crews,
             Stops stops,
+            PickupCharges charges,
             CrewNotices notices,
             CurrentCaller currentCaller,
             TransactionTemplate transactions,
@@ -41,6 +48,7 @@ class NotifyCrew {
             Clock clock) {
         this.crews = crews;
         this.stops = stops;
+        this.charges = charges;
         this.notices = notices;
         this.currentCaller = currentCaller;
         this.transactions = transactions;
@@ -56,9 +64,22 @@ class NotifyCrew {
 
     <T> T ofReport(UUID stopId, CrewNotice.Kind kind, Supplier<T> action) {
         return ifChanged(
-                () -> stops.findStop(stopId).filter(stop -> stop.outcome() != null),
+                () -> stops.findStop(stopId)
+                        .filter(stop -> stop.outcome() != null)
+                        .map(this::reportOf),
                 action,
                 _ -> notices.add(stops.findStop(stopId).orElseThrow().crewId(), kind, stopId, null, null));
+    }
+
+    /// A correction can change the cash alone, which the stop does not store.
+    private record Report(Stop stop, @Nullable Money cash) {}
+
+    private Report reportOf(Stop stop) {
+        Money cash = Optional.ofNullable(stop.pickupId())
+                .map(id -> charges.of(List.of(id)).get(id))
+                .map(charged -> charged.cash())
+                .orElse(null);
+        return new Report(stop, cash);
     }
 
     <T> T ofUnloading(UUID crewId, Supplier<T> action) {
