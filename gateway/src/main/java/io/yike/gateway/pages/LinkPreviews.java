@@ -3,6 +3,7 @@ package io.yike.gateway.pages;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.yike.gateway.GatewayProperties;
+import io.yike.gateway.request.ServiceConnections;
 import io.yike.gateway.routing.RateLimit;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,7 +40,8 @@ final class LinkPreviews {
     LinkPreviews(GatewayProperties properties, RateLimit rateLimit, WebClient.Builder builder) {
         this.properties = properties;
         this.rateLimit = rateLimit;
-        this.http = builder.build();
+        this.http = builder.clientConnector(ServiceConnections.connector(LONGEST_WAIT))
+                .build();
     }
 
     /// Returns the file unchanged if it is no shared page, or if the name cannot be read in time. Never fails.
