@@ -130,7 +130,9 @@ function totals(bins) {
 
 /** @param {Bins[number]} row */
 function nextVisit({ point, bin }) {
-  for (const day of crews().value ?? []) {
+  const days = crews().value;
+  if (!days) return noValue;
+  for (const day of days) {
     const stop = openStops(day).find(each => each.pointId === point.pointId);
     if (stop) return `${nameOf(day.crew)} · ${formatTime(stop.plannedAt)}`;
   }
