@@ -1,6 +1,7 @@
 package io.yike.platform.pages;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.PlaywrightException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,16 @@ final class Api {
 
     /// Returns the response body, also for a refusal.
     static JsonNode get(Page page, String path) {
-        return send(page, "GET", path, null);
+        try {
+            return send(page, "GET", path, null);
+        } catch (PlaywrightException failure) {
+            // On a first visit, a page reloads itself if the city's settings take more than three seconds.
+            if (!String.valueOf(failure.getMessage()).contains("Execution context was destroyed")) {
+                throw failure;
+            }
+            page.waitForLoadState();
+            return send(page, "GET", path, null);
+        }
     }
 
     static JsonNode post(Page page, String path, Map<String, Object> body) {
