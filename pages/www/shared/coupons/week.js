@@ -20,7 +20,7 @@ const DAYS_AHEAD = 7;
  */
 function festivalItem(festival, campaigns) {
   const [best] = campaigns.filter(({ left }) => left).sort((one, other) => other.amount.amount - one.amount.amount);
-  return html`<li>
+  return html`<li class="festival-row">
     <a class="grow row quiet" href=${festivalPage(festival)}
       >${illustration('parasol', 'red')}<span class="grow"
         ><b>${nameOf(festival)}</b><small>${datesText(festival)}</small

@@ -265,6 +265,17 @@ class CouponPageTest extends PageTest {
     }
 
     @Test
+    void aFestivalsNameFitsASmallPhoneInTheLargestText() {
+        api.lists("/v1/campaigns", campaign("city", "s1"));
+        api.stub("GET /v1/facilities/f1", festival(1).replace("Spring", "Neighbourhood"));
+
+        Page phone = browsers.open(platform.uri() + "/resident/?lat=31.23&lng=121.47", 320, "en-GB", "size=eldest");
+
+        assertThat(phone.locator(".festive")).containsText("Neighbourhood Festival");
+        check(phone, "festival-in-large-text");
+    }
+
+    @Test
     void aFestivalIsOnTheHomePageOnlyInItsWeekAndSaysWhenItHasEnded() {
         api.lists("/v1/campaigns", campaign("city", "s1"));
         api.stub("GET /v1/facilities/f1", festival(9));
