@@ -82,6 +82,9 @@ class EveryPageIT {
     static void stopDemo() throws Exception {
         if (running != null) {
             running.close();
+            // A retry runs in the same JVM, and needs a new demo.
+            running = null;
+            residentHasOrder = false;
         }
     }
 
