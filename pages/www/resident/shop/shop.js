@@ -139,7 +139,10 @@ openPage(
         () => queueImport(() => import('./checkout-views.js')).catch(() => {}),
         CHECKOUT_VIEWS.has(routeParts()[0] ?? '') ? 0 : 1500,
       );
+    const asksForFirstAddress = location.hash === '#/new-door' && pieceCount() && !currentAddress();
     Promise.allSettled([me.id && importAddresses(), loadReorder()]).then(() => {
+      // On a new device, another page can start the checkout before the earlier addresses are known.
+      if (asksForFirstAddress && currentAddress()) goTo('basket', true);
       isReady = true;
       redraw();
     });

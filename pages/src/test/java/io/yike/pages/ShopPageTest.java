@@ -75,6 +75,20 @@ class ShopPageTest extends PageTest {
     }
 
     @Test
+    void checkoutOnANewDeviceUsesAnEarlierAddressThatLoadsLate() {
+        Page phone = open("/resident/", "kept home={" + PLACE + "}");
+        press(phone, "加入购物车：啤酒");
+        api.lists("/v1/orders", """
+                {'orderId': 'o0', 'state': 'completed', 'lines': [], 'destination': {%s},
+                 'recipient': {'name': '林夏', 'phone': '+8613800138000'}}""".formatted(PLACE));
+
+        press(phone, "去结算");
+
+        assertThat(phone.locator("h1")).hasText("确认订单");
+        assertThat(phone.locator("main")).containsText("林夏");
+    }
+
+    @Test
     void aGuestBrowsesAndKeepsTheCartAtLogin() {
         platform.login = FakePlatform.Login.OUT;
         Page phone = open("/resident/", "guest home={" + PLACE + "}", DOOR);

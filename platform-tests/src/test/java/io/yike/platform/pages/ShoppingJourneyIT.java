@@ -151,7 +151,8 @@ class ShoppingJourneyIT {
 
     /// Saves the resident's first address, or chooses a saved one if the page asks.
     static void chooseAddress(Page phone) {
-        phone.waitForFunction("() => /door|basket/.test(location.hash)");
+        phone.waitForFunction(
+                "() => /basket/.test(location.hash) || document.querySelector('input[type=tel], button.door')");
         var at = String.valueOf(phone.evaluate("location.hash"));
         if (at.contains("new-door")) {
             phone.locator("input[type=tel]").fill("13800138000");
