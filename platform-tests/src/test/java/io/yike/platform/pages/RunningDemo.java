@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -200,7 +201,7 @@ public final class RunningDemo implements AutoCloseable {
     }
 
     /// Injects the shared demo into test methods, and closes it after the last test.
-    public static final class Resolver implements ParameterResolver, TestExecutionExceptionHandler {
+    public static final class Resolver implements ParameterResolver, TestExecutionExceptionHandler, AfterEachCallback {
 
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -210,6 +211,15 @@ public final class RunningDemo implements AutoCloseable {
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return store(context).computeIfAbsent(RunningDemo.class, _ -> open(), RunningDemo.class);
+        }
+
+        /// An open window keeps polling, which slows down all later journeys.
+        @Override
+        public void afterEach(ExtensionContext context) {
+            var demo = store(context).get(RunningDemo.class, RunningDemo.class);
+            if (demo != null) {
+                demo.browsers.closeWindows();
+            }
         }
 
         /// In a browser, a lost order looks like a slow page. The invariants tell them apart, and `.ci/reports` accepts
