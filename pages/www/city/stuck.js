@@ -91,7 +91,8 @@ export function stuckAbout(ids) {
 /** @param {StuckItem[]} listed */
 export function stuckList(listed) {
   const { rows = ROWS } = urlState();
-  const isLoaded = SOURCES.every(({ source }) => source().value || source().error);
+  const isLoaded = SOURCES.every(({ source }) => source().value);
+  const hasFailed = SOURCES.some(({ source }) => source().error);
   return html`${
     listed.length
       ? html`<ul class="card list stuck" aria-label=${texts.sections.stuck}>
@@ -103,10 +104,12 @@ export function stuckList(listed) {
             <p><b>${texts.nothingStuck}</b></p>
             <p class="soft">${texts.nothingStuckYet}</p>
           </div>`
-        : html`<div class="card">
-            <p class="ghost"></p>
-            <p class="ghost"></p>
-          </div>`
+        : hasFailed
+          ? nothing
+          : html`<div class="card">
+              <p class="ghost"></p>
+              <p class="ghost"></p>
+            </div>`
   }
   ${
     listed.length > Number(rows)
@@ -116,7 +119,7 @@ export function stuckList(listed) {
           >
         </p>`
       : nothing
-  }`;
+  }${freshnessNote(SOURCES.map(({ name, source }) => ({ name, source: source() })))}`;
 }
 
 export function stuckPage() {
@@ -142,6 +145,5 @@ export function stuckPage() {
       <span class="soft push">${texts.urgentFirst}</span>
     </fieldset>
     ${stuckList(items.filter(item => !kind || item.group === kind))}
-    ${freshnessNote(SOURCES.map(({ name, source }) => ({ name, source: source() })))}
   </main>`;
 }

@@ -293,6 +293,19 @@ class PayingPageTest extends PageTest {
     }
 
     @Test
+    void refundsThatCannotBeLoadedDoNotLookLikeNone() {
+        api.stub("GET /session", "{'subject': 'op', 'roles': ['operator'], 'parties': ['operator:1']}");
+        platform.stubs.put("GET /v1/services/order-service/refunds", _ -> Reply.problem(503, "unavailable"));
+
+        Page page = browsers.open(platform.uri() + "/city/?view=refunds", 1280, "en-GB");
+
+        assertThat(page.locator("main")).containsText("Could not load");
+        assertThat(page.locator("main .ghost")).hasCount(0);
+        assertThat(page.locator("main")).not().containsText("Nothing needs attention");
+        checkAppearance(page, "refunds-not-loaded");
+    }
+
+    @Test
     void anOperatorResolvesStuckRefundsAndReadsTheBills() {
         api.stub("GET /session", "{'subject': 'op', 'roles': ['operator'], 'parties': ['operator:1']}");
         for (String service : List.of("order", "booking", "recycling")) {
