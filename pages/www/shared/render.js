@@ -72,8 +72,11 @@ function syncDialog() {
     focusBeforeDialog ??= document.activeElement;
     dialog.showModal();
     // The key that opened the dialog must not also confirm a destructive action if it is pressed twice.
-    if (document.activeElement?.matches('button.hot'))
+    if (document.activeElement?.matches('button.hot')) {
       /** @type {HTMLElement | null} */ (dialog.querySelector('button[name=back]'))?.focus();
+      // The focus must not scroll a long warning out of view.
+      dialog.scrollTop = 0;
+    }
   } else if (!dialog && focusBeforeDialog) {
     if (focusBeforeDialog instanceof HTMLElement && focusBeforeDialog.isConnected) focusBeforeDialog.focus();
     focusBeforeDialog = null;

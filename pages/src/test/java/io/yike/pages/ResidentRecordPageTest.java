@@ -125,6 +125,7 @@ class ResidentRecordPageTest extends PageTest {
             assertThat(dialog(page)).containsText(text);
         }
         assertThat(Browsers.obstacles(page)).isEmpty();
+        assertThat(dialog(page).locator("h2").first()).isInViewport();
         screenshot(page, "delete-account");
         dialog(page).getByText("Delete account and data").click();
         assertThat(dialog(page)).containsText("€15.00 will be lost");
