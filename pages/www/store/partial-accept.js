@@ -319,7 +319,7 @@ export function partialAcceptPage(id) {
           offer ? html`<small>${commonTexts.deliverBy(formatTime(offer.promiseAt))}</small>` : nothing
         }
       </h1>
-      ${offer?.state === 'open' ? countdownDial(left / totalSeconds, left, '', 'lone') : nothing}
+      ${offer?.state === 'open' ? countdownDial(left / totalSeconds, `${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`, '', 'lone') : nothing}
     </header>
     ${
       isOver

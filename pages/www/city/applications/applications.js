@@ -9,13 +9,14 @@ import { polled, cachedResource } from '../../shared/polling.js';
 import { formatTime, localDate, formatDay } from '../../shared/i18n.js';
 import { freshnessNote } from '../parts.js';
 import { placeOf, placeInput } from '../place-input.js';
+import { applications as pending } from '../setup/state.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../target/types/identity-service').components['schemas']['JoinApplication']} Application */
 
 const DECIDED_SHOWN = 50;
 const applications = polled(() => /** @type {Promise<Application[]>} */ (fetchAll('/v1/applications', 10)), 15);
-const refresh = () => applications().reload();
+const refresh = () => Promise.all([applications().reload(), pending().reload()]);
 
 /** @param {Application} application */
 function confirm({ applicationId, kind, name, address }) {

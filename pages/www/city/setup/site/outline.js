@@ -185,7 +185,8 @@ async function wordsIn(language) {
  */
 export async function privacyTopics(language) {
   const { data, recipients } = await readPrivacyFacts(await wordsIn(language));
-  return [...new Map([...data, ...recipients].map(topic => [topic.key, topic])).values()];
+  const topics = new Map([...data, ...recipients].map(({ key, text }) => [key, text]));
+  return [...topics].map(([key, text]) => ({ key, text: text.replace(/\[\[|\]\]/g, '') }));
 }
 
 /**
