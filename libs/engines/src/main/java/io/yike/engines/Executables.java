@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds and runs programs on this machine.
@@ -20,6 +22,12 @@ public final class Executables {
     public static final Map<String, String> C_LOCALE = Map.of("LC_ALL", "C");
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /// ETXTBSY in the JDK's message. The text that follows the number depends on the locale.
+    private static final Pattern FILE_IS_BUSY = Pattern.compile("error(?:=|: )26\\b");
+
+    private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
+    private static final int BUSY_ATTEMPTS = 200;
 
     private Executables() {}
 
@@ -43,7 +51,7 @@ public final class Executables {
     public static String run(List<String> command) throws IOException {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(C_LOCALE);
-        Process process = builder.start();
+        Process process = startWhenClosed(builder);
         try {
             if (!process.waitFor(TIMEOUT)) {
                 throw new IOException(command.getFirst() + " timed out");
@@ -58,6 +66,22 @@ public final class Executables {
             throw new InterruptedIOException(command.getFirst() + " was interrupted");
         } finally {
             process.destroyForcibly();
+        }
+    }
+
+    /// Linux does not run a file that is open for writing. A program that was just unpacked can still be open in a
+    /// child process that another thread was starting at that moment.
+    private static Process startWhenClosed(ProcessBuilder builder) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return builder.start();
+            } catch (IOException e) {
+                if (attempt == BUSY_ATTEMPTS
+                        || !FILE_IS_BUSY.matcher(e.toString()).find()) {
+                    throw e;
+                }
+                LockSupport.parkNanos(BUSY_PAUSE.toNanos());
+            }
         }
     }
 

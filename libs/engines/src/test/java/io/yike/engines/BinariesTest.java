@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,6 +47,22 @@ class BinariesTest {
         assertThat(found).singleElement().satisfies(server -> assertThat(server).isExecutable());
         try (var left = Files.list(folder)) {
             assertThat(left).containsExactly(folder.resolve(REDIS));
+        }
+    }
+
+    @Test
+    void waitsForAProgramThatIsStillOpenForWriting() throws Exception {
+        var binaries = new Binaries(folder, InstalledEngines.NONE, () -> InstalledEngines.NONE);
+        Path server = binaries.redis();
+
+        try (var thread = Executors.newSingleThreadExecutor()) {
+            Future<Path> found;
+            try (var _ = Files.newOutputStream(server, StandardOpenOption.APPEND)) {
+                found = thread.submit(binaries::redis);
+                Thread.sleep(300);
+            }
+
+            assertThat(found.get()).isEqualTo(server);
         }
     }
 
