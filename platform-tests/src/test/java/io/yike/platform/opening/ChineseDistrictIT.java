@@ -2,7 +2,6 @@ package io.yike.platform.opening;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -18,6 +17,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -26,11 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// Opens a sub-district of Beijing from the package, in Chinese, with a real map and with unedited files in the forms
 /// of a till and of a phone's calendar. Screenshots are left in `target/chinese-district`.
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
+@EnabledIfSystemProperty(named = "yike.beijing", matches = ".+")
 class ChineseDistrictIT {
 
-    private static final Path SHARED = Path.of("../../shared").toAbsolutePath().normalize();
-    private static final Path MAP = SHARED.resolve("data/osm/beijing-qinghuayuan.osm.pbf");
-    private static final Path FILES = SHARED.resolve("faults/files");
+    private static final Path FILES = Path.of("src/test/resources/chinese-district");
     private static final Path OUTPUTS = Path.of("target", "chinese-district").toAbsolutePath();
     private static final String HOLIDAYS = "/city/?view=setup&edit=holidays";
     private static final String SNACK_SHOP = "照澜院便利店";
@@ -42,15 +41,13 @@ class ChineseDistrictIT {
 
     @Test
     void importsGoodsAndHolidaysAndSellsOnAHoliday(@TempDir Path folder) throws Exception {
-        assumeTrue(
-                Files.exists(MAP) && Files.exists(FILES.resolve("cn-till-status.csv")),
-                "SKIPPED: the district's files are not in " + SHARED);
+        Path map = Path.of(Objects.requireNonNull(System.getProperty("yike.beijing")));
         int port = Ports.findFree();
         String url = "http://localhost:" + port;
         Folders.delete(OUTPUTS);
         try (var browsers = new Browsers();
                 var sms = new CodeSender()) {
-            var release = UnpackedPackage.in(folder, MAP, OUTPUTS);
+            var release = UnpackedPackage.in(folder, map, OUTPUTS);
             String init = release.script(Step.INIT)
                     .replace("--name Porto", "--name 清华园街道")
                     .replace("--country PT", "--country CN")
