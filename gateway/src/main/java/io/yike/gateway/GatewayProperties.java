@@ -19,7 +19,7 @@ import org.springframework.validation.annotation.Validated;
 /// @param services Base URLs of each service's instances, comma-separated, by service name.
 /// @param issuer Required `iss` claim of access tokens.
 /// @param audience Value that the `aud` claim of access tokens must contain.
-/// @param jwkSetUri URL of the issuer's public keys. They are fetched when the first token arrives.
+/// @param jwkSetUri URL of the issuer's public keys. They are fetched at startup, or else when a token arrives.
 /// @param askForKeysEvery Minimum interval between fetches of the issuer's keys when tokens name unknown
 ///     keys.
 /// @param askForEndedTokensEvery Poll interval for revoked tokens, such as those of erased or disabled

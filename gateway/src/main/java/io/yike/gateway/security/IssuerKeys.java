@@ -42,6 +42,12 @@ final class IssuerKeys {
         this.clock = clock;
     }
 
+    /// Starts to fetch the keys, because in a rolling restart the issuer may be down by the time the first token
+    /// arrives. A failure does not delay the next fetch.
+    void prefetch() {
+        fetch.onErrorComplete().subscribe(this::remember);
+    }
+
     /// Returns the keys that may have signed the token; none for an unsupported algorithm. Fails if the key is unknown
     /// and the issuer is unavailable.
     Flux<JWK> of(SignedJWT token) {
@@ -65,14 +71,16 @@ final class IssuerKeys {
         if (last != null && now.isBefore(fetchedAt.plus(minInterval))) {
             return last;
         }
-        Mono<JWKSet> next = fetch.doOnNext(keys -> {
-                    cachedKeys = keys;
-                    cachedUntil = clock.instant().plus(CACHE_LIFETIME);
-                })
+        Mono<JWKSet> next = fetch.doOnNext(this::remember)
                 .doOnError(_ -> cachedUntil = clock.instant().plus(CACHE_EXTENSION_AFTER_FAILURE))
                 .cache();
         fetchedAt = now;
         lastFetch = next;
         return next;
+    }
+
+    private void remember(JWKSet keys) {
+        cachedKeys = keys;
+        cachedUntil = clock.instant().plus(CACHE_LIFETIME);
     }
 }

@@ -32,11 +32,12 @@ import reactor.core.publisher.Mono;
 @Configuration(proxyBeanMethods = false)
 class SecurityConfiguration {
 
-    /// Fetches the issuer's keys when the first token arrives, and again for an unknown key.
+    /// Fetches the issuer's keys in the background at startup, and again for an unknown key.
     @Bean
     ReactiveJwtDecoder jwtDecoder(GatewayProperties properties, EndedTokens endedTokens, Clock clock) {
         Mono<JWKSet> fetch = fetchKeys(properties.jwkSetUri()).delayUntil(_ -> endedTokens.firstList());
         IssuerKeys keys = new IssuerKeys(fetch, properties.askForKeysEvery(), clock);
+        keys.prefetch();
         NimbusReactiveJwtDecoder decoder = NimbusReactiveJwtDecoder.withJwkSource(keys::of)
                 .jwtProcessorCustomizer(SecurityConfiguration::acceptSameTokensAsServices)
                 .build();

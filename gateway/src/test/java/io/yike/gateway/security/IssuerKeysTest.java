@@ -34,6 +34,23 @@ class IssuerKeysTest {
     private final IssuerKeys keys = new IssuerKeys(Mono.defer(this::fetch), Duration.ofSeconds(1), new TestClock());
 
     @Test
+    void hasTheKeysIfTheIssuerStopsBeforeTheFirstToken() {
+        keys.prefetch();
+        isUnavailable = true;
+
+        assertThat(keysOf("first")).hasSize(1);
+    }
+
+    @Test
+    void fetchesAtOnceIfTheIssuerStartedLater() {
+        isUnavailable = true;
+        keys.prefetch();
+        isUnavailable = false;
+
+        assertThat(keysOf("first")).hasSize(1);
+    }
+
+    @Test
     void fetchesOnceForManyUnknownKeyIds() {
         assertThat(keysOf("first")).hasSize(1);
         for (int i = 0; i < 100; i++) {

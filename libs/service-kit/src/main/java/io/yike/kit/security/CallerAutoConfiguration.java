@@ -1,6 +1,9 @@
 package io.yike.kit.security;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.JWKMatcher;
+import com.nimbusds.jose.jwk.JWKSelector;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.SecurityContext;
@@ -14,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -52,6 +57,8 @@ import org.springframework.web.util.pattern.PathPatternParser;
 @EnableConfigurationProperties(SecurityProperties.class)
 class CallerAutoConfiguration {
 
+    private static final Logger log = LoggerFactory.getLogger(CallerAutoConfiguration.class);
+
     private static final int CONNECT_MILLIS = 1000;
 
     private static final int READ_MILLIS = 3000;
@@ -66,8 +73,7 @@ class CallerAutoConfiguration {
         return new Callers();
     }
 
-    /// Fetches the issuer's keys when the first token arrives, so that no service depends on another to
-    /// start.
+    /// Fetches the issuer's keys in the background, so that no service depends on another to start.
     @Bean
     @ConditionalOnMissingBean
     JwtDecoder jwtDecoder(SecurityProperties properties) throws MalformedURLException {
@@ -80,6 +86,7 @@ class CallerAutoConfiguration {
                 .retrying(true)
                 .outageTolerant(KEY_OUTAGE_TOLERANCE_MILLIS)
                 .build();
+        Thread.ofPlatform().daemon().name("issuer-keys").start(() -> prefetch(keys));
         NimbusJwtDecoder decoder = NimbusJwtDecoder.withJwkSource(keys)
                 .jwsAlgorithms(algorithms -> {
                     algorithms.add(SignatureAlgorithm.RS256);
@@ -93,6 +100,15 @@ class CallerAutoConfiguration {
                 new JwtClaimValidator<List<String>>(
                         "aud", audiences -> audiences != null && audiences.contains(properties.audience()))));
         return new CachingJwtDecoder(decoder, validInTime, Ticker.systemTicker());
+    }
+
+    /// In a rolling restart, the issuer may be down by the time the first token arrives.
+    private static void prefetch(JWKSource<SecurityContext> keys) {
+        try {
+            keys.get(new JWKSelector(new JWKMatcher.Builder().build()), null);
+        } catch (KeySourceException unavailable) {
+            log.debug("The issuer's keys will be fetched when a token arrives", unavailable);
+        }
     }
 
     /// The last filter chain. A service may add its own before it.

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// Settings for validating access tokens.
 ///
 /// @param issuer Required `iss` claim of access tokens.
-/// @param jwkSetUri URL of the issuer's public keys. They are fetched when the first token arrives.
+/// @param jwkSetUri URL of the issuer's public keys. They are fetched at startup, or else when a token arrives.
 /// @param audience Value that the `aud` claim of access tokens must contain.
 /// @param publicPaths Path patterns that need no token.
 @ConfigurationProperties("yike.security")
