@@ -188,8 +188,10 @@ class ResidentChangesPageTest extends PageTest {
         Page phone = open("order/");
         assertThat(phone.locator(".notice p")).containsText("needed for something else. Reason: Choir.");
 
+        // The notice disappears with its event, so its link is read first.
+        String details = phone.getByText("Details").getAttribute("href");
         events.clear();
-        phone.getByText("Details").click();
+        phone.navigate(platform.uri() + details);
 
         assertThat(phone.locator("main .card p"))
                 .containsText(new String[] {"needed for something else", "Reason: Choir.", "You pay nothing"});
