@@ -27,7 +27,7 @@ public final class StockSnapshot {
                   join offer on offer.store_id = sale.store_id and offer.order_id = sale.order_id
                  where write_off.kind = 'missing' and write_off.at >= coalesce(item.counted_at, '-infinity')
                    and sale.delta < 0 and sale.id > write_off.id and offer.offered_at <= write_off.at
-                 group by write_off.id, sale.id),
+                 group by write_off.store_id, write_off.sku, write_off.id, sale.id, sale.delta),
             need as (
                 select store_id, sku, sum(pieces) - (
                            select sum(earlier.delta) from stock_movement earlier
