@@ -64,6 +64,20 @@ class StackCheckTest {
         assertThat(agreement()).isNotEmpty().allMatch(Invariant::held);
     }
 
+    /// After a purge, the checks read views, which have no primary key to group by.
+    @Test
+    void holdsAfterAPurge() throws SQLException {
+        for (var service : List.of("order-service", "store-service", "dispatch-service")) {
+            databases.plant(service, "insert into purge_position values ('details', now() - interval '1 day')");
+        }
+
+        assertThat(rules()).isNotEmpty().allMatch(Invariant::held);
+        assertThat(agreement()).isNotEmpty().allMatch(Invariant::held);
+        try (var stores = databases.open("store-service")) {
+            assertThat(StockSnapshot.take(stores).check(stores).violations()).isEmpty();
+        }
+    }
+
     @Test
     void holdsForAnOrderThatWasDelivered() throws Exception {
         databases.plant("order-service", order("completed") + timeline("order.completed"));
