@@ -97,6 +97,28 @@ class CollectingIT extends RecyclingTestBase {
                 .hasSizeGreaterThan(before.size() / 4);
     }
 
+    @Test
+    void aCrewThatIsAheadOfItsPlanKeepsItsNextStop() {
+        for (int bin = 0; bin < 7; bin++) {
+            reportFull(city.bin());
+        }
+        UUID crewId = city.startedCrew();
+        Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> {
+            runCollectingLoop();
+            return route(crewId).size() == 7;
+        });
+        for (int finished = 0; finished < 4; finished++) {
+            String stop = path(route(crewId).path(0));
+            city.crew(crewId).post(stop + "/arrive");
+            city.crew(crewId).post(stop + "/finish", RecyclingFixture.collected(1000));
+        }
+        String headingTo = path(route(crewId).path(0));
+
+        runCollectingLoop();
+
+        assertThat(route(crewId)).hasSize(3).extracting(CollectingIT::path).startsWith(headingTo);
+    }
+
     /// The search time is 2 s, and the background gives it once for every 33 new jobs.
     @Test
     void searchesLongerInTheBackgroundOnlyWhileManyJobsAreNew() {

@@ -225,7 +225,8 @@ public class PlanRoutes {
             boolean isOverdue = status.live().stream()
                     .limit(1)
                     .anyMatch(stop -> stop.plannedAt().isBefore(today.now()));
-            planned.addAll(routeStops.subList(retimesOverdue && isOverdue ? 0 : route.fixed(), routeStops.size()));
+            boolean retimesFirst = (retimesOverdue && isOverdue) || isAheadOfPlan(routeStops, input);
+            planned.addAll(routeStops.subList(retimesFirst ? 0 : route.fixed(), routeStops.size()));
         }
         changedCrewIds.addAll(stops.dropPlannedExcept(keptStopIds));
         stops.put(planned);
@@ -241,6 +242,16 @@ public class PlanRoutes {
         routeChanges.publish(changedCrewIds, today.now());
         return new Answer.Planned(
                 input.statuses().stream().map(status -> status.crew().id()).toList(), unplanned, travelTimeMatrix);
+    }
+
+    /// Whether the second stop is now due by the time that the first one had. Routes are read in the order of their
+    /// times, so the first stop would lose its place if it kept that time.
+    private static boolean isAheadOfPlan(List<Stops.Planned> routeStops, PlanningInput input) {
+        if (routeStops.size() < 2) {
+            return false;
+        }
+        Stop first = input.live().get(routeStops.getFirst().jobId());
+        return first != null && !first.plannedAt().isBefore(routeStops.get(1).plannedAt());
     }
 
     private static <T> List<UUID> ids(List<T> stops, Function<T, UUID> id) {
