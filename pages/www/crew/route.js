@@ -63,6 +63,9 @@ export function openStops() {
   return first ? [first, ...open.filter(stop => stop !== first)] : open;
 }
 
+/** @param {Stop} stop */
+export const isTooEarlyFor = stop => Date.parse(stop.arriveFrom ?? '') > now();
+
 /** The stops that the crew has finished since the route was last read. */
 const justFinished = () => route.stops.filter(stop => stateOf(stop) === 'finished');
 
@@ -185,7 +188,12 @@ function noteChanges({ stops, notices = [], finishedStops = 0 }) {
   if (mayVibrate && (added.length || hasNewNotice(notices))) navigator.vibrate?.(200);
   route.notices = notices;
   route.removed = route.removed.filter(stop => !stops.some(each => each.jobId === stop.jobId));
-  if (stops.some(stop => stop.jobId === route.inHand)) return;
+  const current = stops.find(stop => stop.jobId === route.inHand);
+  if (current) {
+    // The plan may use the time until a pickup's slot for other stops.
+    if (isTooEarlyFor(current)) route.inHand = stops[0]?.jobId ?? '';
+    return;
+  }
   const before = openStops().find(stop => stop.jobId === route.inHand);
   const isExplained = notices.some(({ jobId, kind }) => jobId === route.inHand && kind !== 'pickup_changed');
   // A higher count means that the stop was finished, perhaps on another phone.

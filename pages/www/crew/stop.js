@@ -1,5 +1,4 @@
 /// The work at the current stop: the arrival and the result.
-import { now } from '../shared/api.js';
 import { loadDraft, saveDraft, fromDataUrl, toDataUrl } from '../shared/draft.js';
 import { TOAST_MS, redraw, html, icon, live, modal, nothing, showToast } from '../shared/render.js';
 import { city } from '../shared/city.js';
@@ -8,7 +7,7 @@ import { nameOf } from '../shared/names.js';
 import { blockedActions, enqueue, undoAction } from '../shared/outbox.js';
 import { cameraButton } from '../shared/photo.js';
 import { commonTexts, formatMoney, formatTime } from '../shared/i18n.js';
-import { acknowledgeChanges, loadedKilograms, route, stateOf } from './route.js';
+import { acknowledgeChanges, isTooEarlyFor, loadedKilograms, route, stateOf } from './route.js';
 import { placeOf, stopCard } from './stop-card.js';
 import { texts } from './texts.js';
 
@@ -361,7 +360,7 @@ export function stopPart(stop) {
  * @param {Stop} stop
  */
 export const arriveButton = stop =>
-  stop.arriveFrom && Date.parse(stop.arriveFrom) > now()
+  stop.arriveFrom && isTooEarlyFor(stop)
     ? html`<button class="big" disabled>${texts.arriveFrom(formatTime(stop.arriveFrom))}</button>`
     : html`<button
         class="go big"

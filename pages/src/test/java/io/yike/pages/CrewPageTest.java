@@ -134,6 +134,21 @@ class CrewPageTest extends PageTest {
     }
 
     @Test
+    void goesToANewBinWhileItIsTooEarlyForThePickup() {
+        String pickup = stop("planned", PICKUP + ", 'arriveFrom': '2099-01-01T13:45:00Z'");
+        route(pickup, "");
+        Page page = openApp();
+        assertThat(page.locator(".stop h2")).containsText("Rua Nova 3");
+
+        route(stop("planned", BIN).replaceAll("('(stop|job)Id': ')", "$1new-") + ", " + pickup, "");
+
+        assertThat(page.locator(".stop h2")).containsText("Ribeira quay");
+        assertThat(page.getByText("I have arrived")).isEnabled();
+        assertThat(page.locator(".later")).containsText("Rua Nova 3");
+        assertThat(page.locator(".notices")).hasCount(0);
+    }
+
+    @Test
     void leavesTheDoorOfACancelledPickupWithOneTap() {
         route(stop("arrived", PICKUP + ", 'obsolete': true"), "");
         platform.stubs.put(FINISH, _ -> {
