@@ -54,6 +54,8 @@ class CollectingIT extends RecyclingTestBase {
                 .atZone(SHANGHAI)
                 .toInstant();
         clock.advance(Duration.between(city.now(), tomorrow));
+        // A pickup that an earlier test has just booked may not have its job yet.
+        createJobs.run();
         transactions.executeWithoutResult(_ -> {
             lockPlanning();
             jdbc.sql("UPDATE stop SET state = 'dropped' WHERE state IN ('planned', 'arrived')")
