@@ -18,6 +18,18 @@ public final class Codes {
         return significant;
     }
 
+    /// Whether the text is a number that ends in its GS1 check digit. Leading zeros do not affect that digit.
+    public static boolean hasCheckDigit(String text) {
+        if (!isCode(text)) {
+            return false;
+        }
+        int sum = 0;
+        for (int i = 0; i < text.length(); i++) {
+            sum += (text.charAt(text.length() - 1 - i) - '0') * (i % 2 == 0 ? 1 : 3);
+        }
+        return sum % 10 == 0;
+    }
+
     /// Returns a code without its leading zeros, and any other text unchanged.
     public static String key(String text) {
         if (!text.startsWith("0") || !isCode(text)) {
