@@ -35,7 +35,8 @@ class ReleasedContractsTest {
                 "second-release.zip",
                 "third-release.zip",
                 "fourth-release.zip",
-                "fifth-release.zip"
+                "fifth-release.zip",
+                "sixth-release.zip"
             })
     void keepsEverythingThatAReleasePromised(String release) throws IOException, URISyntaxException {
         Path archive =

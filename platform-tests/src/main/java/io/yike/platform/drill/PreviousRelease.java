@@ -15,7 +15,8 @@ enum PreviousRelease {
     SECOND(2, "f3eec19b", "io.yike.local.city.SyntheticCity"),
     THIRD(3, "a33846c2", "io.yike.local.city.SyntheticCity"),
     FOURTH(4, "21d70048", "io.yike.demo.city.SyntheticCity"),
-    FIFTH(5, "4c7c2a35", "io.yike.demo.city.SyntheticCity");
+    FIFTH(5, "4c7c2a35", "io.yike.demo.city.SyntheticCity"),
+    SIXTH(6, "5112abe0a", "io.yike.demo.city.SyntheticCity");
 
     /// The event types that each service did not yet consume in release 2.
     static final Map<String, List<String>> UNKNOWN_TO_SECOND = Map.of(
@@ -44,9 +45,11 @@ enum PreviousRelease {
     /// Detects which release a built checkout or an unpacked package holds. Release 3 added the folder
     /// `deploy/server`, release 4 the module `demo`, and release 5 a version number.
     static PreviousRelease of(Path folder) {
-        if (Files.exists(folder.resolve("lib/demo-0.5.0.jar"))
-                || Files.exists(folder.resolve("platform-tests/target/lib/demo-0.5.0.jar"))) {
-            return FIFTH;
+        for (PreviousRelease release : List.of(SIXTH, FIFTH)) {
+            String jar = "lib/demo-0." + release.number + ".0.jar";
+            if (Files.exists(folder.resolve(jar)) || Files.exists(folder.resolve("platform-tests/target/" + jar))) {
+                return release;
+            }
         }
         if (Files.exists(folder.resolve("demo/pom.xml"))
                 || Files.exists(folder.resolve("lib/demo-0.1.0-SNAPSHOT.jar"))) {

@@ -78,8 +78,8 @@ final class RollingUpgrade extends Drill {
     @Option(
             names = "--release",
             paramLabel = "N",
-            description = "The release to build from Git history: 2 to 5 (default: ${DEFAULT-VALUE}).")
-    private int release = 5;
+            description = "The release to build from Git history: 2 to 6 (default: ${DEFAULT-VALUE}).")
+    private int release = 6;
 
     /// Release 2 needs extra settings, pauses and a catch-up. Later releases are simply replaced.
     private boolean isFromSecond;
@@ -90,13 +90,13 @@ final class RollingUpgrade extends Drill {
 
     @Override
     List<String> variants() {
-        return List.of("", "--release 4", "--release 3");
+        return List.of("", "--release 5", "--release 4", "--release 3");
     }
 
     @Override
     void validate() {
         if (PreviousRelease.find(release).isEmpty()) {
-            throw misuse("--release must be from 2 to 5");
+            throw misuse("--release must be from 2 to 6");
         }
         if (from != null && !PreviousRelease.isIn(from)) {
             throw misuse("--from must be a built checkout or an unpacked package: " + from);

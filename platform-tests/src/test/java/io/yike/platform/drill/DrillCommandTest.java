@@ -88,6 +88,7 @@ class DrillCommandTest {
 
     @ParameterizedTest
     @CsvSource({
+        "lib/demo-0.6.0.jar, SIXTH",
         "lib/demo-0.5.0.jar, FIFTH",
         "platform-tests/target/lib/demo-0.5.0.jar, FIFTH",
         "lib/demo-0.1.0-SNAPSHOT.jar, FOURTH",
