@@ -3785,7 +3785,7 @@ components:
         The basket violates a rule: `duplicate_sku`, `price_required`, `platform_only`, `discount_too_large`, `currency_mismatch`, `amount_too_large`,
         `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`, `window_not_possible`, `window_in_the_past`,
         `window_too_far_ahead`, `window_too_short`, `window_too_long`, `platform_unknown`, `store_unknown`, `resident_unknown`, `resident_required`; or
-        `round_unknown`, `round_mismatch`, `item_not_in_round`; or
+        `round_unknown`, `round_mismatch`, `item_not_in_round`; or `unlisted_not_possible`, `declared_value_too_large`; or
         `idempotency_key_reused`.
       content:
         application/problem+json:
@@ -3793,12 +3793,17 @@ components:
           examples:
             duplicate_sku:
               value: {type: 'urn:yike:problem:duplicate_sku', title: An item appears on more than one line, status: 422, code: duplicate_sku, fields: [{field: 'lines[1].sku', code: duplicate_sku}]}
+            unlisted_not_possible:
+              value: {type: 'urn:yike:problem:unlisted_not_possible', title: 'Unlisted goods need a counter order without a weight, coupon or programme', status: 422, code: unlisted_not_possible, fields: [{field: 'lines[0].unlisted', code: unlisted_not_possible}]}
+            declared_value_too_large:
+              value: {type: 'urn:yike:problem:declared_value_too_large', title: The declared value is above the city's limit, status: 422, code: declared_value_too_large, fields: [{field: lines, code: declared_value_too_large}]}
             window_in_the_past:
               value: {type: 'urn:yike:problem:window_in_the_past', title: The window has passed, status: 422, code: window_in_the_past, fields: [{field: window.end, code: window_in_the_past}]}
     OrderRefused:
       description: >-
         The order violates a rule. Basket: `duplicate_sku`: does not apply to platforms, `price_required`: a platform must set its prices, `platform_only`:
         only platforms can set totals, discounts and store price limits, `discount_too_large`, `price_unknown`: no store has a price for the basket,
+        `unlisted_not_possible`, `declared_value_too_large`,
         `currency_mismatch`, `amount_too_large`, `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`,
         `window_not_possible`, `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`. Parties: `platform_unknown`,
         `store_unknown`, `resident_unknown`: the resident is unknown or has given no mandate, `resident_required`. Hand-over: `recipient_required`,
@@ -4115,6 +4120,14 @@ components:
         storePriceAtMost: {$ref: '#/components/schemas/Price', description: "Platforms only. The maximum unit price that a store may charge. A store is skipped (`price_higher`) if its total over all lines with this limit exceeds the total of the limits. Default: the city's limit, which is twice `unitPrice` plus 2000 minor units unless configured otherwise."}
         substitution: {$ref: '#/components/schemas/Substitution', description: 'Default: `allowed`.'}
         weightGrams: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'Weight in grams of an item that is sold by weight. `quantity` must then be 1, and all prices of the line are for this weight. The buyer pays for the packed weight, at most this one. Default: the item is sold by the piece.'}
+        seenAtStoreId: {type: string, format: uuid, description: "The store whose item the buyer saw; `sku` is that store's. Any store with the same goods may supply the line: the same manufacturer's barcode and size, or the same SKU and name. Send the same value in the quote and the order. Ignored under a programme. Default: the quoted store for a quoted order at store prices; otherwise `sku` matches at any store."}
+        unlisted: {$ref: '#/components/schemas/UnlistedGoods', description: 'Counter orders only: the goods are no item of the store, and reserve no stock. `name` and `unitPrice`, the declared value, are required, and `sku` is any label. A declared value earns no free delivery, coupon or subsidy.'}
+    UnlistedGoods:
+      type: object
+      additionalProperties: false
+      properties:
+        ageCheck: {type: boolean, description: "Whether the courier checks the recipient's age. Default: false."}
+        needsNoLicence: {type: boolean, description: 'Confirms that the goods are no alcohol, tobacco or medicine, which must be listed items. Without it, a name that looks like them fails with the reason `licence_missing`. Default: false.'}
     Sku:
       type: string
       minLength: 1
@@ -4547,6 +4560,8 @@ components:
         filled: {$ref: '#/components/schemas/FilledLine', description: The goods that the store supplies for this line. Present once the order is accepted.}
         substitute: {$ref: '#/components/schemas/FilledLine', description: 'The substitute for the missing units, if the store supplies only part of the ordered quantity.'}
         weightGrams: {type: integer, format: int32, minimum: 1, description: 'The ordered weight in grams, which `unitPrice` is for. Present only for an item that is sold by weight.'}
+        seenAtStoreId: {type: string, format: uuid, description: 'The store whose item the buyer saw, and whose `sku` and `name` the line has. Absent if the line is matched by its SKU.'}
+        unlisted: {type: boolean, description: True if the goods are no item of the store and `unitPrice` is their declared value.}
     FilledLine:
       type: object
       required: [outcome, sku, quantity, unitPrice]
@@ -4564,6 +4579,7 @@ components:
         total: {$ref: '#/components/schemas/Money', description: 'The total of these units, if it is not quantity times unit price.'}
         storePricePerKg: {$ref: '#/components/schemas/Money', description: "The store's price per kilogram of a weighed item. The buyer pays `unitPrice`, which a platform's own price or the ordered weight may limit."}
         weightGrams: {type: integer, format: int32, minimum: 1, description: 'The weight in the bag in grams; the ordered weight until the store has weighed it. Weight above the ordered one is free. Present only for an item that is sold by weight.'}
+        storeSku: {$ref: '#/components/schemas/Sku', description: "The accepting store's own SKU, if it differs from `sku`. `yike:unlisted` if the store has no such item."}
     Payment:
       type: object
       required: [method, status]

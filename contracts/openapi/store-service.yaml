@@ -1823,7 +1823,7 @@ paths:
       operationId: listProducts
       summary: Browse or search the products at a location
       description: |-
-        Needs no token. Returns what the stores that serve the location may sell online, with the sizes of one product grouped. Unlike `listAssortment`, it includes items that are sold by weight, sold out, or available only for a later time slot. With `q`, the best matches come first. Otherwise products are sorted by category, and sold-out products come last in each. The data may be up to a second old.
+        Needs no token. Returns what the stores that serve the location may sell online, with the sizes of one product grouped. The same goods appear once, as the item of the store that would be asked first. Unlike `listAssortment`, it includes items that are sold by weight, sold out, or available only for a later time slot. With `q`, the best matches come first. Otherwise products are sorted by category, and sold-out products come last in each. The data may be up to a second old.
       security: []
       parameters:
         - name: lat
@@ -1878,7 +1878,7 @@ paths:
           in: query
           description: >-
             Whether to return only the sizes that have a `formerPrice` and are neither sold out nor age-restricted. A size is left out if
-            another store can supply its SKU sooner, because an order would go there; `onlyStoreId` lists all of one store's. Default: false.
+            another store can supply the same goods sooner, because an order would go there; `onlyStoreId` lists all of one store's. Default: false.
           schema: {type: boolean}
         - name: everySpecial
           in: query
@@ -1886,6 +1886,12 @@ paths:
             Whether `special` and `hasSpecials` cover the specials of every store in reach. A SKU is then listed once for each store that has
             reduced it. Order such a size with its `storeId` as `onlyStoreId`. Default: false.
           schema: {type: boolean}
+        - name: sameAs
+          in: query
+          description: >-
+            Only the products that have the same goods as these items, such as the lines of an earlier order. Each item is `storeId:sku`, and
+            commas separate them. Ignored with `q` or `skus`.
+          schema: {type: string, minLength: 1, maxLength: 3000}
       responses:
         '200':
           description: A page of products.
@@ -3351,6 +3357,17 @@ components:
           $ref: '#/components/schemas/Price'
           description: 'Only in a request, on a line without `unitPrice`: the city''s maximum per unit. The lines with this field are compared as a separate total. Default: no limit.'
         substitution: {type: string, enum: [allowed, refused], description: 'Only in a request: whether the store may substitute, reduce or remove the line. Default: `refused`.'}
+        seenAtStoreId: {type: string, format: uuid, description: 'Only in a request: the store whose SKU this is. Other stores must have the same goods. Default: the SKU matches at any store.'}
+        unlisted: {$ref: '#/components/schemas/DeclaredGoods', description: 'Only in a request with `storeId`: goods that are no item of the store.'}
+    DeclaredGoods:
+      type: object
+      additionalProperties: false
+      required: [name, value, ageCheck, needsNoLicence]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 200, description: What the goods are.}
+        value: {$ref: '#/components/schemas/Price', description: The declared value of one unit.}
+        ageCheck: {type: boolean, description: Whether the courier checks the recipient's age.}
+        needsNoLicence: {type: boolean, description: 'Whether the store has confirmed that the goods are no alcohol, tobacco or medicine.'}
     ServiceabilityQuestion:
       type: object
       additionalProperties: false
@@ -3471,6 +3488,7 @@ components:
           type: array
           description: 'At least one size and at most 50, cheapest first.'
           items: {$ref: '#/components/schemas/ProductSize'}
+        bestSeller: {type: boolean, description: 'True if `sort=popular` ranks the product by its orders of the last seven days. Absent otherwise.'}
     ProductSize:
       type: object
       required: [sku, name, price, unit, availability, storeId]
@@ -3488,6 +3506,18 @@ components:
         picture: {type: string, description: An image URL or an illustration.}
         photoId: {type: string, format: uuid, description: The store's photo of this size.}
         matched: {type: boolean, description: 'Whether this size is among the best matches of `q` in its product. Absent without `q`.'}
+        sameAs: {type: array, items: {type: string}, description: The entries of the request's `sameAs` that are these goods.}
+        specialElsewhere: {$ref: '#/components/schemas/SpecialElsewhere', description: The lowest special price of the same goods at another store in reach. Present only if it is below `price`.}
+    SpecialElsewhere:
+      type: object
+      description: Another store's special price. Order it with that store's `sku`, and its `storeId` as `onlyStoreId`.
+      required: [storeId, sku, price, formerPrice, specialUntil]
+      properties:
+        storeId: {type: string, format: uuid, description: The store that has the special price.}
+        sku: {$ref: '#/components/schemas/Sku'}
+        price: {$ref: '#/components/schemas/Money', description: 'The special price, per unit or kilogram.'}
+        formerPrice: {$ref: '#/components/schemas/Money', description: The price to strike out.}
+        specialUntil: {type: string, format: date-time, description: When the special price ends.}
     ProductCategory:
       type: object
       required: [id, name]
@@ -3507,7 +3537,7 @@ components:
           items: {$ref: '#/components/schemas/Product'}
         categories:
           type: array
-          description: 'The categories at the location in the order of a shop, regardless of filters; at most 200. Only on the first page without `q` and `skus`.'
+          description: 'The categories at the location in the order of a shop, regardless of filters: the standard ones and the largest others, at most 200. A category that is only a number is left out. Only on the first page without `q` and `skus`.'
           items: {$ref: '#/components/schemas/ProductCategory'}
         hasSpecials: {type: boolean, description: 'Whether `special=true` finds any product at the location, regardless of filters. Only on the first page without `q` and `skus`.'}
         approximate: {type: boolean, description: Whether `q` matched only with a typo or in part.}
@@ -3557,6 +3587,7 @@ components:
         destination: {$ref: '#/components/schemas/GeoPoint', description: "The delivery destination, or the buyer's starting point for a pickup."}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/CartLine'}, description: The items in the cart.}
+        matchGoods: {type: boolean, description: 'Whether a line may move to a store that has the same goods under another SKU. Quote and order each line with the `sku` and `seenAtStoreId` that the plan then returns. Default: false.'}
     CartLine:
       type: object
       additionalProperties: false
@@ -3565,7 +3596,7 @@ components:
         sku: {$ref: '#/components/schemas/Sku'}
         quantity: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The number of units. Ignored with `weightGrams`.}
         weightGrams: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'The weight in grams. Without it, only items sold by the piece match.'}
-        storeId: {type: string, format: uuid, description: 'The store whose item the buyer saw. Another store supplies the SKU only if it is a manufacturer''s barcode, or has the same name there. Default: the SKU matches at any store.'}
+        storeId: {type: string, format: uuid, description: 'The store whose item the buyer saw. Another store supplies the line only with the same goods: the same manufacturer''s barcode and size, or the same SKU and name. Default: the SKU matches at any store.'}
         pinned: {type: boolean, description: 'Whether only `storeId` may supply the line. Ignored without it. Default: false.'}
         shownPrice: {$ref: '#/components/schemas/Price', description: 'The price that the buyer saw, per unit or kilogram. Default: none.'}
     CartPlan:
@@ -3579,7 +3610,7 @@ components:
       required: [seller, onlyThisStore, lines]
       properties:
         seller: {$ref: '#/components/schemas/Seller', description: 'The store, as `listSellers` returns it. A pinned pickup from beyond its reach has no `distanceMetres`; order it with the store''s `point` as the destination.'}
-        onlyThisStore: {type: boolean, description: 'Whether the order must name the store as `onlyStoreId`: the cart has several groups or a pinned line, or another store uses one of the SKUs for other goods.'}
+        onlyThisStore: {type: boolean, description: 'Whether the order must name the store as `onlyStoreId`: the cart has several groups or a pinned line, or, without `matchGoods`, another store uses one of the SKUs for other goods.'}
         lines: {type: array, items: {$ref: '#/components/schemas/PlannedCartLine'}, description: The lines of this order.}
     PlannedCartLine:
       type: object
@@ -3588,6 +3619,8 @@ components:
         index: {type: integer, format: int32, description: 'The position of the line in the request, from 0.'}
         price: {$ref: '#/components/schemas/Money', description: 'The price at this store now, per unit or kilogram.'}
         formerPrice: {$ref: '#/components/schemas/Money', description: 'The price to strike out, if `price` is a special price.'}
+        sku: {$ref: '#/components/schemas/Sku', description: 'The SKU for the quote and the order. Join the lines of a group that have the same one. Present only with `matchGoods`.'}
+        seenAtStoreId: {type: string, format: uuid, description: The store whose SKU that is. Present only with `matchGoods`.}
     UnavailableCartLine:
       type: object
       required: [index, reason]

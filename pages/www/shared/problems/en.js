@@ -90,6 +90,8 @@ export default {
   drop_off_unknown: 'Drop-off not found.',
   drop_off_weighed: 'This drop-off has already been weighed.',
   duplicate_entry: 'There is a duplicate entry.',
+  unlisted_not_possible: 'Goods that are not listed cannot have a coupon or a subsidy.',
+  declared_value_too_large: 'The value is above the city’s limit for goods that are not listed. Enter the goods as items instead.',
   duplicate_sku: 'An item is listed twice.',
   end_before_start: 'The end must come after the start.',
   endpoint_disabled: 'This endpoint is disabled.',

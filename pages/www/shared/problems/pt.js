@@ -91,6 +91,8 @@ export default {
   drop_off_unknown: 'Este depósito não existe.',
   drop_off_weighed: 'O depósito já foi pesado.',
   duplicate_entry: 'Há um elemento repetido.',
+  unlisted_not_possible: 'Os artigos não registados não podem ter cupão nem subsídio.',
+  declared_value_too_large: 'O valor excede o limite da cidade para artigos não registados. Registe os artigos um a um.',
   duplicate_sku: 'Há um artigo em duas linhas.',
   end_before_start: 'O fim tem de ser depois do início.',
   endpoint_disabled: 'Este endpoint está desativado.',

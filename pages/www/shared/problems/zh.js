@@ -87,6 +87,8 @@ export default {
   drop_off_unknown: '未找到该投放记录。',
   drop_off_weighed: '该投放已称重。',
   duplicate_entry: '存在重复项。',
+  unlisted_not_possible: '未录入的商品不能使用优惠券或补贴。',
+  declared_value_too_large: '金额超过了本市对未录入商品的上限，请改为逐项录入商品。',
   duplicate_sku: '同一商品出现了两次。',
   end_before_start: '结束时间必须晚于开始时间。',
   endpoint_disabled: '该推送地址已停用。',

@@ -49,6 +49,7 @@ public record OrderSettings(
     /// Limits of a basket.
     ///
     /// @param largestTotal Maximum total of an order's goods, in minor units.
+    /// @param largestDeclaredValue Maximum declared value of an order's unlisted goods, in minor units.
     /// @param furthestWindow How far in the future a delivery window may end.
     /// @param shortestWindow Minimum part of a delivery window that must still lie in the future.
     /// @param longestWindow Maximum length of a delivery window.
@@ -59,6 +60,7 @@ public record OrderSettings(
     /// @param storePriceAllowance Amount added to that limit for each unit, in minor units.
     public record Basket(
             @Min(1) long largestTotal,
+            @DefaultValue("50000") @PositiveOrZero long largestDeclaredValue,
             @NotNull Duration furthestWindow,
             @NotNull Duration shortestWindow,
             @NotNull Duration longestWindow,

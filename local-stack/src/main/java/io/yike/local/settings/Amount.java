@@ -24,6 +24,13 @@ public enum Amount {
     COURIER_PAY_PER_KM(
             "courier-pay-per-km", "dispatch", "pay.per-kilometre", "1", "0.2", "For each further kilometre."),
     LARGEST_ORDER("largest-order", "order", "basket.largest-total", "100000", "5000", "The largest total of an order."),
+    LARGEST_DECLARED_VALUE(
+            "largest-declared-value",
+            "order",
+            "basket.largest-declared-value",
+            "500",
+            "60",
+            "The largest value of goods for which a store only calls a courier."),
     TAKE_BACK_FROM(
             "take-back-from",
             "order",

@@ -6,13 +6,18 @@ import io.yike.contracts.order.model.BasketLineJson;
 import io.yike.contracts.order.model.FulfilmentJson;
 import io.yike.contracts.order.model.KindJson;
 import io.yike.contracts.order.model.PriceJson;
+import io.yike.contracts.order.model.UnlistedGoodsJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.wire.WireValues;
+import io.yike.order.quoting.BasketProblems;
+import io.yike.order.quoting.domain.BasketRefusal;
 import io.yike.order.quoting.domain.BasketRules.BasketInput;
 import io.yike.order.quoting.domain.Fulfilment;
+import io.yike.order.quoting.domain.ItemSource;
 import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.PricedBy;
+import io.yike.order.quoting.domain.RequestedBasket;
 import io.yike.order.quoting.domain.RequestedLine;
 import io.yike.order.quoting.domain.StoreChoice;
 import io.yike.order.quoting.domain.Substitution;
@@ -72,11 +77,38 @@ final class Baskets {
                 line.getName(),
                 line.getQuantity(),
                 unitPrice,
-                substitution == null
-                        ? Substitution.ALLOWED
-                        : WireValues.constant(Substitution.class, substitution.getValue()),
+                line.getUnlisted() != null
+                        ? Substitution.REFUSED
+                        : substitution == null
+                                ? Substitution.ALLOWED
+                                : WireValues.constant(Substitution.class, substitution.getValue()),
                 lineTotal,
                 Wire.amountOrNull(line.getStorePriceAtMost()),
-                line.getWeightGrams());
+                line.getWeightGrams(),
+                source(line, index));
+    }
+
+    private static @Nullable ItemSource source(BasketLineJson line, int index) {
+        UnlistedGoodsJson unlisted = line.getUnlisted();
+        if (unlisted == null) {
+            return line.getSeenAtStoreId() == null ? null : new ItemSource(line.getSeenAtStoreId(), null);
+        }
+        if (line.getName() == null || line.getUnitPrice() == null) {
+            String field = line.getName() == null ? "name" : "unitPrice";
+            throw new ProblemException(
+                    Problem.malformed("lines[" + index + "]." + field, "required", "is required for unlisted goods"));
+        }
+        return new ItemSource(
+                line.getSeenAtStoreId(),
+                new ItemSource.Unlisted(
+                        Boolean.TRUE.equals(unlisted.getAgeCheck()),
+                        Boolean.TRUE.equals(unlisted.getNeedsNoLicence())));
+    }
+
+    /// Refuses a coupon or a programme for a declared value, which nobody has checked.
+    static void requireListedGoods(RequestedBasket requested) {
+        if (requested.hasUnlistedGoods()) {
+            throw BasketProblems.refused(new BasketRefusal(BasketRefusal.Rule.UNLISTED_NOT_POSSIBLE, "lines"));
+        }
     }
 }

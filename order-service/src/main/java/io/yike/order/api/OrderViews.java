@@ -354,6 +354,8 @@ class OrderViews {
                 .photoId(listing.photoId())
                 .category(listing.category())
                 .weightGrams(line.item().weightGrams())
+                .seenAtStoreId(line.item().seenAtStoreId())
+                .unlisted(line.item().unlisted() == null ? null : Boolean.TRUE)
                 .total(Wire.moneyOrNull(line.item().forAll()));
         order.state().findAcceptance().ifPresent(acceptance -> addFilled(view, acceptance));
         return view;
@@ -376,6 +378,7 @@ class OrderViews {
                         line.sku(),
                         line.quantity(),
                         Wire.money(line.unitPrice()))
+                .storeSku(line.storeSku().equals(line.sku()) ? null : line.storeSku())
                 .name(substitute.name())
                 .secondName(substitute.secondName())
                 .picture(substitute.picture())

@@ -114,6 +114,9 @@ class PrepareOrder {
                     request.getCard(),
                     handedOver);
             CouponRequest coupon = CouponRequest.of(request.getCouponId(), request.getCouponCode(), handedOver);
+            if (programme != null || coupon != null) {
+                Baskets.requireListedGoods(requested);
+            }
             RequestedBasket toPrice = programme == null ? requested : requested.forProgramme();
             if (coupon != null) {
                 CouponRequests.check(coupon, buyer, requested, request.getQuoteId() != null, programme != null);

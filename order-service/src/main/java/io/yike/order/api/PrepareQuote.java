@@ -88,6 +88,9 @@ class PrepareQuote {
                     rounds.programmeOf(requested, request.getProgrammeId()),
                     request.getCard(),
                     false);
+            if (programme != null) {
+                Baskets.requireListedGoods(requested);
+            }
             var quote = programme == null
                     ? quoteBasket.quote(requested, buyer, test)
                     : quoteBasket

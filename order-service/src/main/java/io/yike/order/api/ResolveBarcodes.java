@@ -94,7 +94,8 @@ class ResolveBarcodes {
                             line.substitution(),
                             line.forAll(),
                             line.storePriceAtMost(),
-                            line.weightGrams()));
+                            line.weightGrams(),
+                            line.source()));
             if (!listed.contains(sku)) {
                 // The request will be refused for this line, so the others need no lookup.
                 break;

@@ -26,6 +26,7 @@ import io.yike.contracts.event.OrderReturned;
 import io.yike.contracts.event.OrderUnfulfilled;
 import io.yike.contracts.event.OrderedLine;
 import io.yike.contracts.event.PackedLine;
+import io.yike.contracts.event.UnlistedGoods;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Acceptance;
@@ -42,6 +43,7 @@ import io.yike.order.ordering.domain.OwnDelivery;
 import io.yike.order.ordering.domain.ProgrammeOrders;
 import io.yike.order.ordering.domain.Refund;
 import io.yike.order.quoting.domain.Fulfilment;
+import io.yike.order.quoting.domain.ItemSource;
 import io.yike.order.quoting.domain.Listing;
 import io.yike.order.quoting.domain.StorePriceLimit;
 import io.yike.order.quoting.domain.Window;
@@ -199,6 +201,7 @@ final class Announcements {
     }
 
     private static OrderedLine ordered(Order order, Line line) {
+        ItemSource.Unlisted unlisted = line.item().unlisted();
         return new OrderedLine(
                         line.number(),
                         line.item().sku(),
@@ -207,6 +210,14 @@ final class Announcements {
                         as(OrderedLine.Substitution.class, line.item().substitution()))
                 .total(moneyOrNull(line.item().forAll()))
                 .weightGrams(line.item().weightGrams())
+                .seenAtStoreId(line.item().seenAtStoreId())
+                .unlisted(
+                        unlisted == null
+                                ? null
+                                : new UnlistedGoods(
+                                        Objects.requireNonNull(line.item().name()),
+                                        unlisted.ageCheck(),
+                                        unlisted.needsNoLicence()))
                 .storePriceAtMost(
                         moneyOrNull(hasOwnLimits(order) ? line.item().storePriceAtMost() : defaultLimit(order, line)))
                 .defaultStorePriceAtMost(moneyOrNull(hasOwnLimits(order) ? defaultLimit(order, line) : null));
@@ -273,7 +284,9 @@ final class Announcements {
     private static PackedLine packed(Order order, FilledLine line) {
         boolean substitute = line.outcome() == FilledLine.LineOutcome.SUBSTITUTED;
         Listing listing = Listings.ofPacked(order, line);
-        return new PackedLine(line.line(), line.sku(), line.quantity())
+        // A store's till would take another store's SKU for one of its own.
+        String sku = order.item(line.line()).seenAtStoreId() == null ? line.sku() : line.storeSku();
+        return new PackedLine(line.line(), sku, line.quantity())
                 .name(listing.name())
                 .secondName(listing.secondName())
                 .picture(listing.picture())

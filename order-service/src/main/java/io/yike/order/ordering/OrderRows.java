@@ -15,6 +15,7 @@ import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.quoting.domain.BasketLine;
 import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.Fulfilment;
+import io.yike.order.quoting.domain.ItemSource;
 import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.Listing;
 import io.yike.order.quoting.domain.Substitution;
@@ -65,7 +66,8 @@ final class OrderRows {
             @Nullable Long forAll,
             @Nullable Long storePriceAtMost,
             @Nullable Integer weightGrams,
-            @Nullable Listing listing) {
+            @Nullable Listing listing,
+            @Nullable ItemSource source) {
 
         static LineRow of(Line line) {
             BasketLine item = line.item();
@@ -79,7 +81,8 @@ final class OrderRows {
                     amount(item.forAll()),
                     amount(item.storePriceAtMost()),
                     item.weightGrams(),
-                    item.listing());
+                    item.listing(),
+                    item.source());
         }
 
         private static @Nullable Long amount(@Nullable Money money) {
@@ -98,7 +101,8 @@ final class OrderRows {
                             forAll == null ? null : new Money(forAll, currency),
                             storePriceAtMost == null ? null : new Money(storePriceAtMost, currency),
                             weightGrams,
-                            listing));
+                            listing,
+                            source));
         }
     }
 

@@ -32,7 +32,7 @@ public class Orders {
                 (select json_agg(json_build_object('line', l.line, 'sku', l.sku, 'name', l.name, 'quantity', l.quantity,
                         'unitPrice', l.unit_price, 'substitution', l.substitution, 'forAll', l.for_all,
                         'storePriceAtMost', l.store_price_at_most, 'weightGrams', l.weight_grams,
-                        'listing', l.listing) order by l.line)
+                        'listing', l.listing, 'source', l.source) order by l.line)
                     from order_line l where l.order_id = o.id) as lines,
                 exists (select from locker_drop d where d.order_id = o.id) as to_locker,
                 exists (select from take_back t where t.order_id = o.id) as has_take_back
@@ -43,11 +43,11 @@ public class Orders {
             with lines as (
                 insert into order_line
                     (order_id, line, sku, name, quantity, unit_price, substitution, for_all, store_price_at_most,
-                        weight_grams, listing)
+                        weight_grams, listing, source)
                 select :orderId, l.*
                 from jsonb_to_recordset(:lines::jsonb)
                     l(line int, sku text, name text, quantity int, "unitPrice" bigint, substitution text,
-                        "forAll" bigint, "storePriceAtMost" bigint, "weightGrams" int, listing jsonb)
+                        "forAll" bigint, "storePriceAtMost" bigint, "weightGrams" int, listing jsonb, source jsonb)
             ), contacts as (
                 insert into order_contact (order_id, recipient_name, recipient_phone, recipient_note, address,
                     payer_name, payer_phone)

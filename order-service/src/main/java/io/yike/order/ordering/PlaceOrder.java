@@ -174,7 +174,24 @@ public class PlaceOrder {
                 && terms.takesCardAtDoor()) {
             agreement = agreement.withCardAtDoor();
         }
-        return store(draft, options, fee, agreement, total.isZero() ? PaymentMethod.NOTHING : draft.payBy(), now);
+        return store(
+                asSeenIn(quote, draft, agreement),
+                options,
+                fee,
+                agreement,
+                total.isZero() ? PaymentMethod.NOTHING : draft.payBy(),
+                now);
+    }
+
+    /// A quote at store prices shows one store's items, so those are the goods that any other store must supply. A
+    /// platform shows its own catalogue instead.
+    private static OrderDraft asSeenIn(Optional<Quote> quote, OrderDraft draft, Agreement agreement) {
+        boolean mayChangeStore =
+                draft.basket().storeId() == null && agreement.onlyStoreId() == null && agreement.programmeId() == null;
+        return quote.flatMap(Quote::findStore)
+                .filter(_ -> mayChangeStore && draft.buyer().pricedBy() == PricedBy.STORE)
+                .map(store -> draft.with(draft.buyer(), draft.basket().seenInQuoteOf(store.id()), draft.agreement()))
+                .orElse(draft);
     }
 
     /// Whether the city has turned off this way to pay at the door.

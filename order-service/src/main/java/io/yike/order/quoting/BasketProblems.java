@@ -30,6 +30,8 @@ public final class BasketProblems {
     private static String title(BasketRefusal.Rule rule) {
         return switch (rule) {
             case DUPLICATE_SKU -> "An item appears on more than one line";
+            case UNLISTED_NOT_POSSIBLE -> "Unlisted goods need a counter order without a weight, coupon or programme";
+            case DECLARED_VALUE_TOO_LARGE -> "The declared value is above the city's limit";
             case PRICE_REQUIRED -> "A platform must set its prices";
             case PRICE_UNKNOWN -> "No store has a price for the basket";
             case CURRENCY_MISMATCH -> "The price is not in the city's currency";

@@ -20,6 +20,7 @@ public class CheckBasket {
         this.rules = new BasketRules(
                 settings.currency(),
                 settings.basket().largestTotal(),
+                settings.basket().largestDeclaredValue(),
                 settings.basket().furthestWindow(),
                 settings.basket().shortestWindow(),
                 settings.basket().longestWindow());

@@ -62,6 +62,6 @@ public class PriceDelivery {
         Window window = basket.window();
         LocalTime when =
                 (window == null ? now : window.start()).atZone(settings.zone()).toLocalTime();
-        return deliveryFee(fee, freeAbove).of(basket.fulfilment(), basket.goodsTotal(), metres, when);
+        return deliveryFee(fee, freeAbove).of(basket.fulfilment(), basket.listedGoodsTotal(), metres, when);
     }
 }

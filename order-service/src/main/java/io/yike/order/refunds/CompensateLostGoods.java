@@ -101,7 +101,7 @@ class CompensateLostGoods implements OrderListener {
     /// The store's price of the goods in the bag that are not saleable, in minor units.
     private static long writtenOff(Order order, List<SaleableLine> saleable) {
         return order.state().findAcceptance().orElseThrow().lines().stream()
-                .filter(packed -> !saleable.contains(new SaleableLine(packed.line(), packed.sku())))
+                .filter(packed -> !saleable.contains(new SaleableLine(packed.line(), packed.storeSku())))
                 .mapToLong(packed -> RemainingCharges.storePriceOf(order, packed))
                 .sum();
     }

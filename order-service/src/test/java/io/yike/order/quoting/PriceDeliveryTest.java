@@ -109,7 +109,7 @@ class PriceDeliveryTest {
         return new OrderSettings(
                 ZoneId.of("Asia/Shanghai"),
                 "CNY",
-                new OrderSettings.Basket(10_000_000, any, any, any, 10_000, 200, 2000),
+                new OrderSettings.Basket(10_000_000, 50_000, any, any, any, 10_000, 200, 2000),
                 any,
                 any,
                 new OrderSettings.Waits(any, any, any, any, any, any, any, any, any, any, any, any, any, any),

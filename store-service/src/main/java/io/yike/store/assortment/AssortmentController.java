@@ -12,7 +12,6 @@ import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.store.assortment.ItemDetails.Details;
-import io.yike.store.assortment.ItemDetails.ItemKey;
 import io.yike.store.assortment.Shelves.Found;
 import io.yike.store.assortment.Shelves.Page;
 import io.yike.store.ranking.ItemName;

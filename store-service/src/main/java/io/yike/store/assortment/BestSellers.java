@@ -32,20 +32,22 @@ class BestSellers {
         this.clock = clock;
     }
 
-    /// Returns the number of recent orders by SKU, summed over the first five stores of the list.
-    Map<String, Integer> of(List<StoreShelf> shelves) {
+    /// Returns the number of recent orders of each item, for the first five stores of the list.
+    Map<ItemKey, Integer> of(List<StoreShelf> shelves) {
         Instant now = clock.instant();
         cache.values().removeIf(counts -> counts.expiresAt().isBefore(now));
-        Map<String, Integer> orderCountBySku = new HashMap<>();
+        Map<ItemKey, Integer> orderCounts = new HashMap<>();
         for (StoreShelf shelf : shelves.subList(0, Math.min(shelves.size(), MAX_STORES))) {
             Counts counts = cache.get(shelf.store().id());
             if (counts == null) {
                 counts = read(shelf.store().id(), now);
                 cache.put(shelf.store().id(), counts);
             }
-            counts.bySku().forEach(count -> orderCountBySku.merge(count.getKey(), count.getValue(), Integer::sum));
+            counts.bySku()
+                    .forEach(count ->
+                            orderCounts.put(new ItemKey(shelf.store().id(), count.getKey()), count.getValue()));
         }
-        return orderCountBySku;
+        return orderCounts;
     }
 
     private Counts read(UUID storeId, Instant now) {

@@ -42,7 +42,8 @@ class CartsController implements CartsApi {
         Fulfilment fulfilment = constant(Fulfilment.class, cart.getFulfilment().getValue());
         List<PlanCart.Line> lines = new ArrayList<>();
         cart.getLines().forEach(line -> lines.add(line(lines.size(), line)));
-        PlanCart.Plan plan = planCart.plan(lines, place, fulfilment);
+        boolean matchGoods = Boolean.TRUE.equals(cart.getMatchGoods());
+        PlanCart.Plan plan = planCart.plan(lines, place, fulfilment, matchGoods);
 
         Map<UUID, Integer> promises = inReach.promises(place, fulfilment);
         List<CartGroupJson> groups = new ArrayList<>();
@@ -50,10 +51,13 @@ class CartsController implements CartsApi {
             SellerJson seller = group.isInReach()
                     ? sellers.serving(group.shelf(), place, fulfilment, promises)
                     : sellers.seller(group.shelf().store());
+            boolean clash = matchGoods && group.hasClashingSkus();
             groups.add(new CartGroupJson(
                     seller,
                     group.onlyThisStore(),
-                    group.supplies().stream().map(CartsController::wire).toList()));
+                    group.supplies().stream()
+                            .map(supply -> matchGoods ? withOrderCodes(supply, clash) : wire(supply))
+                            .toList()));
         }
         List<UnavailableCartLineJson> unavailable = new ArrayList<>();
         plan.unavailable()
@@ -73,6 +77,15 @@ class CartsController implements CartsApi {
                 line.getStoreId(),
                 line.getStoreId() != null && Boolean.TRUE.equals(line.getPinned()),
                 shown == null ? null : shown.getAmount());
+    }
+
+    private static PlannedCartLineJson withOrderCodes(PlanCart.Supply supply, boolean clash) {
+        PlanCart.Line line = supply.line();
+        return clash || line.storeId() == null
+                ? wire(supply)
+                        .sku(supply.sku())
+                        .seenAtStoreId(supply.shelf().store().id())
+                : wire(supply).sku(line.sku()).seenAtStoreId(line.storeId());
     }
 
     private static PlannedCartLineJson wire(PlanCart.Supply supply) {

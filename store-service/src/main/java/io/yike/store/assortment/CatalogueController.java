@@ -12,8 +12,10 @@ import io.yike.contracts.store.model.SellerListJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.store.assortment.Products.Page;
+import io.yike.store.assortment.Products.Size;
 import io.yike.store.assortment.Products.Slice;
 import io.yike.store.catalogue.Category;
+import io.yike.store.indexing.StoreIndex;
 import io.yike.store.photos.LicencePhotos;
 import io.yike.store.photos.ProductPhotos;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
@@ -26,12 +28,15 @@ import io.yike.store.wire.TextCursor;
 import io.yike.store.wire.Wire;
 import io.yike.travel.Coordinate;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -41,9 +46,11 @@ import org.springframework.web.bind.annotation.RestController;
 class CatalogueController implements CatalogueApi {
 
     private static final int MAX_SELLERS = 50;
+    private static final Pattern STORES_ITEM = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}:.+");
 
     private final StoresInReach inReach;
     private final Stores stores;
+    private final StoreIndex index;
     private final FormerSellers formerSellers;
     private final BestSellers bestSellers;
     private final StoreCategories storeCategories;
@@ -55,6 +62,7 @@ class CatalogueController implements CatalogueApi {
     CatalogueController(
             StoresInReach inReach,
             Stores stores,
+            StoreIndex index,
             FormerSellers formerSellers,
             BestSellers bestSellers,
             StoreCategories storeCategories,
@@ -64,6 +72,7 @@ class CatalogueController implements CatalogueApi {
             LicencePhotos licencePhotos) {
         this.inReach = inReach;
         this.stores = stores;
+        this.index = index;
         this.formerSellers = formerSellers;
         this.bestSellers = bestSellers;
         this.storeCategories = storeCategories;
@@ -88,7 +97,8 @@ class CatalogueController implements CatalogueApi {
             Integer limit,
             @Nullable Boolean includeKept,
             @Nullable Boolean special,
-            @Nullable Boolean everySpecial) {
+            @Nullable Boolean everySpecial,
+            @Nullable String sameAs) {
         Slice slice = new Slice(category, TextCursor.parseOffset(cursor), limit);
         List<StoreShelf> shelves =
                 inReach.find(Wire.datum(datum).toWgs84(lat, lng), fulfilment(fulfilment), onlyStoreId);
@@ -100,10 +110,17 @@ class CatalogueController implements CatalogueApi {
         Products products = Boolean.TRUE.equals(special) ? all.specials() : all;
         ProductPageJson wire = new ProductPageJson();
         Page page;
+        Map<ItemKey, List<String>> entriesByItem = new HashMap<>();
         if (q != null && isSearch) {
             page = products.search(q, slice);
         } else if (skus != null) {
             page = products.withSkus(List.of(skus.split(",", -1)), slice);
+        } else if (sameAs != null) {
+            Map<String, Size> found = findSameGoods(sameAs, shelves);
+            found.forEach((entry, size) -> entriesByItem
+                    .computeIfAbsent(size.key(), _ -> new ArrayList<>())
+                    .add(entry));
+            page = products.withItems(found.values(), slice);
         } else {
             page = sort.equals("popular") ? products.popular(bestSellers.of(shelves), slice) : products.browse(slice);
             wire.categories(cursor == null ? categories(all.categories(), shelves) : null)
@@ -111,13 +128,31 @@ class CatalogueController implements CatalogueApi {
         }
         var detailsByItem = details.of(page.products().stream()
                 .flatMap(product -> product.sizes().stream())
-                .map(ProductWire::key)
+                .map(Size::key)
                 .toList());
         return ResponseEntity.ok(wire.items(page.products().stream()
-                        .map(product -> ProductWire.product(product, detailsByItem))
+                        .map(product -> ProductWire.product(product, detailsByItem, entriesByItem))
                         .toList())
                 .approximate(page.approximate())
                 .nextCursor(page.more() ? TextCursor.encode(Integer.toString(slice.offset() + limit)) : null));
+    }
+
+    /// Finds the goods of each entry `storeId:sku` among the stores in reach, and omits those that none lists.
+    private Map<String, Size> findSameGoods(String entries, List<StoreShelf> shelves) {
+        ShownItems shown = new ShownItems(shelves);
+        Map<String, Size> found = new LinkedHashMap<>();
+        for (String entry : entries.split(",", -1)) {
+            if (!STORES_ITEM.matcher(entry).matches()) {
+                throw new ProblemException(Problem.malformed("sameAs", "invalid", "must list items as storeId:sku"));
+            }
+            String[] parts = entry.split(":", 2);
+            index.map()
+                    .find(UUID.fromString(parts[0]))
+                    .map(store -> store.goodsOf(parts[1]))
+                    .map(shown::find)
+                    .ifPresent(size -> found.put(entry, size));
+        }
+        return found;
     }
 
     /// Converts the categories. One that is no standard category gets the picture that a store has set.

@@ -20,8 +20,6 @@ class ItemDetails {
         this.jdbc = jdbc;
     }
 
-    record ItemKey(UUID storeId, String sku) {}
-
     record Details(
             @Nullable UUID photoId,
             @Nullable String text,

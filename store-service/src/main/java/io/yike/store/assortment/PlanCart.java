@@ -2,6 +2,7 @@ package io.yike.store.assortment;
 
 import io.yike.store.assortment.StoreShelf.Availability;
 import io.yike.store.indexing.StoreIndex;
+import io.yike.store.ranking.Goods;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.ShelfItem;
@@ -12,10 +13,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -23,11 +24,6 @@ import org.springframework.stereotype.Service;
 /// Divides a cart into one order per store, by the rules with which the catalogue shows items. It reserves nothing.
 @Service
 class PlanCart {
-
-    /// A GTIN outside the ranges that stores assign themselves. Any other SKU, such as `1001`, may mean other goods at
-    /// another store.
-    private static final Pattern MANUFACTURERS_BARCODE =
-            Pattern.compile("[3-9]\\d{7}|[3-9]\\d{12}|0?(?!000)[016-8]\\d{11}");
 
     /// A vending machine takes no cash, so it supplies only what no open shop has.
     private static final Comparator<Supply> BEST_FIRST = Comparator.comparing(Supply::availability)
@@ -65,7 +61,8 @@ class PlanCart {
     /// A line's item at one store.
     ///
     /// @param rank the store's position, fastest first
-    record Supply(Line line, int rank, StoreShelf shelf, ShelfItem item, Availability availability) {
+    /// @param sku the store's own
+    record Supply(Line line, int rank, StoreShelf shelf, String sku, ShelfItem item, Availability availability) {
 
         boolean isPartial() {
             return item.spare(shelf.store().profile().safetyStock()) < line.amount();
@@ -83,7 +80,18 @@ class PlanCart {
     ///
     /// @param isInReach false for a pickup at a store that does not serve the place
     /// @param onlyThisStore whether routing must not give the order to another store
-    record Group(StoreShelf shelf, boolean isInReach, boolean onlyThisStore, List<Supply> supplies) {}
+    record Group(StoreShelf shelf, boolean isInReach, boolean onlyThisStore, List<Supply> supplies) {
+
+        /// Whether items of two stores have one SKU. An order cannot have both, so it uses this store's SKUs.
+        boolean hasClashingSkus() {
+            return supplies.stream()
+                    .map(Supply::line)
+                    .anyMatch(line -> supplies.stream()
+                            .map(Supply::line)
+                            .anyMatch(other -> other.sku().equals(line.sku())
+                                    && !Objects.equals(other.storeId(), line.storeId())));
+        }
+    }
 
     enum UnavailableReason {
         SOLD_OUT,
@@ -94,7 +102,11 @@ class PlanCart {
 
     record Plan(List<Group> groups, Map<Line, UnavailableReason> unavailable) {}
 
-    Plan plan(List<Line> lines, Coordinate place, Fulfilment fulfilment) {
+    /// Plans a cart.
+    ///
+    /// @param matchGoods whether the orders will say where their items were seen. Otherwise they are matched by
+    ///     SKU, so a line can move only to a store that has the same goods under its SKU
+    Plan plan(List<Line> lines, Coordinate place, Fulfilment fulfilment, boolean matchGoods) {
         List<StoreShelf> near = inReach.find(place, fulfilment, null);
         List<StoreShelf> shelves = new ArrayList<>(near);
         for (Line line : lines) {
@@ -108,7 +120,7 @@ class PlanCart {
         List<List<Supply>> choices = new ArrayList<>();
         Map<Line, UnavailableReason> unavailable = new LinkedHashMap<>();
         for (Line line : lines) {
-            List<Supply> supplies = supplies(line, shelves);
+            List<Supply> supplies = supplies(line, shelves, matchGoods);
             Supply best = supplies.stream().min(BEST_FIRST).orElse(null);
             if (best == null) {
                 unavailable.put(line, reasonForNoSupply(line, shelves));
@@ -126,7 +138,8 @@ class PlanCart {
             boolean isInReach = rank < near.size();
             boolean onlyThisStore = byStore.size() > 1
                     || !isInReach
-                    || supplies.stream().anyMatch(supply -> supply.line().pinned() || isAmbiguous(supply, near));
+                    || supplies.stream()
+                            .anyMatch(supply -> supply.line().pinned() || (!matchGoods && isAmbiguous(supply, near)));
             groups.add(new Group(shelves.get(rank), isInReach, onlyThisStore, supplies));
         });
         return new Plan(groups, unavailable);
@@ -148,28 +161,25 @@ class PlanCart {
                 .collect(Collectors.groupingBy(Supply::rank, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private List<Supply> supplies(Line line, List<StoreShelf> shelves) {
-        ShelfItem shown = storeOf(line).map(store -> store.find(line.sku())).orElse(null);
-        if (shown == null
-                && line.storeId() != null
-                && !MANUFACTURERS_BARCODE.matcher(line.sku()).matches()) {
-            // The item is gone, so nothing says which goods the store meant by its own SKU.
-            return List.of();
-        }
+    private List<Supply> supplies(Line line, List<StoreShelf> shelves, boolean matchGoods) {
+        Goods seen = seenGoods(line);
         List<Supply> supplies = new ArrayList<>();
         for (int rank = 0; rank < shelves.size(); rank++) {
             StoreShelf shelf = shelves.get(rank);
             boolean isOwn = line.wasShownAt(shelf);
-            ShelfItem item = isOwn || !line.pinned() ? shelf.indexedStore().find(line.sku()) : null;
-            if (item == null
-                    || item.weighed() != line.weighed()
-                    || (shown != null && !areSameGoods(line.sku(), shown, item))) {
+            IndexedStore store = shelf.indexedStore();
+            String sku = isOwn || !line.pinned() ? store.skuOf(line.sku(), seen) : null;
+            if (sku == null || (!matchGoods && !sku.equals(store.skuOf(line.sku())))) {
+                continue;
+            }
+            ShelfItem item = store.shelf().get(sku);
+            if (item == null || item.weighed() != line.weighed()) {
                 continue;
             }
             // A programme's page shows kept items. The quote decides whether this buyer gets them.
             Availability availability = (isOwn ? shelf.withKept() : shelf).availability(item);
             if (availability != null) {
-                supplies.add(new Supply(line, rank, shelf, item, availability));
+                supplies.add(new Supply(line, rank, shelf, sku, item, availability));
             }
         }
         return supplies;
@@ -184,22 +194,20 @@ class PlanCart {
                 : UnavailableReason.STORE_CLOSED;
     }
 
-    /// Whether another store has other goods under this SKU, which routing would take for the same.
+    /// Whether another store has other goods under this SKU, which an order by SKU would take for the same.
     private static boolean isAmbiguous(Supply supply, List<StoreShelf> shelves) {
         String sku = supply.line().sku();
+        Goods goods = Goods.of(supply.sku(), supply.item().label());
         return shelves.stream().anyMatch(shelf -> {
-            ShelfItem other = shelf.indexedStore().find(sku);
-            return other != null && !areSameGoods(sku, supply.item(), other);
+            Goods other = shelf.indexedStore().goodsOf(sku);
+            return other != null && !goods.isSameAs(other);
         });
     }
 
-    private static boolean areSameGoods(String sku, ShelfItem one, ShelfItem other) {
-        return one.label().equals(other.label())
-                || MANUFACTURERS_BARCODE.matcher(sku).matches()
-                || one.label()
-                        .name()
-                        .full()
-                        .equalsIgnoreCase(other.label().name().full());
+    private @Nullable Goods seenGoods(Line line) {
+        return line.storeId() == null
+                ? null
+                : storeOf(line).map(store -> store.goodsOf(line.sku())).orElseGet(() -> Goods.unknown(line.sku()));
     }
 
     private Optional<IndexedStore> storeOf(Line line) {

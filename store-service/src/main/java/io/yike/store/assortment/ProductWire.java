@@ -3,9 +3,9 @@ package io.yike.store.assortment;
 import io.yike.contracts.store.model.ProductCategoryJson;
 import io.yike.contracts.store.model.ProductJson;
 import io.yike.contracts.store.model.ProductSizeJson;
+import io.yike.contracts.store.model.SpecialElsewhereJson;
 import io.yike.kit.wire.WireValues;
 import io.yike.store.assortment.ItemDetails.Details;
-import io.yike.store.assortment.ItemDetails.ItemKey;
 import io.yike.store.assortment.Products.Product;
 import io.yike.store.assortment.Products.Size;
 import io.yike.store.catalogue.Category;
@@ -16,6 +16,7 @@ import io.yike.store.wire.Wire;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,15 +25,14 @@ final class ProductWire {
 
     private ProductWire() {}
 
-    static ItemKey key(Size size) {
-        return new ItemKey(size.shelf().store().id(), size.sku());
-    }
-
-    static ProductJson product(Product product, Map<ItemKey, Details> details) {
+    /// Converts a product.
+    ///
+    /// @param sameAs the entries of the request's `sameAs` that each item stands for
+    static ProductJson product(Product product, Map<ItemKey, Details> details, Map<ItemKey, List<String>> sameAs) {
         List<Label> labels =
                 product.sizes().stream().map(size -> size.item().label()).toList();
         List<Details> texts = product.sizes().stream()
-                .map(size -> details.getOrDefault(key(size), Details.NONE))
+                .map(size -> details.getOrDefault(size.key(), Details.NONE))
                 .toList();
         ItemName second = first(labels, Label::secondName);
         String category = first(labels, Label::category);
@@ -40,6 +40,7 @@ final class ProductWire {
                 .id(HexFormat.of().toHexDigits(product.id()))
                 .name(labels.getFirst().name().product())
                 .secondName(second == null ? null : second.product())
+                .bestSeller(product.bestSeller() ? Boolean.TRUE : null)
                 .category(category)
                 .categoryId(category == null ? null : Category.of(category).id())
                 .picture(first(labels, Label::picture))
@@ -50,12 +51,15 @@ final class ProductWire {
                         .anyMatch(size -> size.item().restriction().isAgeRestricted()))
                 .sizes(product.sizes().stream()
                         .map(size -> size(size)
-                                .photoId(details.getOrDefault(key(size), Details.NONE)
+                                .sameAs(sameAs.get(size.key()))
+                                .specialElsewhere(
+                                        special(product.specialsElsewhere().get(size.key())))
+                                .photoId(details.getOrDefault(size.key(), Details.NONE)
                                         .photoId())
                                 .matched(
                                         product.matched().isEmpty()
                                                 ? null
-                                                : product.matched().contains(size.sku())))
+                                                : product.matched().contains(size.key())))
                         .toList());
     }
 
@@ -65,6 +69,19 @@ final class ProductWire {
                 .name(category.name())
                 .names(category.names().isEmpty() ? null : category.names())
                 .picture(category.picture());
+    }
+
+    private static @Nullable SpecialElsewhereJson special(@Nullable Size size) {
+        if (size == null) {
+            return null;
+        }
+        Reduction reduction = Objects.requireNonNull(size.item().reduction());
+        return new SpecialElsewhereJson()
+                .storeId(size.shelf().store().id())
+                .sku(size.sku())
+                .price(Wire.money(size.item().price()))
+                .formerPrice(Wire.money(reduction.formerPrice()))
+                .specialUntil(WireValues.time(reduction.until()));
     }
 
     private static ProductSizeJson size(Size size) {

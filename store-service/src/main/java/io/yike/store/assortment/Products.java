@@ -7,6 +7,7 @@ import io.yike.store.catalogue.Category;
 import io.yike.store.indexing.BatchIndex;
 import io.yike.store.indexing.ItemSearch;
 import io.yike.store.indexing.Segment;
+import io.yike.store.ranking.Goods;
 import io.yike.store.ranking.ItemBatch;
 import io.yike.store.ranking.ShelfItem;
 import java.util.ArrayList;
@@ -17,17 +18,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The products of the stores that serve a place, each with its sizes.
+/// The products of the stores that serve a place, each with its sizes. The same goods appear once, and rank as the
+/// best of their items, so any store's wording and category finds them.
 public final class Products {
 
     private static final int MAX_SIZES = 50;
@@ -67,12 +70,29 @@ public final class Products {
     }
 
     /// Returns the same products for a buyer who orders a special from the store that offers it.
-    Products withEverySpecial() {
+    public Products withEverySpecial() {
         return new Products(shelves, onlySpecials, true);
     }
 
     /// One size of a product: an item at one store.
     public record Size(String sku, ShelfItem item, long productId, StoreShelf shelf, Availability availability) {
+
+        ItemKey key() {
+            return new ItemKey(shelf.store().id(), sku);
+        }
+
+        Goods goods() {
+            return Goods.of(sku, item.label());
+        }
+
+        boolean isAt(StoreShelf other) {
+            return shelf.store().id().equals(other.store().id());
+        }
+
+        /// Whether it may be advertised as a special.
+        boolean isSpecial() {
+            return item.reduction() != null && availability != Availability.SOLD_OUT && !isAgeRestricted();
+        }
 
         boolean isAgeRestricted() {
             return item.restriction().isAgeRestricted();
@@ -82,8 +102,15 @@ public final class Products {
     /// A product: the items whose names differ only in the size.
     ///
     /// @param sizes the items, cheapest first; never empty
-    /// @param matched the SKUs that match the query best; empty without a query
-    public record Product(long id, List<Size> sizes, Set<String> matched) {}
+    /// @param matched the items that match the query best; empty without a query
+    /// @param bestSeller whether it is listed first because it was bought
+    /// @param specialsElsewhere for each size, the same goods at another store's lower special price
+    public record Product(
+            long id,
+            List<Size> sizes,
+            Set<ItemKey> matched,
+            boolean bestSeller,
+            Map<ItemKey, Size> specialsElsewhere) {}
 
     /// The part of the results that is requested.
     ///
@@ -93,15 +120,26 @@ public final class Products {
     public record Page(List<Product> products, boolean more, boolean approximate) {}
 
     /// The position that a size gives its product in the results, sorted by rank, group, availability and SKU.
-    private record SortKey(long rank, String group, Size size) implements Comparable<SortKey> {
+    ///
+    /// @param productId that of the item which is shown for the size
+    private record SortKey(long rank, String group, Size size, long productId) implements Comparable<SortKey> {
 
         @Override
-        public int compareTo(SortKey isDistinctSize) {
-            int order = Long.compare(rank, isDistinctSize.rank);
-            order = order != 0 ? order : group.compareTo(isDistinctSize.group);
-            order = order != 0 ? order : size.availability().compareTo(isDistinctSize.size.availability());
-            order = order != 0 ? order : size.sku().compareTo(isDistinctSize.size.sku());
-            return order != 0 ? order : Long.compare(size.productId(), isDistinctSize.size.productId());
+        public int compareTo(SortKey other) {
+            int order = compareSizes(other);
+            return order != 0 ? order : Long.compare(productId, other.productId);
+        }
+
+        /// Whether it follows the other key whatever its product is.
+        boolean isAfter(SortKey other) {
+            return compareSizes(other) > 0;
+        }
+
+        private int compareSizes(SortKey other) {
+            int order = Long.compare(rank, other.rank);
+            order = order != 0 ? order : group.compareTo(other.group);
+            order = order != 0 ? order : size.availability().compareTo(other.size.availability());
+            return order != 0 ? order : size.sku().compareTo(other.size.sku());
         }
     }
 
@@ -109,39 +147,71 @@ public final class Products {
     public Page browse(Slice slice) {
         FirstProducts first = new FirstProducts(slice);
         scan(
-                (index, place) -> isIn(slice, index.category(place)) && first.admits(order(index.category(place))),
-                (size, category) ->
-                        first.offer(new SortKey(order(category), category == null ? "" : category.id(), size)));
-        return first.page(Set.of());
+                (index, place) -> isIn(slice, index.category(place)) && first.admits(index.category(place)),
+                (size, category) -> first.offer(order(category), category == null ? "" : category.id(), size));
+        return first.page();
     }
 
     /// Lists the best sellers first. The others follow in a fixed order that mixes the categories, and sold-out
     /// and age-restricted products come last.
     ///
-    /// @param orderCountBySku the number of recent orders by SKU
-    public Page popular(Map<String, Integer> orderCountBySku, Slice slice) {
+    /// @param orderCounts the number of recent orders of each item
+    public Page popular(Map<ItemKey, Integer> orderCounts, Slice slice) {
         FirstProducts first = new FirstProducts(slice);
-        BiConsumer<Size, Long> offer = (size, rank) -> first.offer(new SortKey(
+        BiConsumer<Size, Long> offer = (size, rank) -> first.offer(
                 size.availability() == Availability.SOLD_OUT || size.isAgeRestricted() ? Long.MAX_VALUE : rank,
                 "",
-                size));
-        orderCountBySku.forEach((sku, sold) -> lookUp(sku, slice).forEach(size -> offer.accept(size, (long) -sold)));
+                size);
+        Map<UUID, StoreShelf> byStore = new HashMap<>();
+        shelves.forEach(shelf -> byStore.put(shelf.store().id(), shelf));
+        Map<ItemKey, Integer> sums = new HashMap<>();
+        orderCounts.forEach((key, orders) -> {
+            Size size = ShownItems.itemAt(key.sku(), Objects.requireNonNull(byStore.get(key.storeId())));
+            if (size != null && isListed(size) && isIn(slice, size)) {
+                Size shown = first.shownFor(size);
+                first.bought.add(shown.productId());
+                offer.accept(shown, (long) -sums.merge(shown.key(), orders, Integer::sum));
+            }
+        });
         scan(
                 (index, place) ->
                         isIn(slice, index.category(place)) && first.admits(shuffledRank(index.productId(place))),
                 (size, _) -> offer.accept(size, shuffledRank(size.productId())));
-        return first.page(Set.of());
+        return first.page();
     }
 
     /// Lists the products that have these SKUs or barcodes, in the order of the list.
     public Page withSkus(List<String> skus, Slice slice) {
         FirstProducts first = new FirstProducts(slice);
         for (int i = 0; i < skus.size(); i++) {
-            for (Size size : lookUp(skus.get(i), slice)) {
-                first.offer(new SortKey(i, "", size));
+            String code = skus.get(i);
+            Set<ItemKey> goods = new HashSet<>();
+            List<Size> sizes = shelves.stream()
+                    .flatMap(shelf -> Stream.ofNullable(
+                            ShownItems.itemAt(shelf.indexedStore().skuOf(code), shelf)))
+                    .filter(size -> isListed(size) && isIn(slice, size))
+                    .sorted(Comparator.comparing((Size size) -> !size.sku().equals(code))
+                            .thenComparing(Size::availability))
+                    .toList();
+            for (Size size : sizes) {
+                if (goods.add(first.shownFor(size).key())) {
+                    first.request(i, size);
+                }
             }
         }
-        return first.page(Set.copyOf(skus));
+        return first.page();
+    }
+
+    /// Lists the products of these items, in their order.
+    Page withItems(Collection<Size> items, Slice slice) {
+        FirstProducts first = new FirstProducts(slice);
+        int rank = 0;
+        for (Size size : items) {
+            if (isListed(size) && isIn(slice, size)) {
+                first.request(rank++, size);
+            }
+        }
+        return first.page();
     }
 
     public Page search(String query, Slice slice) {
@@ -154,7 +224,7 @@ public final class Products {
                         isIn(slice, BatchIndex.of(batch).category(place)) ? size(shelf, batch, place) : null,
                 TIERS);
         FirstProducts first = new FirstProducts(slice);
-        Map<String, Double> scoreBySku = new HashMap<>();
+        Map<ItemKey, Double> scores = new HashMap<>();
         boolean approximate = false;
         for (long tier = 0; !first.isFull(); tier++) {
             List<Hit<Size>> hits = search.nextTier();
@@ -168,17 +238,18 @@ public final class Products {
                 }
                 double factor = hit.value().availability() == Availability.SOLD_OUT ? SOLD_OUT_FACTOR : 1;
                 long rank = tier * RANKS_PER_TIER - (long) (hit.score() * factor * RANKS_PER_POINT);
-                first.offer(new SortKey(rank, "", hit.value()));
-                scoreBySku.merge(hit.value().sku(), hit.score(), Math::max);
+                Size shown = first.admits(rank) ? first.shownFor(hit.value()) : hit.value();
+                first.offer(rank, "", shown);
+                scores.merge(shown.key(), hit.score(), Math::max);
                 approximate |= hit.approximate();
             }
         }
         // A product's other sizes may be in a tier that was not read.
         ToDoubleFunction<Size> score = size -> {
-            Double known = scoreBySku.get(size.sku());
+            Double known = scores.get(size.key());
             return known != null ? known : search.score(size.item().label());
         };
-        return new Page(first.products(segments, score, Set.of()), first.isFull(), approximate);
+        return new Page(first.products(segments, score), first.isFull(), approximate);
     }
 
     /// A category with its size.
@@ -186,24 +257,39 @@ public final class Products {
     /// @param itemCount includes the items that buyers cannot see, because reading each item would be slow
     public record CountedCategory(Category category, int itemCount) {}
 
-    /// Returns the categories that have a product, in display order.
+    /// Returns the categories that have a product and a name, in display order. If there are too many, the smallest
+    /// of the stores' own are left out.
     public List<CountedCategory> categories() {
-        Map<String, Category> byId = new HashMap<>();
-        Map<String, int[]> counts = new HashMap<>();
+        class Tally {
+            int items;
+
+            @Nullable Category visible;
+        }
+        Map<String, Tally> tallies = new HashMap<>();
         scan(
                 (index, place) -> {
                     Category category = index.category(place);
                     if (category == null) {
                         return false;
                     }
-                    counts.computeIfAbsent(category.id(), _ -> new int[1])[0]++;
-                    return !byId.containsKey(category.id());
+                    Tally tally = tallies.computeIfAbsent(category.id(), _ -> new Tally());
+                    tally.items++;
+                    return tally.visible == null;
                 },
-                (_, category) -> byId.put(Objects.requireNonNull(category).id(), category));
-        return byId.values().stream()
-                .sorted(Category.SHOP_ORDER)
+                (_, category) -> Objects.requireNonNull(
+                                tallies.get(Objects.requireNonNull(category).id()))
+                        .visible = category);
+        Comparator<CountedCategory> shopOrder = Comparator.comparing(CountedCategory::category, Category.SHOP_ORDER);
+        return tallies.values().stream()
+                .flatMap(tally -> Stream.ofNullable(tally.visible)
+                        .filter(Category::isReadable)
+                        .map(category -> new CountedCategory(category, tally.items)))
+                .sorted(Comparator.comparing(
+                                (CountedCategory counted) -> !counted.category().isStandard())
+                        .thenComparingInt(counted -> -counted.itemCount())
+                        .thenComparing(shopOrder))
                 .limit(MAX_CATEGORIES)
-                .map(category -> new CountedCategory(category, Objects.requireNonNull(counts.get(category.id()))[0]))
+                .sorted(shopOrder)
                 .toList();
     }
 
@@ -233,45 +319,10 @@ public final class Products {
         }
     }
 
-    private List<Size> lookUp(String code, Slice slice) {
-        return inEveryStore(code, slice).stream().filter(this::isListed).toList();
-    }
-
+    /// An order that names no store goes to the one that can supply the goods soonest, so another store's special price
+    /// is listed only for a buyer who will name that store.
     private boolean isListed(Size size) {
-        return !onlySpecials || isSpecial(size);
-    }
-
-    /// Whether the size is advertised as a special. An order that names no store goes to the one that can supply the
-    /// SKU soonest, so another store's special price would be one that the buyer does not get.
-    private boolean isSpecial(Size size) {
-        return size.item().reduction() != null
-                && size.availability() != Availability.SOLD_OUT
-                && !size.isAgeRestricted()
-                && (everySpecial
-                        || inEveryStore(size.sku(), new Slice(null, 0, 0)).stream()
-                                .reduce((first, later) ->
-                                        later.availability().compareTo(first.availability()) < 0 ? later : first)
-                                .filter(soonest -> soonest.shelf()
-                                        .store()
-                                        .id()
-                                        .equals(size.shelf().store().id()))
-                                .isPresent());
-    }
-
-    private List<Size> inEveryStore(String code, Slice slice) {
-        List<Size> sizes = new ArrayList<>();
-        for (StoreShelf shelf : shelves) {
-            ShelfItem item = shelf.indexedStore().find(code);
-            Availability availability = item == null ? null : shelf.availability(item);
-            if (item != null && availability != null) {
-                String enteredCategory = item.label().category();
-                if (isIn(slice, enteredCategory == null ? null : Category.of(enteredCategory))) {
-                    sizes.add(new Size(
-                            shelf.indexedStore().skuOf(code), item, item.label().productId(), shelf, availability));
-                }
-            }
-        }
-        return sizes;
+        return !onlySpecials || (size.isSpecial() && (everySpecial || new ShownItems(shelves).isShown(size)));
     }
 
     private static long order(@Nullable Category category) {
@@ -280,6 +331,11 @@ public final class Products {
 
     private static long shuffledRank(long productId) {
         return productId >>> 2;
+    }
+
+    private static boolean isIn(Slice slice, Size size) {
+        String enteredCategory = size.item().label().category();
+        return isIn(slice, enteredCategory == null ? null : Category.of(enteredCategory));
     }
 
     private static boolean isIn(Slice slice, @Nullable Category category) {
@@ -303,7 +359,15 @@ public final class Products {
         private final int capacity;
         private final NavigableSet<SortKey> places = new TreeSet<>();
         private final Map<Long, SortKey> byProduct = new HashMap<>();
+        private final ShownItems shown = new ShownItems(shelves);
+        private final Set<Long> bought = new HashSet<>();
+
+        /// The items that the caller asked for, and those that are otherwise shown in their place.
+        private final Set<ItemKey> requested = new HashSet<>();
+        private final Set<ItemKey> replaced = new HashSet<>();
+
         private long lastRank = Long.MAX_VALUE;
+        private @Nullable String lastGroup;
 
         FirstProducts(Slice slice) {
             this.slice = slice;
@@ -314,21 +378,43 @@ public final class Products {
             return rank <= lastRank;
         }
 
-        void offer(SortKey place) {
-            if (!admits(place.rank()) || (places.size() == capacity && place.compareTo(places.getLast()) >= 0)) {
+        boolean admits(@Nullable Category category) {
+            return order(category) < lastRank
+                    || (order(category) == lastRank
+                            && (category == null
+                                    || lastGroup == null
+                                    || category.id().compareTo(lastGroup) <= 0));
+        }
+
+        /// Each store's special is listed on its own.
+        Size shownFor(Size size) {
+            return onlySpecials ? size : shown.of(size);
+        }
+
+        void request(int rank, Size size) {
+            requested.add(size.key());
+            replaced.add(shownFor(size).key());
+            offer(rank, "", size);
+        }
+
+        void offer(long rank, String group, Size size) {
+            if (!admits(rank)
+                    || (isFull() && new SortKey(rank, group, size, size.productId()).isAfter(places.getLast()))) {
                 return;
             }
-            SortKey previousKey = byProduct.get(place.size().productId());
+            SortKey place = new SortKey(rank, group, size, (requested.isEmpty() ? shownFor(size) : size).productId());
+            SortKey previousKey = byProduct.get(place.productId());
             if (previousKey == null || place.compareTo(previousKey) < 0) {
                 if (previousKey != null) {
                     places.remove(previousKey);
                 }
                 places.add(place);
-                byProduct.put(place.size().productId(), place);
+                byProduct.put(place.productId(), place);
                 if (places.size() > capacity) {
-                    byProduct.remove(places.removeLast().size().productId());
+                    byProduct.remove(places.removeLast().productId());
                 }
                 lastRank = places.size() == capacity ? places.getLast().rank() : Long.MAX_VALUE;
+                lastGroup = isFull() ? places.getLast().group() : null;
             }
         }
 
@@ -337,25 +423,23 @@ public final class Products {
             return places.size() == capacity;
         }
 
-        Page page(Set<String> requested) {
-            return new Page(
-                    products(Segment.of(shelves, StoreShelf::indexedStore), _ -> 0, requested), isFull(), false);
+        Page page() {
+            return new Page(products(Segment.of(shelves, StoreShelf::indexedStore), _ -> 0), isFull(), false);
         }
 
         /// Returns the products of the page, with their sizes from all stores.
         ///
         /// @param score how well a size matches the query; 0 if it does not
-        List<Product> products(
-                List<Segment<StoreShelf>> segments, ToDoubleFunction<Size> score, Set<String> requested) {
+        List<Product> products(List<Segment<StoreShelf>> segments, ToDoubleFunction<Size> score) {
             Map<Long, List<Size>> sizes = new LinkedHashMap<>();
             places.stream()
                     .skip(slice.offset())
                     .limit(slice.limit())
-                    .forEach(place -> sizes.put(place.size().productId(), new ArrayList<>()));
+                    .forEach(place -> sizes.put(place.productId(), new ArrayList<>()));
             for (Segment<StoreShelf> segment : segments) {
                 sizes.forEach((id, all) -> segment.forProduct(id, (batch, place) -> {
                     Size size = size(segment.store(), batch, place);
-                    if (size != null) {
+                    if (size != null && isOnPage(size)) {
                         all.add(size);
                     }
                 }));
@@ -364,57 +448,45 @@ public final class Products {
             sizes.forEach((id, all) -> {
                 // The items may have changed since they were ranked.
                 if (!all.isEmpty()) {
-                    Set<String> matched = bestSkus(all, score);
-                    List<Size> listed = onlySpecials && everySpecial
-                            ? all.stream()
-                                    .sorted(CHEAPEST_FIRST)
-                                    .limit(MAX_SIZES)
-                                    .toList()
-                            : distinct(all, matched, requested);
-                    products.add(new Product(id, listed, matched));
+                    products.add(product(id, all, bestMatches(all, score)));
                 }
             });
             return products;
         }
+
+        private boolean isOnPage(Size size) {
+            return requested.contains(size.key())
+                    || (shownFor(size).isAt(size.shelf()) && !replaced.contains(size.key()));
+        }
+
+        private Product product(long id, List<Size> all, Set<ItemKey> matched) {
+            if (all.size() > MAX_SIZES) {
+                all.sort(Comparator.comparing(
+                                (Size size) -> !requested.contains(size.key()) && !matched.contains(size.key()))
+                        .thenComparing(Size::availability));
+                all.subList(MAX_SIZES, all.size()).clear();
+            }
+            all.sort(CHEAPEST_FIRST);
+            Map<ItemKey, Size> specials = new HashMap<>();
+            for (Size size : all) {
+                Size special = onlySpecials ? null : shown.specialElsewhere(size);
+                if (special != null) {
+                    specials.put(size.key(), special);
+                }
+            }
+            return new Product(id, all, matched, bought.contains(id), specials);
+        }
     }
 
-    private static Set<String> bestSkus(List<Size> sizes, ToDoubleFunction<Size> score) {
+    private static Set<ItemKey> bestMatches(List<Size> sizes, ToDoubleFunction<Size> score) {
         double[] scores = sizes.stream().mapToDouble(score).toArray();
         double best = Arrays.stream(scores).max().orElse(0);
-        Set<String> skus = new HashSet<>();
+        Set<ItemKey> matches = new HashSet<>();
         for (int i = 0; best > 0 && i < scores.length; i++) {
             if (scores[i] >= best) {
-                skus.add(sizes.get(i).sku());
+                matches.add(sizes.get(i).key());
             }
         }
-        return skus;
-    }
-
-    /// Lists each size once, from the store that can supply it soonest. Stores may have different SKUs for one
-    /// size, so a requested SKU is always kept.
-    private static List<Size> distinct(Collection<Size> all, Set<String> matched, Set<String> requested) {
-        List<Size> distinctSizes = new ArrayList<>();
-        Set<String> skus = new HashSet<>();
-        Map<String, Size> bySize = new HashMap<>();
-        for (Size size :
-                all.stream().sorted(Comparator.comparing(Size::availability)).toList()) {
-            if (skus.contains(size.sku())) {
-                continue;
-            }
-            String text = Objects.requireNonNullElse(size.item().label().name().size(), "");
-            Size same = bySize.putIfAbsent(text.replace(" ", "").toLowerCase(Locale.ROOT), size);
-            boolean needed = requested.contains(size.sku())
-                    || (matched.contains(size.sku()) && (same == null || !matched.contains(same.sku())));
-            boolean isDistinctSize = same == null
-                    || same.shelf().store().id().equals(size.shelf().store().id());
-            if (needed) {
-                distinctSizes.addFirst(size);
-                skus.add(size.sku());
-            } else if (isDistinctSize) {
-                distinctSizes.add(size);
-                skus.add(size.sku());
-            }
-        }
-        return distinctSizes.stream().limit(MAX_SIZES).sorted(CHEAPEST_FIRST).toList();
+        return matches;
     }
 }

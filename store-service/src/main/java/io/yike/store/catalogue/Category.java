@@ -40,7 +40,7 @@ public record Category(
     private static final Pattern NOT_LETTERS = Pattern.compile("[^\\p{L}\\p{N}]+");
     private static final Map<String, Category> CACHE = new ConcurrentHashMap<>();
 
-    /// Returns the category of the text's top level.
+    /// Returns the category of the text's top level that is more than a number.
     public static Category of(String enteredText) {
         Category cached = CACHE.get(enteredText);
         if (cached != null) {
@@ -55,13 +55,26 @@ public record Category(
     /// Whether this is a standard category and the store's text has no subcategory, so that the text adds no
     /// search words.
     public boolean isNamedBy(String enteredText) {
-        return order < CUSTOM_ORDER && !LEVELS.matcher(enteredText).find();
+        return isStandard() && !LEVELS.matcher(enteredText).find();
+    }
+
+    /// Whether buyers can read its name. Some tills export only a category's number.
+    public boolean isReadable() {
+        return hasLetter(name);
+    }
+
+    public boolean isStandard() {
+        return order < CUSTOM_ORDER;
+    }
+
+    private static boolean hasLetter(String text) {
+        return text.codePoints().anyMatch(point -> Character.isLetter(point) || Character.isEmojiPresentation(point));
     }
 
     private static Category resolve(String enteredText) {
         String top = LEVELS.splitAsStream(enteredText)
                 .map(String::strip)
-                .filter(level -> !level.isEmpty())
+                .filter(Category::hasLetter)
                 .findFirst()
                 .orElse(enteredText);
         String key = key(top);

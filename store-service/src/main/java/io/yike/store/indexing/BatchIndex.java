@@ -19,7 +19,7 @@ public final class BatchIndex {
         categories = new @Nullable Category[batch.size()];
         for (int place = 0; place < batch.size(); place++) {
             String enteredCategory = batch.label(place).category();
-            productIds[place] = batch.label(place).productId();
+            productIds[place] = batch.label(place).name().productId();
             categories[place] = enteredCategory == null ? null : Category.of(enteredCategory);
         }
     }

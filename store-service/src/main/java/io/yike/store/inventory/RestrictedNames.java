@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Guesses from an item's name whether it is alcohol, tobacco or medicine, by the words of `restricted-names.txt`. The
 /// guess only raises a question to the store.
-final class RestrictedNames {
+public final class RestrictedNames {
 
     /// Matches one word. Each Chinese character counts as a word, and digits end one, as in `Beer330ml`.
     private static final Pattern WORD = Pattern.compile("\\p{IsHan}|[\\p{L}&&[^\\p{IsHan}]]+");
@@ -47,6 +47,10 @@ final class RestrictedNames {
     }
 
     private RestrictedNames() {}
+
+    public static boolean looksRestricted(String name) {
+        return kindOf(name) != null;
+    }
 
     static @Nullable Licence kindOf(String name) {
         List<String> words = words(name);

@@ -40,6 +40,9 @@ final class Articles {
         /// The ordinal of each article's required capability plus 1; 0 for none.
         private final byte[] capabilities = new byte[PAGE_SIZE];
 
+        /// How often each article was added to a shelf, as a SKU or as a barcode, counted up to 2.
+        private final byte[] uses = new byte[PAGE_SIZE];
+
         private volatile byte[] skus = new byte[PAGE_SIZE * 8];
 
         int begin(int place) {
@@ -103,6 +106,17 @@ final class Articles {
         }
         labels[number % PAGE_SIZE] = label;
         return label;
+    }
+
+    void countUse(int number) {
+        byte[] uses = pages[number / PAGE_SIZE].uses;
+        uses[number % PAGE_SIZE] = (byte) Math.min(2, uses[number % PAGE_SIZE] + 1);
+    }
+
+    /// Whether more than one item has ever had the code.
+    boolean isShared(String code) {
+        int number = find(code);
+        return number != NONE && pages[number / PAGE_SIZE].uses[number % PAGE_SIZE] > 1;
     }
 
     /// Returns the capability that selling the article requires, according to the last store that declared one.

@@ -65,6 +65,30 @@ public record IndexedStore(Store store, int openOrders, Map<String, ShelfItem> s
         return copy;
     }
 
+    /// Identifies the item with this SKU or barcode; null if there is none.
+    public @Nullable Goods goodsOf(String code) {
+        ShelfItem item = find(code);
+        return item == null ? null : Goods.of(skuOf(code), item.label());
+    }
+
+    /// Whether another store may have one of this item's codes. If not, no other store has the same goods.
+    public boolean mayShare(String sku, Label label) {
+        return !(shelf instanceof Shelf packed)
+                || packed.isShared(Codes.key(sku))
+                || (!label.barcodes().isEmpty() && label.barcodes().stream().anyMatch(packed::isShared));
+    }
+
+    /// Finds the item for an order's line.
+    ///
+    /// @param seen the goods that the buyer saw; null if the code alone decides
+    public @Nullable ShelfItem find(String code, @Nullable Goods seen) {
+        if (seen == null) {
+            return find(code);
+        }
+        String sku = seen.skuAt(this);
+        return sku == null ? null : shelf.get(sku);
+    }
+
     /// Finds an item by its SKU or a barcode.
     public @Nullable ShelfItem find(String code) {
         ShelfItem item = shelf.get(code);
@@ -73,6 +97,11 @@ public record IndexedStore(Store store, int openOrders, Map<String, ShelfItem> s
         }
         String sku = otherSkuOf(code);
         return sku == null ? null : shelf.get(sku);
+    }
+
+    /// Returns the SKU of the item for an order's line; null if the store lacks the goods that the buyer saw.
+    public @Nullable String skuOf(String code, @Nullable Goods seen) {
+        return seen == null ? skuOf(code) : seen.skuAt(this);
     }
 
     /// Returns the SKU of the item that the code identifies, or the code if there is no such item.

@@ -2,10 +2,8 @@ package io.yike.store.ranking;
 
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A change to an item replaces its label, so what a label caches for search is never stale.
 public final class Label {
-
-    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
-    private static final long FNV_PRIME = 0x100000001b3L;
 
     /// The name, picture, second name, size and keywords, in UTF-8 and separated by U+0000, which no stored text
     /// contains.
@@ -27,6 +22,9 @@ public final class Label {
 
     /// The cached search analysis. The reference is soft, because the index's memory limit does not count it.
     private volatile @Nullable SoftReference<Object> analysed;
+
+    /// Where the name was split, so that comparing goods need not parse it again; soft for the same reason.
+    private volatile @Nullable SoftReference<ItemName> splitName;
 
     private Label(byte[] texts, @Nullable String category, List<String> barcodes) {
         this.texts = texts;
@@ -76,6 +74,17 @@ public final class Label {
         return ItemName.of(Objects.requireNonNullElse(text(0), ""), text(3));
     }
 
+    /// Like [#name], for a label that is read often.
+    public ItemName cachedName() {
+        SoftReference<ItemName> cached = splitName;
+        ItemName name = cached == null ? null : cached.get();
+        if (name == null) {
+            name = name();
+            splitName = new SoftReference<>(name);
+        }
+        return name;
+    }
+
     public @Nullable ItemName secondName() {
         String second = text(2);
         return second == null ? null : ItemName.of(second, name().size());
@@ -92,19 +101,6 @@ public final class Label {
 
     public @Nullable String picture() {
         return text(1);
-    }
-
-    /// Returns a hash of the name without its size, which the sizes of one product share on every instance.
-    public long productId() {
-        long id = FNV_OFFSET;
-        String product =
-                Normalizer.normalize(name().product(), Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-        for (int i = 0; i < product.length(); i++) {
-            id = product.charAt(i) == ' ' ? id : (id ^ product.charAt(i)) * FNV_PRIME;
-        }
-        // Mix the hash once more, because the high bits sort and filter products and the last character barely
-        // affects them.
-        return (id ^ (id >>> 29)) * 0x9E3779B97F4A7C15L;
     }
 
     /// Returns the keywords, separated by commas.

@@ -12,7 +12,14 @@ import org.jspecify.annotations.Nullable;
 /// @param atMost the most that the buyer pays for all pieces; null if the store's price does not matter
 /// @param weights for a weighed item, the grams of each line, required lines first; each line counts as one piece
 /// @param byDefault whether `atMost` is a default limit, which counts towards a separate total
-public record Need(int pieces, int required, @Nullable Money atMost, List<Integer> weights, boolean byDefault) {
+/// @param goods what the buyer saw; null if any item with the ordered code will do
+public record Need(
+        int pieces,
+        int required,
+        @Nullable Money atMost,
+        List<Integer> weights,
+        boolean byDefault,
+        @Nullable Goods goods) {
 
     public Need {
         if (pieces < 1 || required < 0 || required > pieces) {
@@ -22,7 +29,7 @@ public record Need(int pieces, int required, @Nullable Money atMost, List<Intege
     }
 
     public Need(int pieces, int required, @Nullable Money atMost) {
-        this(pieces, required, atMost, List.of(), false);
+        this(pieces, required, atMost, List.of(), false, null);
     }
 
     /// Creates the need of one order line.
@@ -34,13 +41,15 @@ public record Need(int pieces, int required, @Nullable Money atMost, List<Intege
             @Nullable Integer grams,
             boolean changeable,
             @Nullable Money unitPriceAtMost,
-            boolean byDefault) {
+            boolean byDefault,
+            @Nullable Goods goods) {
         return new Need(
                 quantity,
                 changeable ? 0 : quantity,
                 unitPriceAtMost == null ? null : unitPriceAtMost.times(quantity),
                 grams == null ? List.of() : List.of(grams),
-                byDefault);
+                byDefault,
+                goods);
     }
 
     /// Creates a need in which every piece is required, without a price limit.
@@ -98,6 +107,7 @@ public record Need(int pieces, int required, @Nullable Money atMost, List<Intege
                         ? null
                         : atMost.plus(other.atMost),
                 both,
-                byDefault);
+                byDefault,
+                goods);
     }
 }

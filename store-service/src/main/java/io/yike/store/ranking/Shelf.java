@@ -285,6 +285,10 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
         return owner;
     }
 
+    boolean isShared(String code) {
+        return articles.isShared(code);
+    }
+
     /// Records another code of an item.
     ///
     /// @return false if it was recorded before

@@ -4,6 +4,7 @@ import io.yike.payments.Money;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ record StockCheck(
         long excessOverDefaultLimit = 0;
         for (Map.Entry<String, Need> line : request.needs().entrySet()) {
             Need need = line.getValue();
-            ShelfItem found = indexedStore.find(line.getKey());
+            ShelfItem found = indexedStore.find(line.getKey(), need.goods());
             ShelfItem item =
                     found != null && need.fits(found) && request.terms().allows(found) ? found : null;
             PassedOverReason unsellable = item == null
@@ -44,7 +45,7 @@ record StockCheck(
             if (item != null && unsellable == null) {
                 int spare = item.spare(indexedStore.store().profile().safetyStock());
                 available = need.coveredBy(
-                        spare - takenUnderOtherCodes(indexedStore, request, line.getKey(), item, missing));
+                        spare - takenUnderOtherCodes(indexedStore, request, line.getKey(), need, item, missing));
             }
             if (available < need.required() && unsellable != null) {
                 return rejected(unsellable);
@@ -84,18 +85,20 @@ record StockCheck(
             IndexedStore indexedStore,
             RankingRequest request,
             String code,
+            Need wanted,
             ShelfItem item,
             Map<String, Integer> missing) {
-        if (item.label().barcodes().isEmpty()
+        if (wanted.goods() == null
+                && item.label().barcodes().isEmpty()
                 && !code.startsWith("0")
                 && !request.needs().firstKey().startsWith("0")) {
             return 0;
         }
-        String sku = indexedStore.skuOf(code);
+        String sku = indexedStore.skuOf(code, wanted.goods());
         int taken = 0;
         for (Map.Entry<String, Need> earlier : request.needs().headMap(code).entrySet()) {
-            if (indexedStore.skuOf(earlier.getKey()).equals(sku)) {
-                Need need = earlier.getValue();
+            Need need = earlier.getValue();
+            if (Objects.equals(sku, indexedStore.skuOf(earlier.getKey(), need.goods()))) {
                 taken += need.stockFor(need.pieces() - missing.getOrDefault(earlier.getKey(), 0));
             }
         }

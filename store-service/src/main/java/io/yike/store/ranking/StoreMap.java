@@ -102,6 +102,7 @@ public final class StoreMap {
             int article = articles.add(sku);
             if (entry.indexedStore().shelf().put(sku, item.with(articles.share(article, item.label()))) == null) {
                 items.incrementAndGet();
+                articles.countUse(article);
             }
             entry.setInStock(article, item.available() > 0 || isAlias(entry, sku));
             addAliases(entry, sku, item);
@@ -173,7 +174,8 @@ public final class StoreMap {
         int count = 0;
         boolean areAllArticlesCarried = true;
         for (Map.Entry<String, Need> line : request.needs().entrySet()) {
-            if (line.getValue().required() > 0) {
+            // Goods that were seen at a store have no one article that every supplier must have.
+            if (line.getValue().required() > 0 && line.getValue().goods() == null) {
                 int article = articles.find(Codes.key(line.getKey()));
                 areAllArticlesCarried &= article != Articles.NONE;
                 required[count++] = article;
@@ -236,6 +238,7 @@ public final class StoreMap {
     private void addAlias(StoreEntry entry, String key, String sku) {
         entry.setInStock(articles.add(key), true);
         if (entry.indexedStore().shelf() instanceof Shelf packed && packed.addAlias(key, sku)) {
+            articles.countUse(articles.add(key));
             items.incrementAndGet();
         }
     }

@@ -12,13 +12,13 @@ import io.yike.store.routing.domain.CategoryDefaults;
 import io.yike.store.routing.domain.ComingOrder;
 import io.yike.store.routing.domain.OfferedLine;
 import io.yike.store.routing.domain.Picks;
+import io.yike.store.routing.domain.RoutedOrder;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -103,8 +103,7 @@ public class ComingOrders {
 
     /// Adds the lines of an order that an earlier release scheduled without storing them.
     private ComingOrder withOrderedLines(ComingOrder order, UUID storeId) {
-        Picks picks =
-                new Picks(routings.find(order.orderId()).orElseThrow().order(), Map.of(), UnaryOperator.identity());
+        Picks picks = new Picks(routings.find(order.orderId()).orElseThrow().order(), Map.of(), RoutedOrder.Line::sku);
         List<OfferedLine> lines =
                 picks.withinLimits(items.read(storeId, picks.stock().keySet()), CategoryDefaults.NONE);
         return new ComingOrder(

@@ -96,7 +96,8 @@ public class OfferScheduled {
         if (order.roundId() == null && store.stateAt(now).withdrawsOffers()) {
             return waitForReopening(order, store, holder, candidates, now);
         }
-        Optional<ReserveAtStore.Reserved> goods = reserveAtStore.confirmHeld(order, store, holder, now);
+        Optional<ReserveAtStore.Reserved> goods = reserveAtStore.confirmHeld(
+                order, store, holder, () -> rankStores.hasAlternativeTo(store, order, candidates, now), now);
         goods.ifPresent(reserved ->
                 offerToStore.offerOrHold(routing, scheduled.routeUntil(), reserved, candidates, position, now));
         return goods.isPresent();

@@ -21,10 +21,11 @@ import io.yike.store.routing.domain.RoutedOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -100,7 +101,7 @@ class ReserveAtStore {
         Picks picks = new Picks(
                 order,
                 candidate.missing(),
-                code -> indexed.map(found -> found.skuOf(code)).orElse(code));
+                line -> indexed.isEmpty() ? line.sku() : indexed.get().skuOf(line.sku(), line.goods()));
         SortedMap<String, Integer> pieces = picks.stock();
         Reservation reservation = stock.reserve(
                 order.id(), store.id(), pieces, picks.weighed(), store.profile().safetyStock(), now);
@@ -128,7 +129,7 @@ class ReserveAtStore {
 
     /// Returns the lines that the store holds for an order, at the prices of the time when they were reserved.
     List<OfferedLine> heldLines(RoutedOrder order, Candidate holder) {
-        Picks picks = new Picks(order, holder.missing(), UnaryOperator.identity());
+        Picks picks = new Picks(order, holder.missing(), RoutedOrder.Line::sku);
         return routings.heldLines(order.id())
                 .orElseGet(() -> picks.withinLimits(
                         items.read(holder.storeId(), picks.stock().keySet()),
@@ -139,13 +140,17 @@ class ReserveAtStore {
 
     /// Reduces the reservation of a held order to what the locked store still has.
     ///
+    /// @param hasAlternative whether another store can serve the order
     /// @return empty if the store can no longer serve the order
-    Optional<Reserved> confirmHeld(RoutedOrder order, Store store, Candidate holder, Instant now) {
+    Optional<Reserved> confirmHeld(
+            RoutedOrder order, Store store, Candidate holder, BooleanSupplier hasAlternative, Instant now) {
         List<OfferedLine> held = heldLines(order, holder);
         Map<String, Item> shelf =
                 items.lock(store.id(), OfferedLine.stockOf(held).keySet());
         List<OfferedLine> lines = OfferedLine.reducedTo(held, stock.leftForHeldOrders(shelf.values()));
-        if (lines == null) {
+        // A renamed item may be other goods now, or only corrected. As the last store, the holder decides: its offer
+        // has the name under which the goods were ordered.
+        if (lines == null || (!areStillAsOrdered(order, lines, shelf) && hasAlternative.getAsBoolean())) {
             return Optional.empty();
         }
         SortedMap<String, Integer> pieces = OfferedLine.stockOf(lines);
@@ -157,6 +162,14 @@ class ReserveAtStore {
             stock.reduce(order.id(), shelf, pieces, now);
         }
         return Optional.of(new Reserved(store, lines, licences.anyAgeRestricted(shelf, pieces), null));
+    }
+
+    private static boolean areStillAsOrdered(RoutedOrder order, List<OfferedLine> held, Map<String, Item> shelf) {
+        return order.lines().stream()
+                .filter(line -> line.goods() != null)
+                .allMatch(line -> held.stream()
+                        .filter(offered -> offered.line() == line.line() && offered.reserved() > 0)
+                        .allMatch(offered -> line.means(Objects.requireNonNull(shelf.get(offered.sku())))));
     }
 
     /// Returns why the store cannot take an order now, or null if it can. Orders of a round are always taken,

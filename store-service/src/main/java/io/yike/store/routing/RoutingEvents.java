@@ -225,7 +225,7 @@ final class RoutingEvents {
     }
 
     /// Converts a packed line for an event. The ordered item keeps the code from the order, which may be a
-    /// barcode.
+    /// barcode or another store's SKU.
     private static StoreLine line(PackedLine line, String orderedAs) {
         boolean isSubstitute = line.substituteFor() != null;
         StoreLine wire = new StoreLine(
@@ -240,6 +240,7 @@ final class RoutingEvents {
                 .photoId(line.item().photoId())
                 .category(line.item().category())
                 .taxRate(line.item().taxRate())
+                .storeSku(isSubstitute || line.sku().equals(orderedAs) ? null : line.sku())
                 .substituteFor(isSubstitute ? orderedAs : null);
         Weight weight = line.weight();
         return weight == null
@@ -257,6 +258,7 @@ final class RoutingEvents {
                 .picture(line.item().picture())
                 .photoId(line.item().photoId())
                 .category(line.item().category())
+                .storeSku(line.sku().equals(line.orderedAs()) ? null : line.sku())
                 .taxRate(line.item().taxRate());
         Weight weight = line.weight();
         return weight == null ? wire : wire.weightGrams(weight.grams()).pricePerKg(money(weight.pricePerKg()));

@@ -15,6 +15,7 @@ import io.yike.kit.page.Cursor;
 import io.yike.payments.Money;
 import io.yike.store.StoreChanges;
 import io.yike.store.ranking.Candidate;
+import io.yike.store.ranking.Goods;
 import io.yike.store.ranking.PassedOverReason;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Window;
@@ -30,6 +31,7 @@ import io.yike.store.routing.domain.OrderNumber;
 import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState;
+import io.yike.store.routing.domain.Unlisted;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -475,7 +477,9 @@ public class Routings {
             boolean changeable,
             @Nullable Long atMost,
             @Nullable Integer grams,
-            @Nullable Boolean limitByDefault) {
+            @Nullable Boolean limitByDefault,
+            @Nullable Goods goods,
+            @Nullable Unlisted unlisted) {
 
         static OrderLineRow of(RoutedOrder.Line line) {
             return new OrderLineRow(
@@ -489,7 +493,9 @@ public class Routings {
                             ? null
                             : line.storePriceAtMost().amount(),
                     line.grams(),
-                    line.limitByDefault() ? Boolean.TRUE : null);
+                    line.limitByDefault() ? Boolean.TRUE : null,
+                    line.goods(),
+                    line.unlisted());
         }
 
         RoutedOrder.Line toLine() {
@@ -501,7 +507,9 @@ public class Routings {
                     changeable,
                     atMost == null ? null : new Money(atMost, currency),
                     grams,
-                    Boolean.TRUE.equals(limitByDefault));
+                    Boolean.TRUE.equals(limitByDefault),
+                    goods,
+                    unlisted);
         }
     }
 }

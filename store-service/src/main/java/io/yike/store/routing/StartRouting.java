@@ -7,6 +7,7 @@ import io.yike.store.inventory.Barcodes;
 import io.yike.store.inventory.CategoryTaxRates;
 import io.yike.store.inventory.Items;
 import io.yike.store.inventory.ReserveStock;
+import io.yike.store.inventory.RestrictedNames;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.ranking.Candidate;
 import io.yike.store.ranking.IndexedStore;
@@ -24,6 +25,7 @@ import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState.Accepted;
 import io.yike.store.routing.domain.RoutingState.AwaitingPayment;
 import io.yike.store.routing.domain.RoutingState.Seeking;
+import io.yike.store.routing.domain.Unlisted;
 import io.yike.store.supply.SupplyFeed;
 import java.time.Clock;
 import java.time.Instant;
@@ -33,7 +35,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -150,14 +151,16 @@ public class StartRouting {
             endRouting.fail(routing, UnmetReason.CAPABILITY_MISSING, List.of(), now);
             return;
         }
-        Picks picks = new Picks(order, Map.of(), UnaryOperator.identity());
+        Picks picks = new Picks(order, Map.of(), RoutedOrder.Line::sku);
         Map<String, Item> carriedItems = items.read(storeId, picks.stock().keySet());
         if (carriedItems.size() < picks.stock().size()) {
-            picks = new Picks(order, Map.of(), code -> barcodes.skuOf(storeId, code));
+            picks = new Picks(order, Map.of(), line -> barcodes.skuOf(storeId, line.sku()));
             carriedItems = items.read(storeId, picks.stock().keySet());
         }
         LicenceCheck licences = new LicenceCheck(restricted.rulesOf(store.id()), order, store, now);
-        if (!licences.allowsAll(carriedItems, picks.stock())) {
+        if (!licences.allowsAll(carriedItems, picks.stock())
+                || order.unlistedGoods().stream()
+                        .anyMatch(goods -> !goods.needsNoLicence() && RestrictedNames.looksRestricted(goods.name()))) {
             endRouting.fail(routing, UnmetReason.LICENCE_MISSING, List.of(), now);
             return;
         }
@@ -204,7 +207,8 @@ public class StartRouting {
                 null,
                 null,
                 now,
-                licences.anyAgeRestricted(carriedItems, picks.stock()),
+                licences.anyAgeRestricted(carriedItems, picks.stock())
+                        || order.unlistedGoods().stream().anyMatch(Unlisted::ageCheck),
                 null,
                 false,
                 storeDelivers);

@@ -84,7 +84,7 @@ public class CheckServiceability {
         declined.forEach(storeId -> skipped.put(storeId, PassedOverReason.DECLINED));
         List<Candidate> candidates =
                 index.rank(rankingRequest(fulfilment, needs, destination, window, skipped, terms), 1);
-        return first(candidates, needs.keySet())
+        return first(candidates, needs)
                 .orElseGet(() -> isTest
                         ? new Serviceability.NotServiceable(candidates, UnmetReason.of(candidates))
                         : refused(candidates, needs, destination));
@@ -103,7 +103,7 @@ public class CheckServiceability {
         Map<UUID, PassedOverReason> skipped = isForRound ? Map.of() : fullStores(window, true);
         List<Candidate> candidates =
                 index.rankOnly(rankingRequest(fulfilment, needs, destination, window, skipped, terms), storeId);
-        return first(candidates, needs.keySet())
+        return first(candidates, needs)
                 .orElseGet(() -> new Serviceability.NotServiceable(
                         candidates, candidates.isEmpty() ? UnmetReason.STORE_UNKNOWN : UnmetReason.of(candidates)));
     }
@@ -128,7 +128,7 @@ public class CheckServiceability {
     }
 
     private static boolean sells(IndexedStore indexedStore, String code, Need need, boolean includeKept) {
-        ShelfItem item = indexedStore.find(code);
+        ShelfItem item = indexedStore.find(code, need.goods());
         return item != null && need.fits(item) && (includeKept || !item.kept());
     }
 
@@ -138,13 +138,13 @@ public class CheckServiceability {
         return reasons;
     }
 
-    private Optional<Serviceability> first(List<Candidate> candidates, Set<String> skus) {
+    private Optional<Serviceability> first(List<Candidate> candidates, Map<String, Need> needs) {
         return candidates.stream()
                 .filter(Candidate::isEligible)
                 .findFirst()
                 .flatMap(first -> index.map()
                         .find(first.storeId())
-                        .map(indexedStore -> serviceable(candidates, first, indexedStore, skus)));
+                        .map(indexedStore -> serviceable(candidates, first, indexedStore, needs)));
     }
 
     private Serviceability refused(List<Candidate> candidates, SortedMap<String, Need> needs, Coordinate destination) {
@@ -192,7 +192,7 @@ public class CheckServiceability {
             reason = noDelivery.unmetReason();
         }
         return reason == null
-                ? serviceable(List.of(candidate), candidate, indexedStore, needs.keySet())
+                ? serviceable(List.of(candidate), candidate, indexedStore, needs)
                 : new Serviceability.NotServiceable(List.of(candidate), reason);
     }
 
@@ -218,14 +218,14 @@ public class CheckServiceability {
     }
 
     private static Serviceability serviceable(
-            List<Candidate> candidates, Candidate first, IndexedStore indexedStore, Set<String> skus) {
+            List<Candidate> candidates, Candidate first, IndexedStore indexedStore, Map<String, Need> needs) {
         Map<String, ShelfItem> shelf = new TreeMap<>();
-        for (String sku : skus) {
-            ShelfItem item = indexedStore.find(sku);
+        needs.forEach((sku, need) -> {
+            ShelfItem item = indexedStore.find(sku, need.goods());
             if (item != null) {
                 shelf.put(sku, item);
             }
-        }
+        });
         return new Serviceability.Serviceable(candidates, first, indexedStore, shelf);
     }
 

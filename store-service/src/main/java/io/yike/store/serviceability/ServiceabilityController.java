@@ -9,6 +9,7 @@ import static io.yike.store.wire.Wire.point;
 import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.store.api.ServiceabilityApi;
 import io.yike.contracts.store.model.CandidateJson;
+import io.yike.contracts.store.model.DeclaredGoodsJson;
 import io.yike.contracts.store.model.OwnDeliveryJson;
 import io.yike.contracts.store.model.PriceJson;
 import io.yike.contracts.store.model.PricedLineJson;
@@ -23,9 +24,12 @@ import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.payments.Money;
 import io.yike.store.inventory.Items;
+import io.yike.store.inventory.RestrictedNames;
+import io.yike.store.inventory.SeenItems;
 import io.yike.store.ranking.Candidate;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.ItemName;
+import io.yike.store.ranking.Label;
 import io.yike.store.ranking.Need;
 import io.yike.store.ranking.PassedOverReason;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
@@ -58,9 +62,12 @@ class ServiceabilityController implements ServiceabilityApi {
 
     private final CheckServiceability checkServiceability;
     private final Items items;
+    private final SeenItems seenItems;
     private final CurrentCaller currentCaller;
 
-    ServiceabilityController(CheckServiceability checkServiceability, Items items, CurrentCaller currentCaller) {
+    ServiceabilityController(
+            CheckServiceability checkServiceability, Items items, SeenItems seenItems, CurrentCaller currentCaller) {
+        this.seenItems = seenItems;
         this.items = items;
         this.checkServiceability = checkServiceability;
         this.currentCaller = currentCaller;
@@ -72,7 +79,9 @@ class ServiceabilityController implements ServiceabilityApi {
         Fulfilment fulfilment =
                 constant(Fulfilment.class, question.getFulfilment().getValue());
         SortedMap<String, Need> needs = new TreeMap<>();
-        question.getLines().forEach(line -> needs.merge(line.getSku(), need(line), Need::plus));
+        question.getLines().stream()
+                .filter(line -> line.getUnlisted() == null)
+                .forEach(line -> needs.merge(line.getSku(), need(line), Need::plus));
         Coordinate destination = question.getDestination() == null ? null : coordinate(question.getDestination());
         Window window = window(question.getWindow());
         boolean counterPickup = question.getStoreId() != null && fulfilment == Fulfilment.PICKUP;
@@ -83,6 +92,9 @@ class ServiceabilityController implements ServiceabilityApi {
                 ? checkRouted(question, fulfilment, needs, Objects.requireNonNull(destination), window)
                 : checkServiceability.checkCounterOrder(
                         question.getStoreId(), fulfilment, needs, destination, window, terms(question));
+        if (question.getLines().stream().anyMatch(ServiceabilityController::mustBeListed)) {
+            result = new NotServiceable(result.candidates(), UnmetReason.LICENCE_MISSING);
+        }
         return ResponseEntity.ok(
                 switch (result) {
                     case Serviceable serviceable -> wire(serviceable, question);
@@ -106,6 +118,11 @@ class ServiceabilityController implements ServiceabilityApi {
                                         .map(CandidateWire::of)
                                         .toList());
                 });
+    }
+
+    private static boolean mustBeListed(WantedLineJson line) {
+        DeclaredGoodsJson goods = line.getUnlisted();
+        return goods != null && !goods.getNeedsNoLicence() && RestrictedNames.looksRestricted(goods.getName());
     }
 
     private Serviceability checkRouted(
@@ -160,10 +177,18 @@ class ServiceabilityController implements ServiceabilityApi {
 
     private ServiceabilityJson wire(Serviceable result, ServiceabilityQuestionJson question) {
         List<PricedLineJson> lines = new ArrayList<>();
-        Money total = null;
+
         boolean ageRestricted = false;
         Map<String, Integer> missing = new HashMap<>(result.first().missing());
         for (WantedLineJson line : question.getLines()) {
+            DeclaredGoodsJson unlisted = line.getUnlisted();
+            if (unlisted != null) {
+                Money value = new Money(
+                        unlisted.getValue().getAmount(), unlisted.getValue().getCurrency());
+                lines.add(new PricedLineJson(line.getSku(), line.getQuantity(), money(value)).name(unlisted.getName()));
+                ageRestricted |= unlisted.getAgeCheck();
+                continue;
+            }
             int missingQuantity = line.getSubstitution() == SubstitutionEnum.ALLOWED
                     ? Math.min(missing.getOrDefault(line.getSku(), 0), line.getQuantity())
                     : 0;
@@ -177,17 +202,23 @@ class ServiceabilityController implements ServiceabilityApi {
             Money itemPrice =
                     question.getStoreId() == null ? item.price() : counterPrice(result.indexedStore(), line, item);
             Money price = grams == null ? itemPrice : new Weight(grams, itemPrice).price();
-            ItemName secondName = item.label().secondName();
+            Label shown = Objects.requireNonNullElse(seenItems.find(line.getSeenAtStoreId(), line.getSku()), item)
+                    .label();
+            ItemName secondName = shown.secondName();
             lines.add(new PricedLineJson(line.getSku(), line.getQuantity() - missingQuantity, money(price))
-                    .name(item.label().name().full())
+                    .name(shown.name().full())
                     .secondName(secondName == null ? null : secondName.full())
-                    .picture(item.label().picture())
-                    .category(item.label().category())
+                    .picture(shown.picture())
+                    .category(shown.category())
                     .weightGrams(grams)
                     .pricePerKg(grams == null ? null : money(itemPrice)));
-            Money sum = price.times(line.getQuantity() - missingQuantity);
-            total = total == null ? sum : total.plus(sum);
         }
+        Money total = lines.stream()
+                .map(line -> new Money(
+                        line.getStoreUnitPrice().getAmount() * line.getQuantity(),
+                        line.getStoreUnitPrice().getCurrency()))
+                .reduce(Money::plus)
+                .orElseThrow();
         CandidateJson first = CandidateWire.of(result.first());
         OwnDelivery ownDelivery = result.indexedStore().store().profile().ownDelivery();
         return new ServiceabilityJson()
@@ -210,7 +241,7 @@ class ServiceabilityController implements ServiceabilityApi {
                 .lines(lines)
                 .ageRestricted(ageRestricted ? Boolean.TRUE : null)
                 .missing(result.first().missing().isEmpty() ? null : CandidateWire.missing(result.first()))
-                .storeTotal(money(Objects.requireNonNull(total)))
+                .storeTotal(money(total))
                 .candidates(result.candidates().stream().map(CandidateWire::of).toList());
     }
 
@@ -226,7 +257,7 @@ class ServiceabilityController implements ServiceabilityApi {
                         .orElse(indexed.price());
     }
 
-    private static Need need(WantedLineJson line) {
+    private Need need(WantedLineJson line) {
         if (line.getWeightGrams() != null && line.getQuantity() != 1) {
             throw new ProblemException(Problem.malformed("lines", "out_of_range", "a weighed line has the quantity 1"));
         }
@@ -237,7 +268,8 @@ class ServiceabilityController implements ServiceabilityApi {
                 line.getWeightGrams(),
                 line.getSubstitution() == SubstitutionEnum.ALLOWED,
                 priceLimit == null ? null : new Money(priceLimit.getAmount(), priceLimit.getCurrency()),
-                explicitLimit == null && priceLimit != null);
+                explicitLimit == null && priceLimit != null,
+                seenItems.goodsOf(line.getSeenAtStoreId(), line.getSku()));
     }
 
     private static @Nullable Window window(@Nullable TimeWindowJson wire) {

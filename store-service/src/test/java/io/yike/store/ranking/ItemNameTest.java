@@ -22,6 +22,12 @@ class ItemNameTest {
             酸奶（约1.08kg/桶）    |      | 酸奶          | 约1.08kg/桶 | 酸奶（约1.08kg/桶）
             Tea (loose 50 g)       |      | Tea (loose 50 g) |          | Tea (loose 50 g)
             Vitamin B12            |      | Vitamin B12   |             | Vitamin B12
+            项圈 41～50斤          | 41～50斤 | 项圈      | 41～50斤    | 项圈 41～50斤
+            项圈 红色 建议50斤     | 红色 建议50斤 | 项圈 | 红色 建议50斤 | 项圈 红色 建议50斤
+            Collar 10-20 kg        |      | Collar        | 10-20 kg    | Collar 10-20 kg
+            Collar 10 to 20 kg     |      | Collar 10 to 20 kg |        | Collar 10 to 20 kg
+            Hook, up to 5 kg       |      | Hook, up to 5 kg |          | Hook, up to 5 kg
+            折叠凳 承重200斤       |      | 折叠凳 承重200斤 |          | 折叠凳 承重200斤
             500g                   |      | 500g          |             | 500g
             """)
     void splitsTheSizeFromTheProduct(

@@ -16,7 +16,10 @@ import io.yike.order.ordering.domain.Line;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OwnDelivery;
 import io.yike.order.ordering.domain.StoreAnswer;
+import io.yike.order.quoting.adapter.StoreServiceability;
 import io.yike.order.quoting.domain.Article;
+import io.yike.order.quoting.domain.BasketLine;
+import io.yike.order.quoting.domain.ItemSource;
 import io.yike.order.quoting.domain.Listing;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
@@ -66,16 +69,22 @@ class CounterStoreClient implements CounterStores {
     private static ServiceabilityQuestionJson request(Order order, UUID storeId) {
         ServiceabilityQuestionJson request = new ServiceabilityQuestionJson(
                         FulfilmentJson.fromValue(WireValues.wireValue(order.fulfilment())),
-                        order.lines().stream()
-                                .map(line -> new WantedLineJson(
-                                                line.item().sku(), line.item().quantity())
-                                        .weightGrams(line.item().weightGrams()))
-                                .toList())
+                        order.lines().stream().map(line -> wanted(line.item())).toList())
                 .storeId(storeId);
         Coordinate destination = order.destination();
         return destination == null
                 ? request
                 : request.destination(new GeoPointJson(destination.latitude(), destination.longitude()));
+    }
+
+    private static WantedLineJson wanted(BasketLine item) {
+        ItemSource.Unlisted unlisted = item.unlisted();
+        return new WantedLineJson(item.sku(), item.quantity())
+                .weightGrams(item.weightGrams())
+                .unlisted(
+                        unlisted == null
+                                ? null
+                                : StoreServiceability.declared(unlisted, item.name(), item.unitPrice()));
     }
 
     private Optional<StoreAnswer> answer(Order order, UUID storeId, ServiceabilityJson body) {

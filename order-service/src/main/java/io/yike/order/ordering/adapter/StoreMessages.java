@@ -255,7 +255,13 @@ class StoreMessages {
                 line.quantity(),
                 as(FilledLine.LineOutcome.class, line.outcome()),
                 money(line.storeUnitPrice()),
-                new Listing(line.name(), line.secondName(), line.picture(), line.photoId(), line.category()),
+                new Listing(
+                        line.name(),
+                        line.secondName(),
+                        line.picture(),
+                        line.photoId(),
+                        line.category(),
+                        line.storeSku()),
                 line.taxRate(),
                 line.weightGrams(),
                 line.pricePerKg() == null ? null : money(line.pricePerKg()));
@@ -268,7 +274,13 @@ class StoreMessages {
                 line.quantity(),
                 FilledLine.LineOutcome.AS_ORDERED,
                 money(line.storeUnitPrice()),
-                new Listing(line.name(), line.secondName(), line.picture(), line.photoId(), line.category()),
+                new Listing(
+                        line.name(),
+                        line.secondName(),
+                        line.picture(),
+                        line.photoId(),
+                        line.category(),
+                        line.storeSku()),
                 line.taxRate(),
                 line.weightGrams(),
                 line.pricePerKg() == null ? null : money(line.pricePerKg()));

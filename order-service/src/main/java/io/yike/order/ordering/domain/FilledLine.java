@@ -38,6 +38,11 @@ public record FilledLine(
         DROPPED
     }
 
+    /// The SKU under which the accepting store lists these goods.
+    public String storeSku() {
+        return listing == null || listing.sku() == null ? sku : listing.sku();
+    }
+
     public Money total() {
         return forAll == null ? unitPrice.times(quantity) : forAll;
     }

@@ -5,6 +5,7 @@ import io.yike.order.quoting.domain.Listing;
 import io.yike.order.quoting.domain.PricedBy;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 
 /// Chooses the names and picture that the lines of an order show.
 public final class Listings {
@@ -15,7 +16,10 @@ public final class Listings {
     /// text is in the buyer's language only, so it is used only by a platform, or if no store has named the item.
     public static Listing ofOrdered(Order order, int line) {
         BasketLine ordered = order.item(line);
+        UUID seenAt = ordered.listing() == null ? null : ordered.seenAtStoreId();
         Listing listing = order.state().findAcceptance().stream()
+                // The buyer keeps seeing what they chose, however another store words it.
+                .filter(acceptance -> seenAt == null || seenAt.equals(acceptance.storeId()))
                 .flatMap(acceptance -> acceptance.lines().stream())
                 .filter(filled -> filled.line() == line && filled.outcome() != FilledLine.LineOutcome.SUBSTITUTED)
                 .flatMap(filled -> Optional.ofNullable(filled.listing()).stream())
@@ -41,6 +45,6 @@ public final class Listings {
         Listing listing = line.listing();
         return listing != null && line.outcome() == FilledLine.LineOutcome.SUBSTITUTED
                 ? listing
-                : new Listing(line.name(), null, null, null, null);
+                : new Listing(line.name(), null, null, null, null, null);
     }
 }

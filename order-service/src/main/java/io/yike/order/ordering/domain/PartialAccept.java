@@ -120,7 +120,8 @@ final class PartialAccept {
                 null,
                 null,
                 item.weightGrams(),
-                item.listing());
+                item.listing(),
+                item.source());
     }
 
     /// Returns the cost of a line's supplied goods, with each piece capped at the ordered unit price.
@@ -194,7 +195,8 @@ final class PartialAccept {
         boolean mayChange = item.substitution() == Substitution.ALLOWED;
         return switch (answer.outcome()) {
             case AS_ORDERED -> sameItem && answer.quantity() == item.quantity();
-            case SUBSTITUTED -> mayChange && !sameItem && answer.quantity() > 0;
+            // The number of another store's item may be that of a substitute here.
+            case SUBSTITUTED -> mayChange && (!sameItem || item.seenAtStoreId() != null) && answer.quantity() > 0;
             case REDUCED -> mayChange && sameItem && fewer;
             case DROPPED -> mayChange && answer.quantity() == 0;
         };

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.store.client.ServiceabilityApi;
+import io.yike.contracts.store.model.DeclaredGoodsJson;
 import io.yike.contracts.store.model.FulfilmentJson;
 import io.yike.contracts.store.model.PriceJson;
 import io.yike.contracts.store.model.PricedLineJson;
@@ -17,6 +18,7 @@ import io.yike.order.SandboxSettings;
 import io.yike.order.quoting.Serviceability;
 import io.yike.order.quoting.domain.Article;
 import io.yike.order.quoting.domain.Buyer;
+import io.yike.order.quoting.domain.ItemSource;
 import io.yike.order.quoting.domain.Listing;
 import io.yike.order.quoting.domain.Missing;
 import io.yike.order.quoting.domain.PricedBy;
@@ -43,7 +45,7 @@ import org.springframework.web.service.annotation.GetExchange;
 
 /// Calls store-service over HTTP. Every failure is reported as `Unavailable`, which each caller handles in its own way.
 @Component
-class StoreServiceability implements Serviceability {
+public class StoreServiceability implements Serviceability {
 
     private static final Logger log = LoggerFactory.getLogger(StoreServiceability.class);
 
@@ -172,7 +174,8 @@ class StoreServiceability implements Serviceability {
                                     line.getSecondName(),
                                     line.getPicture(),
                                     null,
-                                    line.getCategory())));
+                                    line.getCategory(),
+                                    null)));
         }
         return listings;
     }
@@ -203,6 +206,12 @@ class StoreServiceability implements Serviceability {
         return prices;
     }
 
+    /// Converts a line's unlisted goods for store-service.
+    public static DeclaredGoodsJson declared(ItemSource.Unlisted unlisted, @Nullable String name, Money value) {
+        return new DeclaredGoodsJson(
+                Objects.requireNonNull(name), price(value), unlisted.ageCheck(), unlisted.needsNoLicence());
+    }
+
     /// Converts a line, with its price limit. The buyer's own price is the limit, except at a counter, which has none.
     /// A platform sells at its own prices and sets the store's limit separately.
     private WantedLineJson line(RequestedBasket requested, RequestedLine line) {
@@ -210,9 +219,14 @@ class StoreServiceability implements Serviceability {
         Substitution substitution = requested.stores().roundId() == null ? line.substitution() : Substitution.REFUSED;
         WantedLineJson json = new WantedLineJson(line.sku(), line.quantity())
                 .weightGrams(line.weightGrams())
+                .seenAtStoreId(line.seenAtStoreId())
                 .substitution(WantedLineJson.SubstitutionEnum.fromValue(WireValues.wireValue(substitution)));
         Money buyerPrice = line.buyerPrice();
         Money explicitLimit = requested.pricedBy() == PricedBy.PLATFORM ? line.storePriceAtMost() : buyerPrice;
+        ItemSource.Unlisted unlisted = line.unlisted();
+        if (unlisted != null) {
+            return json.unlisted(declared(unlisted, line.name(), Objects.requireNonNull(buyerPrice)));
+        }
         if (requested.storeId() != null) {
             // A point of sale that knows no special prices may have taken the regular price.
             return requested.prepaid() && buyerPrice != null ? json.unitPrice(price(buyerPrice)) : json;

@@ -37,6 +37,21 @@ public record Basket(
         return lines.stream().map(BasketLine::total).reduce(Money::plus).orElseThrow();
     }
 
+    /// Returns the total without declared values, which earn no free delivery.
+    public Money listedGoodsTotal() {
+        return lines.stream()
+                .filter(line -> line.unlisted() != null)
+                .map(BasketLine::total)
+                .reduce(goodsTotal(), Money::minus);
+    }
+
+    /// The same basket for a buyer who saw this store's items in a quote.
+    public Basket seenInQuoteOf(UUID quotedStoreId) {
+        List<BasketLine> seen =
+                lines.stream().map(line -> line.seenInQuoteOf(quotedStoreId)).toList();
+        return new Basket(kind, fulfilment, storeId, seen, destination, window);
+    }
+
     /// The same basket with a discount spread over its lines.
     public Basket discountedBy(Money discount) {
         List<RequestedLine> priced = lines.stream()
@@ -48,7 +63,8 @@ public record Basket(
                         line.substitution(),
                         line.forAll(),
                         line.storePriceAtMost(),
-                        line.weightGrams()))
+                        line.weightGrams(),
+                        line.source()))
                 .toList();
         List<BasketLine> discountedLines = BasketRules.applyDiscount(priced, discount).stream()
                 .map(line -> line.withUnitPrice(Objects.requireNonNull(line.buyerPrice())))
@@ -113,7 +129,8 @@ public record Basket(
                         line.forAll(),
                         null,
                         line.weightGrams(),
-                        null))
+                        null,
+                        line.source()))
                 .sorted(Comparator.comparing(BasketLine::sku)
                         .thenComparingInt(BasketLine::quantity)
                         .thenComparing(line -> Objects.requireNonNullElse(line.weightGrams(), 0))

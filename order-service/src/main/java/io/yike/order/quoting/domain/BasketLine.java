@@ -1,6 +1,7 @@
 package io.yike.order.quoting.domain;
 
 import io.yike.payments.Money;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// One line of a basket.
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param storePriceAtMost the most that a store may charge for one piece; null for the city's default limit
 /// @param weightGrams the weight of the one piece of a weighed line; null for an item sold by the piece
 /// @param listing how the quoted store lists the item; null if no store was asked, or if it lacks the item
+/// @param source null if the SKU alone names the goods
 public record BasketLine(
         String sku,
         @Nullable String name,
@@ -20,7 +22,8 @@ public record BasketLine(
         @Nullable Money forAll,
         @Nullable Money storePriceAtMost,
         @Nullable Integer weightGrams,
-        @Nullable Listing listing) {
+        @Nullable Listing listing,
+        @Nullable ItemSource source) {
 
     public BasketLine {
         if (quantity < 1) {
@@ -40,12 +43,46 @@ public record BasketLine(
             Substitution substitution,
             @Nullable Money forAll,
             @Nullable Money storePriceAtMost) {
-        this(sku, name, quantity, unitPrice, substitution, forAll, storePriceAtMost, null, null);
+        this(sku, name, quantity, unitPrice, substitution, forAll, storePriceAtMost, null, null, null);
     }
 
     BasketLine with(@Nullable Listing storeListing) {
         return new BasketLine(
-                sku, name, quantity, unitPrice, substitution, forAll, storePriceAtMost, weightGrams, storeListing);
+                sku,
+                name,
+                quantity,
+                unitPrice,
+                substitution,
+                forAll,
+                storePriceAtMost,
+                weightGrams,
+                storeListing,
+                source);
+    }
+
+    /// Returns the line as one that the buyer saw at the quoted store, unless it says otherwise or that store lacks it.
+    BasketLine seenInQuoteOf(UUID storeId) {
+        return source != null || listing == null
+                ? this
+                : new BasketLine(
+                        sku,
+                        name,
+                        quantity,
+                        unitPrice,
+                        substitution,
+                        forAll,
+                        storePriceAtMost,
+                        weightGrams,
+                        listing,
+                        new ItemSource(storeId, null));
+    }
+
+    public @Nullable UUID seenAtStoreId() {
+        return source == null ? null : source.seenAtStoreId();
+    }
+
+    public ItemSource.@Nullable Unlisted unlisted() {
+        return source == null ? null : source.unlisted();
     }
 
     public Article article() {

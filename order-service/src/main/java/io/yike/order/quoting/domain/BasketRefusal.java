@@ -8,6 +8,8 @@ public record BasketRefusal(Rule rule, String field) {
     public enum Rule {
         /// An item appears on two lines, although the store has one price for it.
         DUPLICATE_SKU,
+        UNLISTED_NOT_POSSIBLE,
+        DECLARED_VALUE_TOO_LARGE,
         /// A platform must set the price of every line.
         PRICE_REQUIRED,
         /// The buyer gave no price, and no store has one.

@@ -5,8 +5,11 @@ import io.yike.travel.Coordinate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +18,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param currency the city's currency; other currencies are refused, because fees could not be added to them
 /// @param largestTotal the maximum total of the goods
+/// @param largestDeclaredValue the maximum total of the unlisted goods
 /// @param furthestWindow how far in the future a window may end
 /// @param shortestWindow the minimum part of a window that must lie in the future
 /// @param longestWindow the maximum length of a window
 public record BasketRules(
-        String currency, long largestTotal, Duration furthestWindow, Duration shortestWindow, Duration longestWindow) {
+        String currency,
+        long largestTotal,
+        long largestDeclaredValue,
+        Duration furthestWindow,
+        Duration shortestWindow,
+        Duration longestWindow) {
 
     /// A basket as the request describes it, before the rules are checked.
     ///
@@ -71,6 +80,9 @@ public record BasketRules(
 
     private @Nullable BasketRefusal refusal(BasketInput input, Instant now) {
         BasketRefusal refusal = linesRefusal(input);
+        if (refusal == null) {
+            refusal = sourcesRefusal(input);
+        }
         if (refusal == null) {
             refusal = placeRefusal(input);
         }
@@ -140,6 +152,34 @@ public record BasketRules(
         return discount != null && discount.isGreaterThan(total)
                 ? new BasketRefusal(BasketRefusal.Rule.DISCOUNT_TOO_LARGE, "discount")
                 : totalRefusal(total, input.pricedBy());
+    }
+
+    private @Nullable BasketRefusal sourcesRefusal(BasketInput input) {
+        boolean counter = input.kind() == Kind.COUNTER;
+        Map<String, RequestedLine> firstBySku = new HashMap<>();
+        for (int i = 0; i < input.lines().size(); i++) {
+            RequestedLine line = input.lines().get(i);
+            String field = "lines[" + i + "]";
+            // Prices and missing pieces are reported by SKU, so one SKU cannot mean two goods.
+            RequestedLine first = firstBySku.putIfAbsent(line.sku(), line);
+            if (first != null && !Objects.equals(first.source(), line.source())) {
+                return new BasketRefusal(BasketRefusal.Rule.DUPLICATE_SKU, field + ".sku");
+            }
+            UUID ownStore = input.stores().roundId() == null
+                    ? input.storeId()
+                    : input.stores().only();
+            if (line.seenAtStoreId() != null && ownStore != null && !ownStore.equals(line.seenAtStoreId())) {
+                return new BasketRefusal(BasketRefusal.Rule.STORE_NOT_POSSIBLE, field + ".seenAtStoreId");
+            }
+            if (line.unlisted() != null && (!counter || line.weightGrams() != null)) {
+                return new BasketRefusal(BasketRefusal.Rule.UNLISTED_NOT_POSSIBLE, field + ".unlisted");
+            }
+        }
+        List<RequestedLine> unlisted =
+                input.lines().stream().filter(line -> line.unlisted() != null).toList();
+        return total(unlisted, currency).amount() > largestDeclaredValue
+                ? new BasketRefusal(BasketRefusal.Rule.DECLARED_VALUE_TOO_LARGE, "lines")
+                : null;
     }
 
     private @Nullable BasketRefusal amountRefusal(@Nullable Money amount, boolean possible, String field) {

@@ -63,6 +63,10 @@ public record RequestedBasket(
                 pricedBy, kind, fulfilment, storeId, available, destination, window, stores, underProgramme, prepaid);
     }
 
+    public boolean hasUnlistedGoods() {
+        return lines.stream().anyMatch(line -> line.unlisted() != null);
+    }
+
     /// Returns a copy that the buyer collects.
     public RequestedBasket asPickup() {
         return new RequestedBasket(
@@ -85,7 +89,7 @@ public record RequestedBasket(
     }
 
     /// Returns a copy for an order under a programme. It drops the prices that the buyer gave, because the office
-    /// pays a share.
+    /// pays a share. It also drops where the items were seen, because a programme lists the SKUs of its own stores.
     public RequestedBasket forProgramme() {
         return withoutBuyersPrices(true);
     }
@@ -105,7 +109,8 @@ public record RequestedBasket(
                         line.substitution(),
                         null,
                         null,
-                        line.weightGrams()))
+                        line.weightGrams(),
+                        isUnderProgramme ? null : line.source()))
                 .toList();
         return new RequestedBasket(
                 pricedBy, kind, fulfilment, storeId, unpriced, destination, window, stores, isUnderProgramme, prepaid);

@@ -1,6 +1,7 @@
 package io.yike.order.quoting.domain;
 
 import io.yike.payments.Money;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// One line of a basket that is not priced yet.
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param forAll a platform's price for the whole line, if that differs from quantity times unit price
 /// @param storePriceAtMost the most that a store may charge a platform for one piece; null for the city's default limit
 /// @param weightGrams the weight of the one piece of a weighed line; null for an item sold by the piece
+/// @param source null if the SKU alone names the goods
 public record RequestedLine(
         String sku,
         @Nullable String name,
@@ -18,7 +20,8 @@ public record RequestedLine(
         Substitution substitution,
         @Nullable Money forAll,
         @Nullable Money storePriceAtMost,
-        @Nullable Integer weightGrams) {
+        @Nullable Integer weightGrams,
+        @Nullable ItemSource source) {
 
     public RequestedLine(
             String sku,
@@ -28,12 +31,20 @@ public record RequestedLine(
             Substitution substitution,
             @Nullable Money forAll,
             @Nullable Money storePriceAtMost) {
-        this(sku, name, quantity, buyerPrice, substitution, forAll, storePriceAtMost, null);
+        this(sku, name, quantity, buyerPrice, substitution, forAll, storePriceAtMost, null, null);
     }
 
     public RequestedLine(
             String sku, @Nullable String name, int quantity, @Nullable Money buyerPrice, Substitution substitution) {
         this(sku, name, quantity, buyerPrice, substitution, null, null);
+    }
+
+    public @Nullable UUID seenAtStoreId() {
+        return source == null ? null : source.seenAtStoreId();
+    }
+
+    public ItemSource.@Nullable Unlisted unlisted() {
+        return source == null ? null : source.unlisted();
     }
 
     public Article article() {
@@ -42,11 +53,12 @@ public record RequestedLine(
 
     BasketLine withUnitPrice(Money unitPrice) {
         return new BasketLine(
-                sku, name, quantity, unitPrice, substitution, forAll, storePriceAtMost, weightGrams, null);
+                sku, name, quantity, unitPrice, substitution, forAll, storePriceAtMost, weightGrams, null, source);
     }
 
     RequestedLine withTotal(Money total) {
-        return new RequestedLine(sku, name, quantity, buyerPrice, substitution, total, storePriceAtMost, weightGrams);
+        return new RequestedLine(
+                sku, name, quantity, buyerPrice, substitution, total, storePriceAtMost, weightGrams, source);
     }
 
     /// Returns the line with this many pieces fewer. At least one piece must remain.
@@ -55,6 +67,7 @@ public record RequestedLine(
         Money part = forAll == null || buyerPrice == null
                 ? null
                 : withUnitPrice(buyerPrice).partOf(left);
-        return new RequestedLine(sku, name, left, buyerPrice, substitution, part, storePriceAtMost, weightGrams);
+        return new RequestedLine(
+                sku, name, left, buyerPrice, substitution, part, storePriceAtMost, weightGrams, source);
     }
 }

@@ -166,7 +166,7 @@ class RoundForms {
                 Kind.ROUTED,
                 Fulfilment.PICKUP,
                 null,
-                List.of(new RequestedLine(skus.getFirst(), null, 1, null, Substitution.REFUSED, null, null, null)),
+                List.of(new RequestedLine(skus.getFirst(), null, 1, null, Substitution.REFUSED)),
                 null,
                 terms.point(),
                 start,
@@ -257,6 +257,7 @@ class RoundForms {
                         skus.size(),
                         true,
                         null,
+                        null,
                         null)
                 .getBody());
         Map<String, ProductSizeJson> itemsBySku = page.getItems().stream()
@@ -275,7 +276,7 @@ class RoundForms {
 
     private static RequestedLine sampleLine(ProductSizeJson item) {
         Integer grams = item.getUnit() == ItemUnitJson.WEIGHT ? SAMPLE_GRAMS : null;
-        return new RequestedLine(item.getSku(), null, 1, null, Substitution.REFUSED, null, null, grams);
+        return new RequestedLine(item.getSku(), null, 1, null, Substitution.REFUSED, null, null, grams, null);
     }
 
     /// Checks that the store could serve a sample order. Missing stock is accepted, because the store may enter it

@@ -21,7 +21,7 @@ class BasketRulesTest {
     private static final Coordinate DOOR = new Coordinate(31.2304, 121.4737);
     private static final UUID STORE = UUID.fromString("01937f3c-0000-7000-8000-000000000001");
     private static final BasketRules RULES =
-            new BasketRules("CNY", 100_000, Duration.ofDays(7), Duration.ofMinutes(10), Duration.ofHours(24));
+            new BasketRules("CNY", 100_000, 50_000, Duration.ofDays(7), Duration.ofMinutes(10), Duration.ofHours(24));
 
     @Test
     void acceptsAValidBasket() {

@@ -2,6 +2,7 @@ package io.yike.store.inventory.domain;
 
 import io.yike.payments.Money;
 import io.yike.store.ranking.Codes;
+import io.yike.store.ranking.Goods;
 import io.yike.store.ranking.ItemName;
 import io.yike.store.ranking.Weight;
 import java.time.Instant;
@@ -87,6 +88,11 @@ public record Item(
 
     public boolean isMissing() {
         return sale.missingSince() != null;
+    }
+
+    public Goods goods() {
+        return Goods.of(
+                sku, ItemName.of(description.name(), description.presentation().size()), description.barcodes());
     }
 
     /// Whether the code is its SKU or one of its barcodes, ignoring leading zeros.

@@ -16,6 +16,7 @@ import io.yike.contracts.event.RoundClosed;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
 import io.yike.payments.Money;
+import io.yike.store.inventory.SeenItems;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Window;
 import io.yike.store.routing.ChangeRouting;
@@ -25,6 +26,7 @@ import io.yike.store.routing.EndRouting.EndOutcome;
 import io.yike.store.routing.PassOn;
 import io.yike.store.routing.StartRouting;
 import io.yike.store.routing.domain.RoutedOrder;
+import io.yike.store.routing.domain.Unlisted;
 import io.yike.travel.Coordinate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -35,12 +37,12 @@ import org.springframework.context.annotation.Configuration;
 class OrderMessages {
 
     @Bean
-    EventHandler<OrderPlaced> orderPlaced(StartRouting startRouting) {
+    EventHandler<OrderPlaced> orderPlaced(StartRouting startRouting, SeenItems seenItems) {
         return EventHandler.of(
                 OrderPlaced.TYPE,
                 OrderPlaced.class,
                 OrderPlaced::orderId,
-                event -> startRouting.placed(order(event.data()))
+                event -> startRouting.placed(order(event.data(), seenItems))
                         ? EventOutcome.applied()
                         : EventOutcome.ignored("known"));
     }
@@ -164,13 +166,13 @@ class OrderMessages {
         };
     }
 
-    private static RoutedOrder order(OrderPlaced placed) {
+    private static RoutedOrder order(OrderPlaced placed, SeenItems seenItems) {
         Point destination = placed.destination();
         return new RoutedOrder(
                 placed.orderId(),
                 Fulfilment.valueOf(placed.fulfilment().name()),
                 placed.kind() == OrderPlaced.Kind.COUNTER ? placed.storeId() : null,
-                placed.lines().stream().map(OrderMessages::line).toList(),
+                placed.lines().stream().map(line -> line(line, seenItems)).toList(),
                 placed.pricedBy() == OrderPlaced.PricedBy.STORE,
                 destination == null ? null : new Coordinate(destination.lat(), destination.lng()),
                 placed.window() == null
@@ -187,7 +189,8 @@ class OrderMessages {
                 placed.substituteSkus());
     }
 
-    private static RoutedOrder.Line line(OrderedLine line) {
+    private static RoutedOrder.Line line(OrderedLine line, SeenItems seenItems) {
+        var unlisted = line.unlisted();
         var limit = line.storePriceAtMost() == null ? line.defaultStorePriceAtMost() : line.storePriceAtMost();
         return new RoutedOrder.Line(
                 line.line(),
@@ -197,6 +200,10 @@ class OrderMessages {
                 line.substitution() == OrderedLine.Substitution.ALLOWED,
                 limit == null ? null : new Money(limit.amount(), limit.currency()),
                 line.weightGrams(),
-                line.storePriceAtMost() == null && limit != null);
+                line.storePriceAtMost() == null && limit != null,
+                seenItems.goodsOf(line.seenAtStoreId(), line.sku()),
+                unlisted == null
+                        ? null
+                        : new Unlisted(unlisted.name(), unlisted.ageCheck(), unlisted.needsNoLicence()));
     }
 }

@@ -35,6 +35,9 @@ public record OfferedLine(
         @Nullable Weight weight,
         ItemSnapshot item) {
 
+    /// The SKU of a line for which the store has no item. The ordered code could be that of other goods there.
+    public static final String NO_ITEM = "yike:unlisted";
+
     /// Creates a line of pieces that were ordered by their SKU.
     public OfferedLine(
             int line,

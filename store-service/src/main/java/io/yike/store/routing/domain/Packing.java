@@ -54,7 +54,7 @@ public sealed interface Packing {
         public SortedMap<String, Integer> pieces() {
             SortedMap<String, Integer> pieces = new TreeMap<>();
             lines.stream()
-                    .filter(line -> line.quantity() > 0)
+                    .filter(line -> line.quantity() > 0 && !line.sku().equals(OfferedLine.NO_ITEM))
                     .forEach(line -> pieces.merge(line.sku(), line.stock(), Integer::sum));
             return pieces;
         }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,31 +29,34 @@ public final class Picks {
         }
 
         /// Returns the store's item for this line; null if the store lacks it, sells it in another unit, or
-        /// has moved its barcode.
+        /// now has other goods under its code.
         @Nullable Item item(Map<String, Item> shelf) {
             Item item = shelf.get(sku);
-            return item != null && item.isWeighed() == (line.grams() != null) && item.hasCode(line.sku()) ? item : null;
+            return item != null && item.isWeighed() == (line.grams() != null) && line.means(item) ? item : null;
         }
     }
 
     /// Matches the lines with the store's items.
     ///
     /// @param missing the pieces that the store lacks, by ordered code; deducted from lines that may be changed
-    /// @param skuOf returns the store's SKU for an ordered code
-    public Picks(RoutedOrder order, Map<String, Integer> missing, UnaryOperator<String> skuOf) {
+    /// @param skuOf returns the store's SKU for a line, or null if the store lacks its goods
+    public Picks(RoutedOrder order, Map<String, Integer> missing, Function<RoutedOrder.Line, @Nullable String> skuOf) {
         this.order = order;
         Map<String, Integer> left = new HashMap<>(missing);
         for (RoutedOrder.Line line : order.lines()) {
             int missingQuantity = line.changeable() ? Math.min(left.getOrDefault(line.sku(), 0), line.quantity()) : 0;
             left.merge(line.sku(), -missingQuantity, Integer::sum);
-            picks.add(new Pick(line, skuOf.apply(line.sku()), line.quantity() - missingQuantity));
+            String sku = line.unlisted() == null ? skuOf.apply(line) : null;
+            picks.add(new Pick(line, sku == null ? OfferedLine.NO_ITEM : sku, line.quantity() - missingQuantity));
         }
     }
 
     /// Returns the pieces or grams to reserve by SKU, with 0 for items that the store lacks.
     public SortedMap<String, Integer> stock() {
         SortedMap<String, Integer> stock = new TreeMap<>();
-        picks.forEach(pick -> stock.merge(pick.sku(), pick.stock(), Integer::sum));
+        picks.stream()
+                .filter(pick -> pick.line().unlisted() == null)
+                .forEach(pick -> stock.merge(pick.sku(), pick.stock(), Integer::sum));
         return stock;
     }
 
@@ -78,7 +81,7 @@ public final class Picks {
         for (Pick pick : picks) {
             Integer grams = pick.line().grams();
             Money price = pick.line().unitPrice();
-            if (!shelf.containsKey(pick.sku())) {
+            if (pick.line().unlisted() == null && !shelf.containsKey(pick.sku())) {
                 descriptionsBySku.put(
                         pick.sku(),
                         grams == null
@@ -141,6 +144,15 @@ public final class Picks {
                 : item.priceIfPaid(pick.line().unitPrice(), pick.line().grams());
     }
 
+    private static String nameWithoutItem(RoutedOrder.Line line) {
+        if (line.unlisted() != null) {
+            return line.unlisted().name();
+        }
+        return line.goods() == null || line.goods().name().isEmpty()
+                ? line.sku()
+                : line.goods().name();
+    }
+
     private List<OfferedLine> lines(
             Map<String, Item> shelf, CategoryDefaults defaults, boolean capsExplicitLimits, boolean capsDefaultLimits) {
         List<OfferedLine> lines = new ArrayList<>();
@@ -161,7 +173,7 @@ public final class Picks {
             lines.add(new OfferedLine(
                     line.line(),
                     pick.sku(),
-                    item == null ? line.sku() : item.name(),
+                    item == null ? nameWithoutItem(line) : item.name(),
                     line.quantity(),
                     pick.pieces(),
                     line.unitPrice(),

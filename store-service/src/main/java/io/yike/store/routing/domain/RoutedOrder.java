@@ -3,6 +3,7 @@ package io.yike.store.routing.domain;
 import io.yike.payments.Money;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.ranking.CourierArrivals;
+import io.yike.store.ranking.Goods;
 import io.yike.store.ranking.Need;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Terms;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An order as order-service published it when it was placed.
@@ -65,6 +67,8 @@ public record RoutedOrder(
     /// @param storePriceAtMost the most that a store may charge a platform per piece; null for no limit
     /// @param grams the ordered weight; the quantity is then 1. Null for an item that is sold by the piece
     /// @param limitByDefault whether `storePriceAtMost` is a default limit, which counts towards a separate total
+    /// @param goods the item that the buyer saw, as it was when the order was placed; null if `sku` alone decides
+    /// @param unlisted null for an item of a store
     public record Line(
             int line,
             String sku,
@@ -73,7 +77,21 @@ public record RoutedOrder(
             boolean changeable,
             @Nullable Money storePriceAtMost,
             @Nullable Integer grams,
-            boolean limitByDefault) {}
+            boolean limitByDefault,
+            @Nullable Goods goods,
+            @Nullable Unlisted unlisted) {
+
+        /// Whether the item is what the buyer ordered.
+        public boolean means(Item item) {
+            return goods == null ? item.hasCode(sku) : goods.isSameAs(item.goods());
+        }
+    }
+
+    public List<Unlisted> unlistedGoods() {
+        return lines.stream()
+                .flatMap(line -> Stream.ofNullable(line.unlisted()))
+                .toList();
+    }
 
     public Terms terms() {
         return new Terms(roundId != null || programmeId != null, paidAtHandOver, toLocker, placedAt);
@@ -112,7 +130,8 @@ public record RoutedOrder(
         for (Line line : lines) {
             // A round holds a line in full or not at all, so that its packing sheet equals the reserved stock.
             boolean mayLack = line.changeable() && roundId == null;
-            Need need = Need.ofLine(line.quantity(), line.grams(), mayLack, limit(line), line.limitByDefault());
+            Need need = Need.ofLine(
+                    line.quantity(), line.grams(), mayLack, limit(line), line.limitByDefault(), line.goods());
             needs.merge(line.sku(), need, Need::plus);
         }
         return needs;

@@ -30,7 +30,9 @@ public final class FieldVisibility {
         allow(
                 EnumSet.allOf(Visibility.class),
                 "number ageRestricted unattended incomplete kind fulfilment pricedBy lines line sku quantity weightGrams weighed unitPrice substitution substituteFor substituteSkus outcome goodsTotal deliveryFee total amount currency");
-        allow(EnumSet.of(WHOLE, BUYER, STORE), "secondName picture photoId taxRate");
+        allow(
+                EnumSet.of(WHOLE, BUYER, STORE),
+                "secondName picture photoId taxRate storeSku unlisted ageCheck needsNoLicence");
         // Outcomes, times and reasons.
         allow(
                 EnumSet.allOf(Visibility.class),
@@ -44,7 +46,7 @@ public final class FieldVisibility {
         // The buyer's identity, address and payment.
         allow(
                 EnumSet.of(WHOLE, BUYER),
-                "quoteId quotedStoreId destination toLocker paymentMethod storePriceAtMost defaultStorePriceAtMost");
+                "quoteId quotedStoreId seenAtStoreId destination toLocker paymentMethod storePriceAtMost defaultStorePriceAtMost");
         allow(EnumSet.of(WHOLE, BUYER, OFFICE), "residentId fee refunded");
         allow(EnumSet.allOf(Visibility.class), "byHand");
         // A platform's own reference. A resident has the same visibility, so EventSchemas adds it by party.
