@@ -50,6 +50,9 @@ store-service:
   changeItemAvailability:
     own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: manages items for a store without a POS}
+  markSoldOut:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   setSpecialPrice:
     own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: manages items for a store without a POS}

@@ -605,7 +605,7 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: 'Rejected: `count_outdated` (a more recent count exists), `barcode_taken` (another item of the store has the barcode), `unit_in_use` (the unit cannot change while orders hold the item).'
+          description: 'Rejected: `count_outdated` (a more recent count exists), `barcode_taken` (another item of the store has the barcode), `unit_in_use` (the unit cannot change while orders hold the item), `count_required` (the item must be counted).'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
@@ -613,6 +613,7 @@ paths:
                 count_outdated: {value: {type: 'urn:yike:problem:count_outdated', title: A more recent count exists, status: 409, code: count_outdated}}
                 barcode_taken: {value: {type: 'urn:yike:problem:barcode_taken', title: Another item of the store has this barcode, status: 409, code: barcode_taken}}
                 unit_in_use: {value: {type: 'urn:yike:problem:unit_in_use', title: The unit cannot change while orders hold the item, status: 409, code: unit_in_use}}
+                count_required: {value: {type: 'urn:yike:problem:count_required', title: The items of a machine and those kept for rounds and programmes must be counted, status: 409, code: count_required}}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422': {$ref: '#/components/responses/ItemRefused'}
@@ -645,9 +646,53 @@ paths:
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: 'Rejected: `count_required` (count the item before you keep it).'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              examples:
+                count_required: {value: {type: 'urn:yike:problem:count_required', title: The items of a machine and those kept for rounds and programmes must be counted, status: 409, code: count_required}}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422': {$ref: '#/components/responses/NotThen'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/items/{sku}/sold-out:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+      - {$ref: '#/components/parameters/Sku'}
+    put:
+      tags: [Items]
+      operationId: markSoldOut
+      summary: Mark an uncounted item as sold out
+      description: Buyers still see the item. Orders that already contain it keep it. The request is idempotent.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SoldOutMark'}
+            example: {period: today}
+      responses:
+        '200':
+          description: The updated item.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Item'}
+              example: {sku: bun, name: Steamed bun, price: {amount: 250, currency: CNY}, uncounted: true, onHand: 1000000, reserved: 0, available: 0, shortage: 0, missingSince: '2026-11-23T08:55:04Z', soldOutUntil: '2026-11-23T16:00:00Z', updatedAt: '2026-11-23T08:55:04Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: 'Rejected: `item_counted` (report a count of zero instead).'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              examples:
+                item_counted: {value: {type: 'urn:yike:problem:item_counted', title: A counted item is sold out by a count of zero, status: 409, code: item_counted}}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/stores/{storeId}/items/{sku}/special-price:
@@ -2752,6 +2797,7 @@ components:
         details: {type: string, maxLength: 1000, description: 'A description for buyers, such as ingredients and storage. Omit it to keep the current value; send an empty string to remove it.'}
         secondDetails: {type: string, maxLength: 1000, description: 'The description in the second language. Omit it to keep the current value; send an empty string to remove it.'}
         taxRate: {type: string, maxLength: 6, pattern: '^([0-9]{1,2}([.][0-9]{1,3})?)?$', description: "The rate of the tax that the price includes, in percent, such as `6` or `8.875`. Omit it to keep the current value; send an empty string to use the rate of the item's category."}
+        uncounted: {type: boolean, description: 'Whether the item is sold without a count, until `markSoldOut`. If true, `onHand` is ignored. A stock count makes the item counted again, and so does false, with `onHand` or 0. Kept items and those of an unattended store must be counted. Omit it to keep the current value. Default for a new item: false.'}
     Price:
       type: object
       additionalProperties: false
@@ -2809,6 +2855,8 @@ components:
         secondDetails: {type: string, description: 'The description in the second language.'}
         taxRate: {type: string, description: "The item's own rate of included tax, in percent. If absent, the store's `getTaxRates` apply."}
         fullName: {type: string, description: 'The name with the size, as offers show it.'}
+        uncounted: {type: boolean, description: 'True if the item is sold without a count. `onHand` is then at least 1,000,000, sales do not lower it, and `missingSince` means sold out. Otherwise absent.'}
+        soldOutUntil: {type: string, format: date-time, description: 'When an uncounted item that is sold out for today is on sale again. Orders for a later window can include it.'}
     SpecialPriceSetting:
       type: object
       additionalProperties: false
@@ -2930,6 +2978,12 @@ components:
       format: date-time
       description: |-
         Time of an action done offline. At most 24 hours ago, and not before the previous action on the same resource. The client's clock may be up to 2 minutes fast. Default: now.
+    SoldOutMark:
+      type: object
+      additionalProperties: false
+      required: [period]
+      properties:
+        period: {type: string, enum: [today, until_further_notice, none], description: "`today` ends at midnight in the store's time zone, or when the store closes if that is by 06:00. `none` puts the item back on sale."}
     StockAdjustment:
       type: object
       additionalProperties: false
@@ -3201,6 +3255,7 @@ components:
         weightGrams: {type: integer, format: int32, description: 'The ordered weight in grams, for an item that is sold by weight. `quantity` is then 1.'}
         counted: {type: integer, format: int32, description: 'The item''s stock, in units or grams.'}
         shortage: {type: integer, format: int32, description: 'The units or grams that all orders together need beyond `counted`.'}
+        uncounted: {type: boolean, description: 'True if the item is sold without a count. Otherwise absent.'}
     ComingOrderPage:
       type: object
       required: [items]

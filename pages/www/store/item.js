@@ -14,6 +14,7 @@ import { goodsTexts } from './goods/texts.js';
 import { categoryList, changedPresentation, presentationFields, sizeField } from './presentation/presentation.js';
 import { specialOf } from './special/price.js';
 import { texts as specialTexts } from './special/texts.js';
+import { texts as stockTexts } from './stock/texts.js';
 import { itemOf, saveStockCount, readItem, replaceItem, storeState } from './store-state.js';
 import { findItems, isBarcode, searchOnServer } from './item-search.js';
 import { texts as termsTexts } from './terms/texts.js';
@@ -40,6 +41,8 @@ let error = '';
  * @type {Item['unit']}
  */
 let unit;
+/** The item number of a new item without a barcode. A second attempt to save uses the same one. */
+let spareSku = '';
 /** Counts opened items, so that a slow photo upload is not attached to the next item. */
 let openCount = 0;
 
@@ -54,6 +57,7 @@ export function edit(item, search = '') {
   photo = undefined;
   unit = undefined;
   error = '';
+  spareSku = `Y${Math.round(now()).toString(36).toUpperCase()}`;
   openCount += 1;
   redraw();
   if (!item?.sku) return;
@@ -85,6 +89,7 @@ export async function finish() {
   return !edited;
 }
 
+const isMachine = () => Boolean(storeState.profile?.unattended);
 const isWeighed = () => (unit ?? edited?.unit) === 'weight';
 
 /**
@@ -107,9 +112,12 @@ async function save(formElement) {
   const form = new FormData(formElement);
   const text = (/** @type {string} */ name) => String(form.get(name) ?? '').trim();
   const item = edited ?? {};
-  const sku = item.sku && !isNewItem ? item.sku : text('sku');
+  const sku = item.sku && !isNewItem ? item.sku : text('sku') || spareSku;
   const currency = item.price?.currency ?? city.currency;
   const onHand = Math.round(Number(text('count')) * (isWeighed() ? STOCK_GRAMS : 1));
+  const uncounted = !text('count');
+  const changesCounting = uncounted !== Boolean(item.uncounted);
+  const stock = uncounted ? { uncounted } : { onHand };
   const changesUnit = isWeighed() !== (item.unit === 'weight');
   const barcodes = form
     .getAll('code')
@@ -140,7 +148,8 @@ async function save(formElement) {
       ...((changesUnit || amount !== shownPrice(item)) && {
         price: { amount: isWeighed() ? Math.round((amount * 1000) / shownGrams()) : amount, currency },
       }),
-      ...(changesUnit && { unit, onHand }),
+      ...(changesUnit && { unit }),
+      ...((changesUnit || changesCounting) && stock),
       ...(barcodes.join() !== barcodesOf(item).join() && (barcodes.length ? { barcodes } : { barcode: '' })),
       ...(text('category') !== (item.category ?? '') && { category: text('category') }),
       ...changedPresentation(form, item),
@@ -151,7 +160,10 @@ async function save(formElement) {
     };
     if (isNewItem) {
       replaceItem(
-        await requestWithRetry('PUT', pathOf(sku), { ...changed, onHand, countedAt: new Date(now()).toISOString() }),
+        await requestWithRetry('PUT', pathOf(sku), {
+          ...changed,
+          ...(!uncounted && { onHand, countedAt: new Date(now()).toISOString() }),
+        }),
       );
     } else {
       if (Object.keys(changed).length) {
@@ -159,7 +171,8 @@ async function save(formElement) {
         replaceItem(await requestWithRetry('PUT', pathOf(sku), { name, price, capability, licence, ...changed }));
       }
       // Saving an item that is marked as missing records a stock count, even if the quantity is unchanged.
-      if (!changesUnit && (onHand !== item.onHand || item.missingSince)) await saveStockCount(sku, onHand);
+      if (!uncounted && !changesUnit && !changesCounting && (onHand !== item.onHand || item.missingSince))
+        await saveStockCount(sku, onHand);
     }
     if (photo)
       replaceItem(
@@ -243,7 +256,8 @@ const field = (label, name, value, type = 'text') =>
       step=${type === 'number' && isWeighed() ? 0.001 : nothing}
       inputmode=${name === 'price' ? 'decimal' : nothing}
       .value=${String(value ?? '')}
-      ?required=${name !== 'category'}
+      ?required=${name === 'name' || name === 'price' || (name === 'count' && isMachine())}
+      placeholder=${name === 'sku' ? stockTexts.noBarcode : name === 'count' && !isMachine() ? stockTexts.notCounted : nothing}
       list=${name === 'category' ? 'categories' : nothing}
       autocomplete="off"
   /></label>`;
@@ -338,10 +352,14 @@ export const itemSheet = editSpecial =>
       ${field(
         isWeighed() ? (usesPounds() ? goodsTexts.pounds : goodsTexts.kilograms) : texts.onTheShelf,
         'count',
-        edited.onHand && edited.unit === 'weight' ? fromGrams(edited.onHand, STOCK_GRAMS) : edited.onHand,
+        edited.uncounted
+          ? ''
+          : edited.onHand && edited.unit === 'weight'
+            ? fromGrams(edited.onHand, STOCK_GRAMS)
+            : edited.onHand,
         'number',
       )}
-      ${unitField()}
+      ${isMachine() ? nothing : html`<small>${stockTexts.countHint}</small>`} ${unitField()}
       <div class="pair">
         ${field(
           `${commonTexts.price} (${currencySign(edited.price?.currency)}${isWeighed() ? `/${shownUnit()}` : ''})`,

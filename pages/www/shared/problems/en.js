@@ -57,6 +57,9 @@ export default {
   order_not_completed: 'This is possible once the order is completed.',
   refund_not_stuck: 'This refund is not stuck right now. Reload the list.',
   too_many_checkouts: 'There were too many attempts to pay. Please start again.',
+  count_required:
+    'Enter a quantity. Items in a machine, and those only for group buys and programmes, must be counted.',
+  item_counted: 'This item is counted. Enter a quantity of 0 instead.',
   unit_in_use: 'Open orders contain this item. Change its unit after they are picked up.',
   not_sold_by_weight: 'This item is not sold by weight.',
   way_not_offered: 'This payment method is not available.',
@@ -91,7 +94,8 @@ export default {
   drop_off_weighed: 'This drop-off has already been weighed.',
   duplicate_entry: 'There is a duplicate entry.',
   unlisted_not_possible: 'Goods that are not listed cannot have a coupon or a subsidy.',
-  declared_value_too_large: 'The value is above the city’s limit for goods that are not listed. Enter the goods as items instead.',
+  declared_value_too_large:
+    'The value is above the city’s limit for goods that are not listed. Enter the goods as items instead.',
   duplicate_sku: 'An item is listed twice.',
   end_before_start: 'The end must come after the start.',
   endpoint_disabled: 'This endpoint is disabled.',

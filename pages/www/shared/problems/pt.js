@@ -59,6 +59,9 @@ export default {
   order_not_completed: 'Só é possível depois de a encomenda estar concluída.',
   refund_not_stuck: 'Este reembolso não está bloqueado. Atualize a lista.',
   too_many_checkouts: 'Houve demasiadas tentativas de pagamento. Comece de novo.',
+  count_required:
+    'Indique a quantidade. Os artigos de máquinas e os reservados a compras em grupo e programas têm de ser contados.',
+  item_counted: 'Este artigo é contado. Indique a quantidade 0.',
   unit_in_use: 'Há encomendas com este artigo. Mude a unidade depois de saírem.',
   not_sold_by_weight: 'Este artigo não é vendido a peso.',
   way_not_offered: 'Esta forma de pagamento não está disponível.',
@@ -92,7 +95,8 @@ export default {
   drop_off_weighed: 'O depósito já foi pesado.',
   duplicate_entry: 'Há um elemento repetido.',
   unlisted_not_possible: 'Os artigos não registados não podem ter cupão nem subsídio.',
-  declared_value_too_large: 'O valor excede o limite da cidade para artigos não registados. Registe os artigos um a um.',
+  declared_value_too_large:
+    'O valor excede o limite da cidade para artigos não registados. Registe os artigos um a um.',
   duplicate_sku: 'Há um artigo em duas linhas.',
   end_before_start: 'O fim tem de ser depois do início.',
   endpoint_disabled: 'Este endpoint está desativado.',

@@ -55,6 +55,8 @@ export default {
   order_not_completed: '订单完成后才能操作。',
   refund_not_stuck: '这笔退款目前不是失败状态，请刷新列表。',
   too_many_checkouts: '支付尝试次数过多，请重新下单或预约。',
+  count_required: '请填写库存数量。售货机商品和团购、保供专用商品必须计库存。',
+  item_counted: '这件商品计库存，请把库存数量改为 0。',
   unit_in_use: '还有订单占用该商品，请在订单取走后再改单位。',
   not_sold_by_weight: '该商品不按重量销售。',
   way_not_offered: '暂不支持这种支付方式。',

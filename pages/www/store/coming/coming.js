@@ -102,7 +102,7 @@ function neededCard(orders) {
         const format = line.weightGrams ? weight : String;
         return html`<li>
           ${itemPicture(itemOf(line.sku) ?? line)}<span class="grow"
-            >${lineName(line)}<small>${texts.inStock(format(line.counted))}</small>${
+            >${lineName(line)}${line.uncounted ? nothing : html`<small>${texts.inStock(format(line.counted))}</small>`}${
               line.shortage ? html`<small class="hot">${texts.short(format(line.shortage))}</small>` : nothing
             }</span
           ><b class="say">${format(amount)}</b>

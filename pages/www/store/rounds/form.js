@@ -149,11 +149,9 @@ function itemRow(sku, isChosen) {
   const item = itemOf(sku);
   const name = item ? itemName(item) : sku;
   const { skus } = draft();
-  const facts =
-    item &&
-    (item.unit === 'weight'
-      ? `${pricePerWeight(sellingPrice(item))} · ${texts.inStock(weight(item.available))}`
-      : `${formatMoney(sellingPrice(item))} · ${texts.inStock(String(item.available))}`);
+  const isWeighed = item?.unit === 'weight';
+  const stock = item && !item.uncounted ? ` · ${texts.inStock((isWeighed ? weight : String)(item.available))}` : '';
+  const facts = item && (isWeighed ? pricePerWeight : formatMoney)(sellingPrice(item)) + stock;
   return html`<li>
     <span class="grow"><b>${name}</b><small>${facts}</small></span>
     <button

@@ -30,4 +30,13 @@ export default {
   noItemsYet: 'No items yet',
   addFirst: 'Add an item, or import a spreadsheet.',
   narrowSearch: 'These are the best matches. Type more to find others.',
+  notCounted: 'Not counted',
+  mark: { today: 'Sold out today', until_further_notice: 'Until further notice', none: 'Back on sale' },
+  marked: {
+    today: 'Sold out until tomorrow',
+    until_further_notice: 'Sold out until further notice',
+    none: 'On sale again',
+  },
+  countHint: 'Leave it empty if you do not count this item. It is then on sale until you mark it sold out.',
+  noBarcode: 'Leave empty if it has none',
 };

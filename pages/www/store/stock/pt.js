@@ -30,4 +30,9 @@ export default {
   noItemsYet: 'Ainda sem artigos',
   addFirst: 'Adicione um artigo ou importe uma tabela.',
   narrowSearch: 'Estes são os melhores resultados. Escreva mais para encontrar outros.',
+  notCounted: 'Sem contagem',
+  mark: { today: 'Esgotado hoje', until_further_notice: 'Até novo aviso', none: 'Voltar a vender' },
+  marked: { today: 'Esgotado até amanhã', until_further_notice: 'Esgotado até novo aviso', none: 'De novo à venda' },
+  countHint: 'Deixe em branco se não conta este artigo. Fica à venda até o marcar como esgotado.',
+  noBarcode: 'Deixe em branco se não tiver',
 };

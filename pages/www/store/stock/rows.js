@@ -13,6 +13,7 @@ import { replaceItem, storeState } from '../store-state.js';
 import { saleBlockerOf } from '../terms/obstacle.js';
 import { texts as termsTexts } from '../terms/texts.js';
 import { STOCK_GRAMS } from '../weight-input.js';
+import { soldOutButtons, soldOutPeriod } from './sold-out.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Item} Item */
@@ -32,7 +33,9 @@ function note(item) {
   const problems = [
     shortage > 0 && texts.ordersNeed(formatAmount(item, shortage)),
     missingSince
-      ? goodsTexts.missingSince(`${formatDay(localDate(missingSince))} ${formatTime(missingSince)}`)
+      ? item.uncounted
+        ? texts.marked[soldOutPeriod(item)]
+        : goodsTexts.missingSince(`${formatDay(localDate(missingSince))} ${formatTime(missingSince)}`)
       : onSale !== false && saleBlockerOf(item, storeState.profile),
   ].filter(Boolean);
   if (problems.length) return problems.map(problem => html`<small class="hot">${problem}</small>`);
@@ -66,6 +69,9 @@ function priceButton(item, editSpecial) {
 /** @param {Item} item */
 function stockCell(item) {
   const { available, reserved, missingSince, onSale } = item;
+  if (item.uncounted)
+    return html`<small>${texts.notCounted}</small
+      >${reserved ? html`<small>${texts.reserved(formatAmount(item, reserved))}</small>` : nothing}`;
   const isLow = onSale !== false && available <= Math.round(LOW_STOCK * (item.unit === 'weight' ? STOCK_GRAMS : 1));
   return html`<b class=${isLow ? 'hot' : ''}>${formatAmount(item, available)}</b>${
       reserved
@@ -97,6 +103,7 @@ async function setOnSale({ sku }, onSale, changed) {
  */
 function saleSwitch(item, changed) {
   const isOn = item.onSale !== false;
+  const needsCount = Boolean(item.missingSince) && !item.uncounted;
   const toggle = () =>
     runAction(item.sku, async () => {
       await setOnSale(item, !isOn, changed);
@@ -110,8 +117,8 @@ function saleSwitch(item, changed) {
       type="checkbox"
       role="switch"
       aria-label=${texts.isForSale(itemName(item))}
-      .checked=${live(isRunning(item.sku) ? !isOn : isOn && !item.missingSince)}
-      ?disabled=${Boolean(item.missingSince)}
+      .checked=${live(isRunning(item.sku) ? !isOn : isOn && !needsCount)}
+      ?disabled=${needsCount}
       @change=${toggle}
   /></label>`;
 }
@@ -141,9 +148,11 @@ export const stockColumns = (edit, editSpecial, changed) => [
     isNumber: true,
     isLabelHidden: true,
     cell: item =>
-      html`<button class=${item.missingSince || item.shortage ? 'go' : ''} @click=${() => edit(item)}>
-        ${goodsTexts.countIt}
-      </button>`,
+      item.uncounted
+        ? soldOutButtons(item, changed)
+        : html`<button class=${item.missingSince || item.shortage ? 'go' : ''} @click=${() => edit(item)}>
+            ${goodsTexts.countIt}
+          </button>`,
   },
   { label: texts.forSale, isNumber: true, cell: item => saleSwitch(item, changed) },
 ];

@@ -28,4 +28,9 @@ export default {
   noItemsYet: '还没有商品',
   addFirst: '请添加商品或导入表格。',
   narrowSearch: '只显示最匹配的商品，请输入更多关键词。',
+  notCounted: '不计库存',
+  mark: { today: '今日售罄', until_further_notice: '长期售罄', none: '恢复售卖' },
+  marked: { today: '已售罄，明天自动恢复', until_further_notice: '已售罄，需手动恢复', none: '已恢复售卖' },
+  countHint: '不计库存的商品请留空，标记售罄前会一直在售。',
+  noBarcode: '没有条码可留空',
 };

@@ -275,6 +275,11 @@ class StoreAccessIT {
                                 "until",
                                 clock.instant().plusSeconds(3_600).toString())));
         allowEditors(walk, city, "endSpecialPrice", (call, id) -> call.delete("/v1/stores/" + id + special));
+        allowEditors(walk, city, "markSoldOut", (call, id) -> {
+            String bun = "/v1/stores/" + id + "/items/bun";
+            city.operator().put(bun, Map.of("name", "Bun", "price", StoreFixtures.money(1), "uncounted", true));
+            return call.put(bun + "/sold-out", Map.of("period", "today"));
+        });
         String photo = "/items/milk/photo";
         allowEditors(
                 walk,

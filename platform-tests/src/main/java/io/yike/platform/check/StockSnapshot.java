@@ -43,7 +43,9 @@ public final class StockSnapshot {
                            from (select distinct store_id, sku, id, pieces from later_sale where may_have_been_open) sale
                           group by store_id, sku) sold using (store_id, sku)
               left join (select store_id, sku, max(pieces) as pieces from need
-                          group by store_id, sku) needed using (store_id, sku)""";
+                          group by store_id, sku) needed using (store_id, sku)
+             -- The databases of earlier releases lack the column.
+             where not to_jsonb(item) @> '{"uncounted": true}'""";
 
     private final Map<String, Pieces> before;
 
@@ -61,7 +63,7 @@ public final class StockSnapshot {
         return new StockSnapshot(read(stores));
     }
 
-    /// Checks that the stock equals the snapshot minus the sales since. An item that was recounted is left out.
+    /// Checks that the stock equals the snapshot minus the sales since. Recounted and uncounted items are left out.
     public Invariant check(StackAddresses stack) throws SQLException {
         try (var stores = Database.open(stack.database("store-service"))) {
             return check(stores);

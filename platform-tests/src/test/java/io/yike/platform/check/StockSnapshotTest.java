@@ -34,6 +34,12 @@ class StockSnapshotTest {
                         .containsExactly("of item " + STORE + "/tea there were 20, 4 left, and there are 18");
             }
 
+            databases.plant("store-service", "update item set uncounted = true where sku = 'tea';");
+            try (var stores = databases.open("store-service")) {
+                assertThat(before.check(stores).violations()).isEmpty();
+            }
+            databases.plant("store-service", "update item set uncounted = false;");
+
             // A recount replaces the expected stock, so the item is left out.
             databases.plant("store-service", "update item set on_hand = 99, counted_at = now() where sku = 'tea';");
             try (var stores = databases.open("store-service")) {

@@ -17,6 +17,7 @@ import io.yike.store.restrictions.RestrictedCategories;
 import io.yike.store.restrictions.RestrictionRules;
 import io.yike.store.restrictions.StoreCategories;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +50,7 @@ public class ChangeLog {
     private static final String ITEM_COLUMNS = """
             SELECT item.store_id, item.sku, item.name, item.category, item.picture, item.price_amount, item.price_currency,
                    item.capability, item.licence, item.on_sale, item.missing_since IS NOT NULL AS missing, item.on_hand,
-                   item.second_name, item.size, item.keywords, item.kept, item.special_until,
+                   item.second_name, item.size, item.keywords, item.kept, item.special_until, item.sold_out_until,
                    CASE WHEN item.special_amount = item.price_amount AND item.lowest_amount > item.price_amount
                         THEN least(item.lowest_amount, item.regular_amount) END AS former_amount,
                    item.reserved, item.unit_grams, concat_ws(' ', item.barcode, item.other_barcodes) AS barcodes,
@@ -205,7 +206,10 @@ public class ChangeLog {
         String category = row.findText("category").orElse(null);
         CategorySetting setting = StoreCategories.setting(row);
         String barcodes = row.text("barcodes");
-        int available = row.flag("missing") ? 0 : row.integer("on_hand") - row.integer("reserved");
+        Instant soldOutUntil =
+                row.flag("missing") ? row.findInstant("sold_out_until").orElse(null) : null;
+        int available =
+                row.flag("missing") && soldOutUntil == null ? 0 : row.integer("on_hand") - row.integer("reserved");
         return new ItemRow(
                 row.uuid("store_id"),
                 row.text("sku"),
@@ -230,7 +234,8 @@ public class ChangeLog {
                                 setting),
                         row.integer("unit_grams") > 0,
                         row.flag("kept"),
-                        reduction(row)));
+                        reduction(row),
+                        soldOutUntil));
     }
 
     private static @Nullable Reduction reduction(Row row) throws SQLException {

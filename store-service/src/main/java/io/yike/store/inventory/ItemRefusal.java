@@ -17,6 +17,8 @@ public enum ItemRefusal {
     UNIT_NEEDS_PRICE("price", "A change of the unit needs a new price"),
     COUNT_NOT_WHOLE("onHand", "The stock of an item that is sold by the piece is a whole number"),
     COUNT_TOO_LARGE("onHand", "The stock exceeds the maximum"),
+    COUNT_REQUIRED("uncounted", "The items of a machine and those kept for rounds and programmes must be counted"),
+    ITEM_COUNTED("period", "A counted item is sold out by a count of zero"),
     PRICE_TOO_HIGH("price", "The price per kilogram exceeds the maximum"),
     SPECIAL_PRICE_NOT_LOWER("price.amount", "A special price must be above zero and below the regular price"),
     SPECIAL_PRICE_END_INVALID("until", "A special price must end within the next 31 days"),

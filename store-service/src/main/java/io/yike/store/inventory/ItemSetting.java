@@ -1,5 +1,6 @@
 package io.yike.store.inventory;
 
+import io.yike.store.inventory.domain.Counting;
 import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.registering.domain.Licence;
 import java.math.BigDecimal;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param inOwnUnit whether the price and stock of a weighed item refer to its own unit, as in a store's table,
 ///     instead of a kilogram and grams, as in the API
 /// @param kept whether only rounds and programmes sell the item; null for no change
+/// @param counting whether the stock is counted; an item that ends up uncounted ignores `counted`
 public record ItemSetting(
         String sku,
         DescriptionUpdate statement,
@@ -22,7 +24,8 @@ public record ItemSetting(
         @Nullable BigDecimal counted,
         @Nullable Instant countedAt,
         boolean inOwnUnit,
-        @Nullable Boolean kept) {
+        @Nullable Boolean kept,
+        Counting counting) {
 
     public ItemSetting {
         counted = counted == null ? null : counted.stripTrailingZeros();
@@ -36,7 +39,7 @@ public record ItemSetting(
             @Nullable BigDecimal counted,
             @Nullable Instant countedAt,
             boolean inOwnUnit) {
-        this(sku, statement, onSale, counted, countedAt, inOwnUnit, null);
+        this(sku, statement, onSale, counted, countedAt, inOwnUnit, null, Counting.UNSTATED);
     }
 
     /// Creates the update for a row of an import table whose stock is a whole number.
@@ -49,11 +52,16 @@ public record ItemSetting(
         this(sku, statement, onSale, counted == null ? null : BigDecimal.valueOf(counted), countedAt, true);
     }
 
+    public ItemSetting withCounting(Counting stated) {
+        return new ItemSetting(sku, statement, onSale, counted, countedAt, inOwnUnit, kept, stated);
+    }
+
     ItemSetting withLicence(Licence licence) {
-        return new ItemSetting(sku, statement.withLicence(licence), onSale, counted, countedAt, inOwnUnit, kept);
+        return new ItemSetting(
+                sku, statement.withLicence(licence), onSale, counted, countedAt, inOwnUnit, kept, counting);
     }
 
     ItemSetting withSku(String itemSku) {
-        return new ItemSetting(itemSku, statement, onSale, counted, countedAt, inOwnUnit, kept);
+        return new ItemSetting(itemSku, statement, onSale, counted, countedAt, inOwnUnit, kept, counting);
     }
 }

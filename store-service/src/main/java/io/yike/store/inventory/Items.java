@@ -49,7 +49,7 @@ public class Items {
                               shortage, counted_at, updated_at, other_barcodes, unit_grams, missing_since,
                               second_name, size, keywords, details, second_details, kept, tax_rate,
                               special_amount, special_since, special_until, regular_amount, lowest_amount,
-                              price_lowered_at, past_prices)
+                              price_lowered_at, past_prices, uncounted, sold_out_until)
             SELECT :store, * FROM unnest(CAST(:skus AS text[]), CAST(:names AS text[]), CAST(:amounts AS bigint[]),
                                          CAST(:currencies AS text[]), CAST(:capabilities AS text[]),
                                          CAST(:licences AS text[]), CAST(:categories AS text[]),
@@ -68,7 +68,8 @@ public class Items {
                                          CAST(:specialAmounts AS bigint[]), CAST(:specialSince AS timestamptz[]),
                                          CAST(:specialUntil AS timestamptz[]), CAST(:regularAmounts AS bigint[]),
                                          CAST(:lowestAmounts AS bigint[]), CAST(:priceLowered AS timestamptz[]),
-                                         CAST(:pastPrices AS text[]))
+                                         CAST(:pastPrices AS text[]), CAST(:uncounted AS boolean[]),
+                                         CAST(:soldOutUntil AS timestamptz[]))
             """;
 
     private static final String SELECT_BY_SKU =
@@ -210,7 +211,8 @@ public class Items {
                            special_amount = excluded.special_amount, special_since = excluded.special_since,
                            special_until = excluded.special_until, regular_amount = excluded.regular_amount,
                            lowest_amount = excluded.lowest_amount, price_lowered_at = excluded.price_lowered_at,
-                           past_prices = excluded.past_prices""").update();
+                           past_prices = excluded.past_prices, uncounted = excluded.uncounted,
+                           sold_out_until = excluded.sold_out_until""").update();
         }
     }
 
@@ -275,6 +277,8 @@ public class Items {
                         items.stream().map(item -> item.description().cold()).toArray(Boolean[]::new))
                 .param("onSale", items.stream().map(item -> item.sale().on()).toArray(Boolean[]::new))
                 .param("kept", items.stream().map(item -> item.sale().kept()).toArray(Boolean[]::new))
+                .param("uncounted", items.stream().map(Item::isUncounted).toArray(Boolean[]::new))
+                .param("soldOutUntil", times(items, item -> item.sale().soldOutUntil()))
                 .param("saleChanged", times(items, item -> item.sale().changedAt()))
                 .param("onHand", numbers(items, Stock::onHand))
                 .param("reserved", numbers(items, Stock::reserved))
@@ -427,8 +431,13 @@ public class Items {
                         row.flag("on_sale"),
                         row.findInstant("sale_changed_at").orElse(null),
                         row.findInstant("missing_since").orElse(null),
+                        row.findInstant("sold_out_until").orElse(null),
                         row.flag("kept")),
-                new Stock(row.integer("on_hand"), row.integer("reserved"), row.integer("shortage")),
+                new Stock(
+                        row.integer("on_hand"),
+                        row.integer("reserved"),
+                        row.integer("shortage"),
+                        row.flag("uncounted")),
                 row.findUuid("photo_id").orElse(null),
                 row.findInstant("counted_at").orElse(null),
                 row.instant("updated_at"));

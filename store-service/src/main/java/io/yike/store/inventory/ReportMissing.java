@@ -12,8 +12,9 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Takes items off sale that a store could not supply, until their next count or receipt. Runs in the caller's
-/// transaction, after the order's routing and reservation have been updated.
+/// Takes items off sale that a store could not supply, until their next count or receipt. An item that is not
+/// counted is sold out for today. Runs in the caller's transaction, after the order's routing and reservation have been
+/// updated.
 @Service
 @Transactional(propagation = Propagation.MANDATORY)
 public class ReportMissing {
@@ -21,12 +22,14 @@ public class ReportMissing {
     private final Items items;
     private final Reservations reservations;
     private final Shortages shortages;
+    private final MarkSoldOut markSoldOut;
     private final Clock clock;
 
-    ReportMissing(Items items, Reservations reservations, Shortages shortages, Clock clock) {
+    ReportMissing(Items items, Reservations reservations, Shortages shortages, MarkSoldOut markSoldOut, Clock clock) {
         this.items = items;
         this.reservations = reservations;
         this.shortages = shortages;
+        this.markSoldOut = markSoldOut;
         this.clock = clock;
     }
 
@@ -40,6 +43,10 @@ public class ReportMissing {
         List<Item> changed = new ArrayList<>();
         List<Movement> movements = new ArrayList<>();
         for (Item item : items.lock(storeId, skus).values()) {
+            if (item.isUncounted()) {
+                changed.add(marked(item, now));
+                continue;
+            }
             int counted = item.stock().counted();
             int left = Math.min(counted, reservations.heldByAccepted(storeId, item.sku()));
             changed.add(item.withStock(item.stock().count(left), now).missing(now, now));
@@ -61,7 +68,7 @@ public class ReportMissing {
             items.save(
                     storeId,
                     items.lock(storeId, skus).values().stream()
-                            .map(item -> item.missing(now, now))
+                            .map(item -> marked(item, now))
                             .toList());
         }
     }
@@ -74,5 +81,12 @@ public class ReportMissing {
         } else {
             suspected(storeId, skus, now);
         }
+    }
+
+    private Item marked(Item item, Instant now) {
+        if (!item.isUncounted()) {
+            return item.missing(now, now);
+        }
+        return item.isMissingAt(now) ? item : markSoldOut.forToday(item, now);
     }
 }

@@ -52,12 +52,14 @@ public class ReserveStock {
     /// zero are only read.
     ///
     /// @param weighed the SKUs whose quantities are grams
+    /// @param neededAt when the buyer gets the goods
     public Reservation reserve(
             UUID orderId,
             UUID storeId,
             SortedMap<String, Integer> pieces,
             Set<String> weighed,
             int safetyStock,
+            Instant neededAt,
             Instant now) {
         SortedMap<String, Item> locked = items.lock(storeId, pieces.keySet());
         for (Map.Entry<String, Integer> line : pieces.entrySet()) {
@@ -68,7 +70,7 @@ public class ReserveStock {
             if (item == null || item.isWeighed() != weighed.contains(line.getKey())) {
                 return new Reservation.NotCarried(line.getKey());
             }
-            if (!item.canReserve(line.getValue(), safetyStock)) {
+            if (!item.canReserve(line.getValue(), safetyStock, neededAt)) {
                 return new Reservation.SoldOut(line.getKey());
             }
         }
@@ -119,7 +121,7 @@ public class ReserveStock {
             }
             int additionalQuantity = pieces.getOrDefault(sku, 0) - held.getOrDefault(sku, 0);
             if (additionalQuantity > 0
-                    && !item.canReserve(additionalQuantity, 0)
+                    && !item.canReserve(additionalQuantity, 0, now)
                     && !(item.isWeighed() && held.containsKey(sku))) {
                 return new Reservation.SoldOut(sku);
             }

@@ -9,6 +9,7 @@ import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.inventory.domain.Stock;
 import io.yike.store.inventory.domain.WeightUnit;
+import io.yike.store.registering.Stores;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
@@ -47,13 +48,15 @@ public class SetItems {
     private final Items items;
     private final Barcodes barcodes;
     private final Shortages shortages;
+    private final Stores stores;
     private final StoreSettings settings;
     private final Clock clock;
 
-    SetItems(Items items, Barcodes barcodes, Shortages shortages, StoreSettings settings, Clock clock) {
+    SetItems(Items items, Barcodes barcodes, Shortages shortages, Stores stores, StoreSettings settings, Clock clock) {
         this.items = items;
         this.barcodes = barcodes;
         this.shortages = shortages;
+        this.stores = stores;
         this.settings = settings;
         this.clock = clock;
     }
@@ -154,6 +157,9 @@ public class SetItems {
         Map<String, Item> items = new HashMap<>(existingItems);
         // New items have no stock movements.
         Map<String, Integer> movedSince = existingItems.isEmpty() ? Map.of() : movedSinceCounts(storeId, settings, now);
+        boolean isMachine =
+                settings.stream().anyMatch(setting -> setting.counting().mayEndCounting())
+                        && stores.find(storeId).orElseThrow().profile().unattended();
         List<Evaluation> evaluations = new ArrayList<>(settings.size());
         // Tracks the SKUs that already got a barcode in this batch. POS systems list an item once per barcode,
         // so a later line adds to the first.
@@ -162,7 +168,7 @@ public class SetItems {
             Item before = items.get(setting.sku());
             boolean addsBarcode =
                     !setting.statement().statedBarcodes().isEmpty() && !skusWithBarcode.add(setting.sku());
-            ItemDecision decision = decide(storeId, setting, before, addsBarcode, movedSince, now);
+            ItemDecision decision = decide(storeId, setting, before, addsBarcode, isMachine, movedSince, now);
             if (decision instanceof ItemDecision.Applied(Item item)) {
                 items.put(item.sku(), item);
             }
@@ -182,6 +188,7 @@ public class SetItems {
             return refused(refusal);
         }
         int moved = items.movedSince(storeId, Map.of(sku, countedAt)).getOrDefault(sku, 0);
+        item = item.withUncounted(false, now);
         Item counted = item.counted(item.stock().count(bounded((long) pieces + moved)), countedAt, now);
         items.save(storeId, List.of(counted));
         reportShortages(List.of(counted), now);
@@ -215,7 +222,8 @@ public class SetItems {
         }
         Item adjusted = item.withStock(item.stock().count((int) pieces), now);
         items.saveStock(storeId, List.of(adjusted), List.of(new Movement(sku, now, delta, reason, null)));
-        if (delta > 0 && adjusted.isMissing()) {
+        // One returned piece must not put an unlimited number on sale.
+        if (delta > 0 && adjusted.isMissing() && (!item.isUncounted() || reason.equals("received"))) {
             adjusted = adjusted.missing(null, now);
             items.save(storeId, List.of(adjusted));
         }
@@ -235,6 +243,9 @@ public class SetItems {
             return refused(ItemRefusal.NO_SUCH_ITEM);
         }
         Item changed = item.kept(kept, now);
+        if (changed.isUncounted() && changed.sale().kept()) {
+            return refused(ItemRefusal.COUNT_REQUIRED);
+        }
         if (item.sale().on() != onSale) {
             Optional<Instant> at =
                     ReportedTime.notBefore(happenedAt, item.sale().changedAt(), now);
@@ -254,6 +265,7 @@ public class SetItems {
             ItemSetting setting,
             @Nullable Item existingItem,
             boolean addsBarcode,
+            boolean isMachine,
             Map<String, Integer> movedSince,
             Instant now) {
         DescriptionUpdate statement = setting.statement();
@@ -284,6 +296,13 @@ public class SetItems {
         Item item = (onSale == null || onSale == described.sale().on() ? described : described.onSale(onSale, now, now))
                 .kept(setting.kept(), now);
         BigDecimal counted = setting.counted();
+        // A client that knows only counted items may send back the figure that it has read.
+        boolean hasFigure = counted != null && !(item.isUncounted() && counted.longValue() == Stock.PLENTY);
+        boolean mustBeCounted = isMachine || item.sale().kept();
+        item = item.withUncounted(setting.counting().leavesUncounted(item, hasFigure, mustBeCounted), now);
+        if (item.isUncounted()) {
+            return mustBeCounted ? refused(ItemRefusal.COUNT_REQUIRED) : new ItemDecision.Applied(item);
+        }
         if (counted == null) {
             return new ItemDecision.Applied(changesUnit ? item.counted(Stock.NONE, now, now) : item);
         }

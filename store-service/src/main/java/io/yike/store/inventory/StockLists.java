@@ -109,7 +109,8 @@ public class StockLists {
         Instant now = clock.instant();
         List<Line> lines = jdbc.sql("""
                         SELECT sku, name, category, licence, capability, on_sale, shortage, unit_grams, price_currency,
-                               missing_since IS NOT NULL AS missing, on_hand - reserved AS available, %s AS special
+                               missing_since IS NOT NULL AS missing, on_hand - reserved AS available, %s AS special,
+                               uncounted
                           FROM item WHERE store_id = :store""".formatted(PricingColumns.HAS_SPECIAL))
                 .param("store", store.id())
                 .query(Row.to(row -> new Line(
@@ -129,7 +130,7 @@ public class StockLists {
         if (row.integer("shortage") > 0) {
             return State.SHORT;
         }
-        if (row.flag("missing")) {
+        if (row.flag("missing") && !row.flag("uncounted")) {
             return State.MISSING;
         }
         if (!row.flag("on_sale")) {
@@ -143,7 +144,7 @@ public class StockLists {
             return State.BLOCKED;
         }
         int available = row.integer("available");
-        if (available == 0) {
+        if (available == 0 || row.flag("missing")) {
             return State.OUT;
         }
         return available <= Math.round(LOW_STOCK * stockPerUnit(row)) ? State.LOW : State.IN_STOCK;

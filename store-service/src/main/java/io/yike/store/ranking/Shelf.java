@@ -4,6 +4,7 @@ import io.yike.payments.Money;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Restriction;
 import java.lang.ref.SoftReference;
+import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +47,8 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
             Restriction restriction,
             boolean weighed,
             boolean kept,
-            @Nullable Reduction reduction) {}
+            @Nullable Reduction reduction,
+            @Nullable Instant soldOutUntil) {}
 
     /// Up to 64 items, sorted by article number.
     private static final class Block {
@@ -91,7 +93,8 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
                     attributes.restriction,
                     attributes.weighed,
                     attributes.kept,
-                    attributes.reduction);
+                    attributes.reduction,
+                    attributes.soldOutUntil);
         }
 
         Block part(int from, int to) {
@@ -123,7 +126,8 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
                     item.restriction(),
                     item.weighed(),
                     item.kept(),
-                    item.reduction());
+                    item.reduction(),
+                    item.soldOutUntil());
             for (Terms existingTerms : terms) {
                 if (attributes.equals(existingTerms)) {
                     attributes = existingTerms;

@@ -4,6 +4,7 @@ import io.yike.payments.Money;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Licence;
 import io.yike.store.registering.domain.Restriction;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// One item as ranking sees it.
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param weighed whether the price is per kilogram and the stock in grams
 /// @param kept whether only rounds and programmes sell it
 /// @param reduction null unless `price` is a special price with a former price
+/// @param soldOutUntil the time from which `available` applies, for an item that is sold out today; otherwise null
 public record ShelfItem(
         int available,
         Money price,
@@ -20,7 +22,8 @@ public record ShelfItem(
         Restriction restriction,
         boolean weighed,
         boolean kept,
-        @Nullable Reduction reduction) {
+        @Nullable Reduction reduction,
+        @Nullable Instant soldOutUntil) {
 
     /// Marks an item that the store has withdrawn. Buyers do not see it, whereas they see one that is
     /// sold out.
@@ -29,16 +32,24 @@ public record ShelfItem(
     /// An item whose only restriction is the licence that it states.
     public ShelfItem(
             int available, Money price, @Nullable Capability capability, @Nullable Licence licence, Label label) {
-        this(available, price, capability, label, new Restriction(licence, null, false), false, false, null);
+        this(available, price, capability, label, new Restriction(licence, null, false), false, false, null, null);
     }
 
     ShelfItem with(Label shared) {
-        return new ShelfItem(available, price, capability, shared, restriction, weighed, kept, reduction);
+        return new ShelfItem(available, price, capability, shared, restriction, weighed, kept, reduction, soldOutUntil);
     }
 
     /// Returns the stock that routed orders can have. The safety stock counts pieces, so weighed items
     /// have none.
     public int spare(int safetyStock) {
+        return spareAt(safetyStock, Instant.MIN);
+    }
+
+    /// Returns the stock that an order can have which is packed at that time.
+    public int spareAt(int safetyStock, Instant at) {
+        if (soldOutUntil != null && at.isBefore(soldOutUntil)) {
+            return 0;
+        }
         return weighed ? available : available - safetyStock;
     }
 }

@@ -43,7 +43,7 @@ record StockCheck(
                     : Ranking.reasonNotToSell(item.capability(), item.restriction(), indexedStore.store(), at);
             int available = 0;
             if (item != null && unsellable == null) {
-                int spare = item.spare(indexedStore.store().profile().safetyStock());
+                int spare = item.spareAt(indexedStore.store().profile().safetyStock(), at);
                 available = need.coveredBy(
                         spare - takenUnderOtherCodes(indexedStore, request, line.getKey(), need, item, missing));
             }

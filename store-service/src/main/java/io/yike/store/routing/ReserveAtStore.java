@@ -103,8 +103,9 @@ class ReserveAtStore {
                 candidate.missing(),
                 line -> indexed.isEmpty() ? line.sku() : indexed.get().skuOf(line.sku(), line.goods()));
         SortedMap<String, Integer> pieces = picks.stock();
+        Instant neededAt = order.window() == null ? now : order.window().start();
         Reservation reservation = stock.reserve(
-                order.id(), store.id(), pieces, picks.weighed(), store.profile().safetyStock(), now);
+                order.id(), store.id(), pieces, picks.weighed(), store.profile().safetyStock(), neededAt, now);
         if (!(reservation instanceof Reservation.Reserved(Map<String, Item> shelf))) {
             return new Skipped(
                     reservation instanceof Reservation.SoldOut

@@ -71,6 +71,8 @@ class ItemViews {
                 .barcodes(description.barcodes())
                 .unit(Wire.unit(item.isWeighed()))
                 .missingSince(timeOrNull(item.sale().missingSince()))
+                .uncounted(item.isUncounted() ? Boolean.TRUE : null)
+                .soldOutUntil(timeOrNull(item.sale().soldOutUntil()))
                 .weightGrams(nullIfZero(description.grams()))
                 .volumeMillilitres(nullIfZero(description.millilitres()))
                 .cold(description.cold())

@@ -12,6 +12,7 @@ import io.yike.contracts.store.model.ItemSettingJson;
 import io.yike.contracts.store.model.ItemStockStateJson;
 import io.yike.contracts.store.model.ItemUnitJson;
 import io.yike.contracts.store.model.ScaleLabelLayoutsJson;
+import io.yike.contracts.store.model.SoldOutMarkJson;
 import io.yike.contracts.store.model.SpecialPriceSettingJson;
 import io.yike.contracts.store.model.StockAdjustmentJson;
 import io.yike.contracts.store.model.StockCountJson;
@@ -28,10 +29,12 @@ import io.yike.store.inventory.ItemDecision;
 import io.yike.store.inventory.ItemRefusal;
 import io.yike.store.inventory.ItemSetting;
 import io.yike.store.inventory.Items;
+import io.yike.store.inventory.MarkSoldOut;
 import io.yike.store.inventory.ScaleLabels;
 import io.yike.store.inventory.SetItems;
 import io.yike.store.inventory.SetSpecialPrice;
 import io.yike.store.inventory.StockLists;
+import io.yike.store.inventory.domain.Counting;
 import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.inventory.domain.DescriptionUpdate.Stated;
 import io.yike.store.inventory.domain.Item;
@@ -65,6 +68,7 @@ class ItemsController implements ItemsApi {
     private final StoreCategories categories;
     private final SetItems setItems;
     private final SetSpecialPrice specialPrices;
+    private final MarkSoldOut soldOut;
     private final StoreAccess access;
     private final Idempotency idempotency;
     private final ProductPhotos photos;
@@ -79,6 +83,7 @@ class ItemsController implements ItemsApi {
             StoreCategories categories,
             SetItems setItems,
             SetSpecialPrice specialPrices,
+            MarkSoldOut soldOut,
             StoreAccess access,
             Idempotency idempotency,
             ProductPhotos photos) {
@@ -91,6 +96,7 @@ class ItemsController implements ItemsApi {
         this.categories = categories;
         this.setItems = setItems;
         this.specialPrices = specialPrices;
+        this.soldOut = soldOut;
         this.access = access;
         this.idempotency = idempotency;
         this.photos = photos;
@@ -175,7 +181,8 @@ class ItemsController implements ItemsApi {
                         ? null
                         : itemSetting.getCountedAt().toInstant(),
                 false,
-                itemSetting.getKept());
+                itemSetting.getKept(),
+                counting(itemSetting.getUncounted()));
         return ResponseEntity.ok(views.wire(store, itemOrThrow(setItems.set(storeId, setting))));
     }
 
@@ -188,6 +195,14 @@ class ItemsController implements ItemsApi {
                 store,
                 itemOrThrow(setItems.changeSale(
                         storeId, barcodes.skuOf(storeId, sku), change.getOnSale(), change.getKept(), happenedAt))));
+    }
+
+    @Override
+    public ResponseEntity<ItemJson> markSoldOut(UUID storeId, String sku, SoldOutMarkJson mark) {
+        Store store = access.editable(storeId);
+        var period = constant(MarkSoldOut.Period.class, mark.getPeriod().getValue());
+        return ResponseEntity.ok(
+                views.wire(store, itemOrThrow(soldOut.mark(storeId, barcodes.skuOf(storeId, sku), period))));
     }
 
     @Override
@@ -300,6 +315,13 @@ class ItemsController implements ItemsApi {
         return getTaxRates(storeId);
     }
 
+    private static Counting counting(@Nullable Boolean uncounted) {
+        if (uncounted == null) {
+            return Counting.UNSTATED;
+        }
+        return uncounted ? Counting.UNCOUNTED : Counting.COUNTED;
+    }
+
     private static @Nullable Integer unitGrams(@Nullable ItemUnitJson unit) {
         if (unit == null) {
             return null;
@@ -318,7 +340,8 @@ class ItemsController implements ItemsApi {
         String code = refusal.code();
         return switch (refusal) {
             case NO_SUCH_ITEM -> Problem.notFound();
-            case COUNT_OUTDATED, BARCODE_TAKEN, UNIT_IN_USE -> Problem.conflict(code, refusal.title());
+            case COUNT_OUTDATED, BARCODE_TAKEN, UNIT_IN_USE, COUNT_REQUIRED, ITEM_COUNTED ->
+                Problem.conflict(code, refusal.title());
             case ITEM_INCOMPLETE,
                     UNIT_NEEDS_PRICE,
                     COUNT_NOT_WHOLE,

@@ -28,14 +28,16 @@ public record Item(
     ///
     /// @param changedAt when it was taken off sale or put back; null if it never was
     /// @param missingSince when the store reported it as missing; null after the next count or receipt
+    /// @param soldOutUntil when a missing item that is not counted is on sale again; null for no such time
     /// @param kept whether only rounds and programmes sell it
     public record Sale(
             boolean on,
             @Nullable Instant changedAt,
             @Nullable Instant missingSince,
+            @Nullable Instant soldOutUntil,
             boolean kept) {
 
-        public static final Sale ON = new Sale(true, null, null, false);
+        public static final Sale ON = new Sale(true, null, null, null, false);
     }
 
     /// Creates a new item that is on sale and has no stock.
@@ -78,12 +80,23 @@ public record Item(
     }
 
     /// Whether a routed order can reserve this many more pieces.
-    public boolean canReserve(int pieces, int safetyStock) {
-        return sale.on() && !isMissing() && stock.canReserve(pieces, isWeighed() ? 0 : safetyStock);
+    ///
+    /// @param neededAt when the buyer gets the goods
+    public boolean canReserve(int pieces, int safetyStock, Instant neededAt) {
+        return sale.on() && !isMissingAt(neededAt) && stock.canReserve(pieces, isWeighed() ? 0 : safetyStock);
     }
 
     public boolean isWeighed() {
         return description.isWeighed();
+    }
+
+    public boolean isUncounted() {
+        return stock.uncounted();
+    }
+
+    public boolean isMissingAt(Instant at) {
+        Instant until = sale.soldOutUntil();
+        return isMissing() && (until == null || at.isBefore(until));
     }
 
     public boolean isMissing() {
@@ -110,16 +123,26 @@ public record Item(
 
     /// Returns a copy that is marked as missing since that time; null clears the mark.
     public Item missing(@Nullable Instant since, Instant now) {
-        return new Item(
-                storeId,
-                sku,
-                description,
-                pricing,
-                new Sale(sale.on(), sale.changedAt(), since, sale.kept()),
-                stock,
-                photoId,
-                countedAt,
-                now);
+        return withSale(new Sale(sale.on(), sale.changedAt(), since, null, sale.kept()), now);
+    }
+
+    /// Returns a copy that is sold out until that time; null means until further notice.
+    public Item soldOut(@Nullable Instant until, Instant now) {
+        Instant since = isMissingAt(now) ? sale.missingSince() : now;
+        return withSale(new Sale(sale.on(), sale.changedAt(), since, until, sale.kept()), now);
+    }
+
+    /// Returns a copy that is sold with or without a count. A change clears the mark of missing goods.
+    public Item withUncounted(boolean uncounted, Instant now) {
+        return uncounted == isUncounted()
+                ? this
+                : withStock(stock.withUncounted(uncounted), now).missing(null, now);
+    }
+
+    private Item withSale(Sale changed, Instant now) {
+        return changed.equals(sale)
+                ? this
+                : new Item(storeId, sku, description, pricing, changed, stock, photoId, countedAt, now);
     }
 
     public Item withStock(Stock changed, Instant now) {
@@ -161,16 +184,7 @@ public record Item(
     }
 
     public Item onSale(boolean on, Instant at, Instant now) {
-        return new Item(
-                storeId,
-                sku,
-                description,
-                pricing,
-                new Sale(on, at, sale.missingSince(), sale.kept()),
-                stock,
-                photoId,
-                countedAt,
-                now);
+        return withSale(new Sale(on, at, sale.missingSince(), sale.soldOutUntil(), sale.kept()), now);
     }
 
     /// Returns a copy that only rounds and programmes sell, or that all buyers can order.
@@ -180,7 +194,7 @@ public record Item(
         if (kept == null || kept == sale.kept()) {
             return this;
         }
-        Sale changed = new Sale(sale.on(), sale.changedAt(), sale.missingSince(), kept);
-        return new Item(storeId, sku, description, pricing, changed, stock, photoId, countedAt, now);
+        Sale changed = new Sale(sale.on(), sale.changedAt(), sale.missingSince(), sale.soldOutUntil(), kept);
+        return withSale(changed, now);
     }
 }

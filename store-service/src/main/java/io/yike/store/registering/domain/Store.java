@@ -1,9 +1,12 @@
 package io.yike.store.registering.domain;
 
 import io.yike.kit.time.OpeningHours;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /// A registered store.
 ///
@@ -22,6 +25,22 @@ public record Store(UUID id, Profile profile, Availability availability, long ve
     /// Whether the time is within the opening hours, regardless of the store's availability.
     public boolean isWithinHoursAt(Instant instant) {
         return profile.hours().isOpenAt(instant, profile.zone());
+    }
+
+    /// Returns the end of the trading day: midnight, or the closing time if that is in the six hours after midnight.
+    public Instant endOfDay(Instant now) {
+        LocalDate today = LocalDate.ofInstant(now, profile.zone());
+        Instant ofYesterday = endOfNight(today);
+        return ofYesterday.isAfter(now) ? ofYesterday : endOfNight(today.plusDays(1));
+    }
+
+    private Instant endOfNight(LocalDate day) {
+        Instant midnight = day.atStartOfDay(profile.zone()).toInstant();
+        Instant morning = midnight.plus(Duration.ofHours(6));
+        return Stream.iterate(midnight, at -> !at.isAfter(morning), at -> at.plus(Duration.ofMinutes(15)))
+                .filter(at -> !isWithinHoursAt(at))
+                .findFirst()
+                .orElse(midnight);
     }
 
     /// Whether the store has the capability, and the time is within both the capability's and the store's hours.

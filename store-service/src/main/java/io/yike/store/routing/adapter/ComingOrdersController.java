@@ -133,6 +133,7 @@ class ComingOrdersController implements ComingOrdersApi {
         Stock stock = item == null ? Stock.NONE : item.stock();
         Weight weight = line.weight();
         return new ComingOrderLineJson(line.sku(), line.name(), line.reserved(), stock.counted(), stock.shortage())
+                .uncounted(stock.uncounted() ? Boolean.TRUE : null)
                 .secondName(line.item().secondName())
                 .picture(line.item().picture())
                 .photoId(line.item().photoId())

@@ -13,10 +13,10 @@ class ItemTest {
 
     @Test
     void canBeReservedOnlyWhileItIsOnSaleAndNotMissing() {
-        assertThat(inStock(Item.Sale.ON).canReserve(1, 0)).isTrue();
-        assertThat(inStock(new Item.Sale(false, NOW, null, false)).canReserve(1, 0))
+        assertThat(inStock(Item.Sale.ON).canReserve(1, 0, NOW)).isTrue();
+        assertThat(inStock(new Item.Sale(false, NOW, null, null, false)).canReserve(1, 0, NOW))
                 .isFalse();
-        assertThat(inStock(new Item.Sale(true, null, NOW, false)).canReserve(1, 0))
+        assertThat(inStock(new Item.Sale(true, null, NOW, null, false)).canReserve(1, 0, NOW))
                 .isFalse();
     }
 
