@@ -1,11 +1,14 @@
 /// The order that is being taken at the counter: its fields, its draft and its quote.
+import { toMinor } from '../shared/amounts.js';
 import { requestJson, newIdempotencyKey, sleep } from '../shared/api.js';
+import { city } from '../shared/city.js';
 import { loadDraft, saveDraft } from '../shared/draft.js';
 import { errorMessage } from '../shared/i18n.js';
 import { redraw } from '../shared/render.js';
 import { priceOfWeight } from '../shared/weights.js';
 import { sellingPrice } from './special/price.js';
 import { itemOf, storeState } from './store-state.js';
+import { texts } from './unlisted/texts.js';
 
 /** A quote is requested after this pause in typing. */
 const DEBOUNCE_MS = 400;
@@ -19,6 +22,9 @@ export const emptyForm = () => ({
    * @type {{sku: string, grams: number, typed?: string}[]}
    */
   weights: [],
+  /** Whether the order is for `unlisted` instead of the lines. */
+  isCourierOnly: false,
+  unlisted: { value: '', name: '', ageCheck: false, needsNoLicence: false },
   isBrought: true,
   address: '',
   name: '',
@@ -48,31 +54,42 @@ export function setForm(next) {
   form = next;
 }
 
-export const hasLines = () => form.lines.size + form.weights.length > 0;
-export const hasInput = () => Boolean(hasLines() || form.address || form.name || form.phone);
+const hasItems = () => form.lines.size + form.weights.length > 0;
+export const hasLines = () => (form.isCourierOnly ? Boolean(toMinor(form.unlisted.value)) : hasItems());
+export const hasInput = () => Boolean(hasItems() || form.unlisted.value || form.address || form.name || form.phone);
 
 export const saveForm = () =>
   saveDraft(`counter ${storeState.id}`, hasInput() ? { ...form, lines: [...form.lines] } : null);
+
+const unlistedLine = ({ value, name, ...unlisted } = form.unlisted) => ({
+  sku: 'unlisted',
+  name: name.trim() || texts.goods,
+  quantity: 1,
+  unitPrice: { amount: toMinor(value), currency: city.currency },
+  unlisted,
+});
 
 export const orderRequest = () => ({
   kind: 'counter',
   storeId: storeState.id,
   fulfilment: form.isBrought ? 'delivery' : 'pickup',
-  lines: [
-    ...[...form.lines].map(([sku, quantity]) => {
-      const item = itemOf(sku);
-      return { sku, quantity, ...(item && { name: item.fullName ?? item.name, unitPrice: sellingPrice(item) }) };
-    }),
-    ...form.weights.map(({ sku, grams }) => {
-      const item = itemOf(sku);
-      return {
-        sku,
-        quantity: 1,
-        weightGrams: grams,
-        ...(item && { name: item.fullName ?? item.name, unitPrice: priceOfWeight(sellingPrice(item), grams) }),
-      };
-    }),
-  ],
+  lines: form.isCourierOnly
+    ? [unlistedLine()]
+    : [
+        ...[...form.lines].map(([sku, quantity]) => {
+          const item = itemOf(sku);
+          return { sku, quantity, ...(item && { name: item.fullName ?? item.name, unitPrice: sellingPrice(item) }) };
+        }),
+        ...form.weights.map(({ sku, grams }) => {
+          const item = itemOf(sku);
+          return {
+            sku,
+            quantity: 1,
+            weightGrams: grams,
+            ...(item && { name: item.fullName ?? item.name, unitPrice: priceOfWeight(sellingPrice(item), grams) }),
+          };
+        }),
+      ],
 });
 
 /** Saves the draft and requests a new quote after each change. */
@@ -82,7 +99,8 @@ export function refreshQuote() {
   saveForm();
   redraw();
   const requestNumber = (quoteRequests += 1);
-  if (!hasLines() || form.weights.some(({ grams }) => grams < 1) || (form.isBrought && !form.point)) return;
+  const lacksWeight = !form.isCourierOnly && form.weights.some(({ grams }) => grams < 1);
+  if (!hasLines() || lacksWeight || (form.isBrought && !form.point)) return;
   sleep(DEBOUNCE_MS)
     .then(() =>
       requestNumber === quoteRequests

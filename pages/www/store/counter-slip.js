@@ -1,13 +1,15 @@
 /// The receipt of an order taken at the counter, with the customer's code.
 import { requestJson, sleep } from '../shared/api.js';
+import { copyButton } from '../shared/copy.js';
 import { runAction } from '../shared/forms.js';
-import { html } from '../shared/render.js';
+import { html, nothing } from '../shared/render.js';
 import { formatCode } from '../shared/i18n.js';
 import { printer, tickets } from './printing.js';
 import { storeState } from './store-state.js';
 import { texts } from './texts.js';
+import { texts as linkTexts } from './unlisted/texts.js';
 
-/** @typedef {{id: string, total: string, isBrought: boolean, code: string}} Slip the customer's receipt */
+/** @typedef {{id: string, total: string, isBrought: boolean, code: string, trackingUrl?: string}} Slip the customer's receipt */
 
 /**
  * The slip whose code is being fetched.
@@ -63,6 +65,7 @@ export function slipView(current, showSlip) {
         ${current.code ? formatCode(current.code) : html`<span class="faint">··· ···</span>`}
       </p>
     </section>
+    ${current.trackingUrl ? html`<section class="card">${copyButton(current.trackingUrl, linkTexts.copyLink)}<small>${linkTexts.linkMeans}</small></section>` : nothing}
     <div class="pair">
       <button
         ?disabled=${!current.code}

@@ -26,6 +26,7 @@ import { texts as couponTexts } from './coupons/texts.js';
 import { storeState, ensureItemsLoaded } from './store-state.js';
 import { lookUpItem } from './item-search.js';
 import { texts } from './texts.js';
+import { isNameQueried, nameQuestion, unlistedFields } from './unlisted/fields.js';
 
 /** @typedef {Event & {target: HTMLInputElement}} Input */
 
@@ -135,6 +136,7 @@ async function placeOrder(event) {
       total: formatMoney(total) + (method() === 'paid' ? ` · ${counterTexts.methods.paid}` : ''),
       isBrought: form.isBrought,
       code: '',
+      trackingUrl: form.isBrought ? placed.trackingUrl : undefined,
     };
     startWith(emptyForm());
     quoteState.quote = null;
@@ -196,11 +198,11 @@ const quoteSummary = ({ quote, error } = quoteState) =>
       }
     </p>
     ${
-      quote && !quote.serviceable
+      quote && !quote.serviceable && !isNameQueried()
         ? html`<p class="wrong" role="alert">${icon('warn')}${unserviceableText(quote.reason)}</p>`
         : nothing
     }
-    ${error ? html`<p class="wrong" role="alert">${icon('warn')}${error}</p>` : nothing}`;
+    ${nameQuestion()} ${error ? html`<p class="wrong" role="alert">${icon('warn')}${error}</p>` : nothing}`;
 
 /** A customer who shows a coupon stands at the counter, unless an address has been entered. */
 function adjustToCoupon() {
@@ -218,36 +220,57 @@ const cardLink = () =>
       >`
     : nothing;
 
-export function counterPage() {
+/**
+ * Switches between listed goods and a declared value. The customer's details stay.
+ * @param {boolean} isCourierOnly
+ */
+function chooseKind(isCourierOnly) {
+  if (isCourierOnly && coupon) setCoupon(null);
+  if (form.isCourierOnly === isCourierOnly) return;
+  Object.assign(form, { isCourierOnly, isBrought: isCourierOnly || form.isBrought });
+  refreshQuote();
+}
+
+const fulfilmentChoice = () =>
+  html`<fieldset class="row wrap">
+    <legend class="sr">${counterTexts.how}</legend>
+    ${[true, false].map(
+      isBrought =>
+        html`<label class="pick"
+          ><input
+            type="radio"
+            name="how"
+            .checked=${live(form.isBrought === isBrought)}
+            @change=${() => {
+              form.isBrought = isBrought;
+              refreshQuote();
+            }}
+          /><span>${isBrought ? counterTexts.bring : counterTexts.fetch}</span></label
+        >`,
+    )}
+  </fieldset>`;
+
+export function counterPage(isCourierOnly = false) {
   if (slip) return slipPage(slip);
+  chooseKind(isCourierOnly);
   adjustToCoupon();
   ensurePaymentMethodsLoaded();
-  ensureItemsLoaded();
+  if (!isCourierOnly) ensureItemsLoaded();
   const total = totalToPay();
   const orderText = isHandedOver() ? couponTexts.take : counterTexts.orderFor;
   return html`<main>
     <form class="stack split" @submit=${placeOrder}>
-      <section class="stack">${goodsView()} ${cardLink()}</section>
       <section class="stack">
-        <fieldset class="row wrap">
-          <legend class="sr">${counterTexts.how}</legend>
-          ${[true, false].map(
-            isBrought =>
-              html`<label class="pick"
-                ><input
-                  type="radio"
-                  name="how"
-                  .checked=${live(form.isBrought === isBrought)}
-                  @change=${() => {
-                    form.isBrought = isBrought;
-                    refreshQuote();
-                  }}
-                /><span>${isBrought ? counterTexts.bring : counterTexts.fetch}</span></label
-              >`,
-          )}
-        </fieldset>
-        ${form.isBrought ? deliveryFields() : nothing} ${couponCard(quoteState.quote, !form.isBrought)}
-        ${isHandedOver() ? nothing : paymentFields()} ${quoteSummary()}
+        ${
+          isCourierOnly
+            ? html`<h2>${counterTexts.onlyCourier}</h2>
+                ${unlistedFields()}`
+            : html`${goodsView()} ${cardLink()}`
+        }
+      </section>
+      <section class="stack">
+        ${isCourierOnly ? nothing : fulfilmentChoice()} ${form.isBrought ? deliveryFields() : nothing}
+        ${couponCard(quoteState.quote, !form.isBrought)} ${isHandedOver() ? nothing : paymentFields()} ${quoteSummary()}
         <button class="go big" ?disabled=${!total || isSending}>
           ${isSending ? commonTexts.sending : total ? orderText(formatMoney(total)) : counterTexts.order}
         </button>

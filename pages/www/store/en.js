@@ -205,6 +205,7 @@ export default {
     codeForUs: 'Show this collection code at the store',
     print: 'Print ticket',
     next: 'Next order',
+    onlyCourier: 'Only call a courier',
     putAway: 'Clear',
     isAway: 'Cleared',
   },

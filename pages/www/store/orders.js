@@ -318,7 +318,8 @@ export const orders = () =>
         ${column('open', inState('open'), ringingCard, {
           above: missedNotices(),
           below: storeState.isStaff
-            ? html`<a class="button" href="#/counter">${icon('till')}${texts.counter.title}</a>`
+            ? html`<a class="button" href="#/counter">${icon('till')}${texts.counter.title}</a
+                ><a class="button" href="#/courier">${icon('bike')}${texts.counter.onlyCourier}</a>`
             : nothing,
         })}
         ${column('accepted', unfolded(inState('accepted')), packingCard)}

@@ -207,6 +207,7 @@ export default {
     codeForUs: 'Indique este código de levantamento na loja',
     print: 'Imprimir talão',
     next: 'Nova encomenda',
+    onlyCourier: 'Só chamar um estafeta',
     putAway: 'Limpar',
     isAway: 'Encomenda apagada',
   },

@@ -72,6 +72,7 @@ const VIEWS = {
   link: () => poster(module => module.posterPage()),
   state: statePage,
   counter: () => (storeState.isStaff ? counter(module => module.counterPage()) : orders()),
+  courier: () => (storeState.isStaff ? counter(module => module.counterPage(true)) : orders()),
   members: () => (storeState.isStaff ? members(module => module.membersPage()) : orders()),
 };
 

@@ -193,6 +193,7 @@ export default {
     codeForUs: '到店自提时，请向店员出示自提码',
     print: '打印小票',
     next: '下一单',
+    onlyCourier: '只叫骑手',
     putAway: '清空',
     isAway: '已清空',
   },

@@ -69,7 +69,7 @@ function lineRows(line, hasDiscount) {
     ...parts.map(({ sku, name, secondName, quantity, weightGrams, unitPrice, total }) =>
       row(
         html`${weightGrams ? weight(weightGrams) : quantity} ×
-        ${sku === line.sku ? ordered : html`${lineNameOf({ sku, name, secondName })}<small>${storeTexts.insteadOf(ordered)}</small>`}`,
+        ${sku === line.sku && (!name || name === line.name) ? ordered : html`${lineNameOf({ sku, name, secondName })}<small>${storeTexts.insteadOf(ordered)}</small>`}`,
         formatMoney((!hasDiscount && total) || { ...unitPrice, amount: unitPrice.amount * quantity }),
       ),
     ),
