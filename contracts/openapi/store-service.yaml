@@ -1917,7 +1917,7 @@ paths:
         - {$ref: 'common.yaml#/components/parameters/Limit'}
         - name: includeKept
           in: query
-          description: 'Whether to include kept items, which only rounds and programmes sell. Ignored without `skus` and with `q`. Default: false.'
+          description: 'Whether to include kept items, which only rounds and programmes sell. Ignored without `skus` or `sameAs`, and with `q`. Default: false.'
           schema: {type: boolean}
         - name: special
           in: query
@@ -3676,6 +3676,7 @@ components:
         formerPrice: {$ref: '#/components/schemas/Money', description: 'The price to strike out, if `price` is a special price.'}
         sku: {$ref: '#/components/schemas/Sku', description: 'The SKU for the quote and the order. Join the lines of a group that have the same one. Present only with `matchGoods`.'}
         seenAtStoreId: {type: string, format: uuid, description: The store whose SKU that is. Present only with `matchGoods`.}
+        storeSku: {$ref: '#/components/schemas/Sku', description: The SKU at this group's store. Present only with `matchGoods`.}
     UnavailableCartLine:
       type: object
       required: [index, reason]

@@ -81,11 +81,10 @@ class CartsController implements CartsApi {
 
     private static PlannedCartLineJson withOrderCodes(PlanCart.Supply supply, boolean clash) {
         PlanCart.Line line = supply.line();
+        PlannedCartLineJson wire = wire(supply).storeSku(supply.sku());
         return clash || line.storeId() == null
-                ? wire(supply)
-                        .sku(supply.sku())
-                        .seenAtStoreId(supply.shelf().store().id())
-                : wire(supply).sku(line.sku()).seenAtStoreId(line.storeId());
+                ? wire.sku(supply.sku()).seenAtStoreId(supply.shelf().store().id())
+                : wire.sku(line.sku()).seenAtStoreId(line.storeId());
     }
 
     private static PlannedCartLineJson wire(PlanCart.Supply supply) {
