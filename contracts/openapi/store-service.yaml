@@ -1092,13 +1092,13 @@ paths:
         A table may be delimited text or an `.xlsx` workbook, with any encoding, separator and line endings. The format is detected from the
         content, not from the content type. The header row contains `sku` and any of `name`, `price`, `currency`, `onHand`, `countedAt`,
         `capability`, `licence`, `category`, `picture`, `barcode`, `weightGrams`, `volumeMillilitres`, `cold`, `onSale`, `unit`, `weighed`,
-        `secondName`, `size`, `keywords`, `details`, `secondDetails`, `taxRate`, in any letter case or
-        under a common Chinese, English or Portuguese name (`条码`, `售价`, `库存`). A line without a SKU uses its `barcode`. A missing column
+        `secondName`, `size`, `keywords`, `details`, `secondDetails`, `taxRate`, `uncounted`. Under other headings, or without any, the content
+        decides what a column is. A line without a SKU uses its `barcode`, or else gets a SKU from its name and size. A missing column
         changes nothing, and an empty cell is an absent value. Other columns are ignored and listed in the response. A new item requires a name
         and a price.
 
-        A status column (`Status`, `商品状态`) sets `onSale` if its word is known. The exports of Pospal, Sixun, Meituan, Square, Shopify and
-        Loyverse are recognised by their headings.
+        A status column (`Status`, `商品状态`) sets `onSale` if its word is known. If the price, its tax, the branch or the sheet is unclear, the
+        file is refused, and the message names the parameter to set and its values.
 
         `sku` may be a barcode of an existing item, and leading zeros are ignored. A `barcode` cell may hold several barcodes. A `unit` such as
         `kg`, `lb`, `斤` or `500 g` makes the item sold by weight, and `price` and `onHand` are then in that unit. `称重`, `weight`, or `weighed` without
@@ -1117,6 +1117,12 @@ paths:
         - {$ref: '#/components/parameters/FileUnits'}
         - {$ref: '#/components/parameters/FileReview'}
         - {$ref: '#/components/parameters/FileConfirmedLines'}
+        - {$ref: '#/components/parameters/FileLineLicences'}
+        - {$ref: '#/components/parameters/FileSheet'}
+        - {$ref: '#/components/parameters/FileBranch'}
+        - {$ref: '#/components/parameters/FilePriceColumn'}
+        - {$ref: '#/components/parameters/FileAddTax'}
+        - {$ref: '#/components/parameters/FileUncounted'}
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
@@ -1162,6 +1168,13 @@ paths:
         - {$ref: '#/components/parameters/FileUnits'}
         - {$ref: '#/components/parameters/FileReview'}
         - {$ref: '#/components/parameters/FileConfirmedLines'}
+        - {$ref: '#/components/parameters/FileLineLicences'}
+        - {$ref: '#/components/parameters/FileSheet'}
+        - {$ref: '#/components/parameters/FileBranch'}
+        - {$ref: '#/components/parameters/FilePriceColumn'}
+        - {$ref: '#/components/parameters/FileAddTax'}
+        - {$ref: '#/components/parameters/FileUncounted'}
+        - {$ref: '#/components/parameters/FileAsk'}
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
@@ -2163,7 +2176,7 @@ components:
       name: columns
       in: query
       description: >-
-        Assigns the file's columns by position, separated by commas: one of `reading.fields`, `ignore`, or `auto` to go by the heading. Columns after the last entry are `auto`.
+        Assigns the file's columns by position, separated by commas: one of `reading.fields`, `ignore`, or `auto` to detect it. Columns after the last entry are `auto`.
         With this parameter, a file with unknown, missing or repeated headings is read instead of refused, so that a dry run with `auto` returns its columns.
       schema: {type: string, maxLength: 4000, pattern: '^[A-Za-z,]+$'}
     FileDecimalMark:
@@ -2196,6 +2209,48 @@ components:
       in: query
       description: 'The numbers of the lines that `review` imports as they are, separated by commas. Default: none.'
       schema: {type: string, maxLength: 5000, pattern: '^[0-9,]+$'}
+    FileLineLicences:
+      name: lineLicences
+      in: query
+      description: >-
+        The kind that `review` gives a doubted line instead of the suggested one, such as `3:alcohol,17:medicine`. Default: none.
+      schema: {type: string, maxLength: 2000}
+    FileSheet:
+      name: sheet
+      in: query
+      description: >-
+        The name of the sheet to read if several list goods, or `*` for all of them if they have the same headings. Default: the sheet with the goods (`several_sheets` if that is unclear).
+      schema: {type: string, maxLength: 200}
+    FileBranch:
+      name: branch
+      in: query
+      description: >-
+        The branch whose prices and stock are read, as the file names it. Without it, a file with several branches is refused with `column_twice`.
+      schema: {type: string, maxLength: 200}
+    FilePriceColumn:
+      name: priceColumn
+      in: query
+      description: >-
+        The position of the price among the columns, from 1, or 0 to read no prices. It must be one of the candidates that `price_column_unclear` names. Default: detected.
+      schema: {type: string, pattern: '^[0-9]{1,3}$'}
+    FileAddTax:
+      name: addTax
+      in: query
+      description: >-
+        The tax to add to the file's prices, in percent, or `rows` for the rate that each row states. 0 says that the prices include tax. Without it, a file whose prices may exclude tax is refused with `price_tax_unclear`.
+      schema: {type: string, pattern: '^(rows|[0-9]{1,2}(\.[0-9]{1,3})?)$'}
+    FileUncounted:
+      name: uncounted
+      in: query
+      description: >-
+        Which goods are sold without a count. `missing`: those that have never had a stock figure, and rows that the till marks as untracked. `all`: every row, whatever its stock. Default: only rows whose column `uncounted` is true.
+      schema: {type: string, pattern: '^(missing|all)$'}
+    FileAsk:
+      name: ask
+      in: query
+      description: >-
+        Whether a file with open `questions` is read provisionally instead of refused. Default: true only with `columns=auto`.
+      schema: {type: boolean}
     FileCountedAt:
       name: countedAt
       in: query
@@ -2236,7 +2291,7 @@ components:
           schema: {type: string, format: binary}
   responses:
     UnreadableFile:
-      description: 'Nothing was imported: `malformed_request` (the file is not a table, no column identifies the item, or the price unit is ambiguous), `validation_failed`.'
+      description: 'Nothing was imported: `malformed_request` (the file is not a table, no column identifies the item, or the price, its unit, its tax, the branch or the sheet is unclear), `validation_failed`.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -3018,6 +3073,7 @@ components:
         priceUnit: {type: string, enum: [major, minor], description: 'The unit in which prices were read: `major` (euros, yuan) or `minor` (cents, fen). Absent if the file has no prices.'}
         changes: {$ref: '#/components/schemas/ImportChanges'}
         reading: {$ref: '#/components/schemas/ItemFileReading'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What the file leaves open, answered or not. An answer can change the later questions.'}
         units: {type: array, items: {$ref: '#/components/schemas/ItemFileUnit'}, description: 'How the cells of the column `unit` were read, for the first 100 different readings.'}
         startedAt: {type: string, format: date-time, description: When the import started.}
         finishedAt: {type: string, format: date-time, description: When the import ended. Absent while it is running.}
@@ -3065,7 +3121,7 @@ components:
       required: [line, reason, text]
       properties:
         line: {type: integer, format: int64, description: 'The line number in the file, counted from 1.'}
-        reason: {type: string, description: 'For example `above_heading`, `repeated_heading`, or `note` for a total.'}
+        reason: {type: string, description: 'For example `above_heading`, `repeated_heading`, `example`, `other_branch`, or `note` for a total.'}
         text: {type: string, description: The beginning of the row.}
     ImportChanges:
       type: object
@@ -3093,6 +3149,52 @@ components:
           maxItems: 500
           description: The first 500 of the lines counted in `doubtCount`.
           items: {$ref: '#/components/schemas/ImportDoubt'}
+        outcome: {$ref: '#/components/schemas/ImportOutcome'}
+    ImportOutcome:
+      type: object
+      description: How many of the file's items buyers could order after the import, and how many not. Each item counts once.
+      required: [onSale, offSale, soldOut, restricted, withoutPrice, repeated, firstGoods]
+      properties:
+        onSale: {type: integer, format: int64, description: Number of items that buyers could order.}
+        offSale: {type: integer, format: int64, description: Number of items that are off sale or hidden.}
+        soldOut: {type: integer, format: int64, description: Number of items without available stock.}
+        restricted: {type: integer, format: int64, description: 'Number of items that need a licence that the store lacks, or may not be sold online.'}
+        withoutPrice: {type: integer, format: int64, description: Number of lines that are rejected because their price is missing or 0.}
+        repeated: {type: integer, format: int64, description: Number of valid lines whose item an earlier line has.}
+        firstGoods: {type: array, items: {$ref: '#/components/schemas/ImportedGoods'}, description: The first four items that buyers could order.}
+    ImportedGoods:
+      type: object
+      description: An item as buyers would see it.
+      required: [name, price, unit]
+      properties:
+        name: {type: string, description: The name of the item.}
+        price: {$ref: '#/components/schemas/Money', description: The price per piece or kilogram.}
+        unit: {$ref: '#/components/schemas/ItemUnit', description: How the item is sold.}
+        size: {type: string, description: "The item's size, if it has one."}
+        category: {type: string, description: "The item's category, if it has one."}
+    ImportQuestion:
+      type: object
+      description: Something about a file that only the store can decide.
+      required: [parameter, options]
+      properties:
+        parameter: {type: string, description: 'The query parameter that takes the answer: `sheet`, `branch`, `priceColumn`, `addTax`, `uncounted` or `priceUnit`.'}
+        options: {type: array, items: {$ref: '#/components/schemas/ImportOption'}, description: The possible answers.}
+        answer: {type: string, description: The parameter's value in the request. Absent if it was not set.}
+    ImportOption:
+      type: object
+      description: A possible answer to a question about a file.
+      required: [value, label, examples]
+      properties:
+        value: {type: string, description: The value for the parameter.}
+        label: {type: string, description: "The file's name for the column, branch or sheet. Empty if it has none."}
+        examples: {type: array, items: {$ref: '#/components/schemas/ImportExample'}, description: Up to three rows of the file.}
+    ImportExample:
+      type: object
+      description: A row as an answer would read it.
+      required: [name, value]
+      properties:
+        name: {type: string, description: The name of the row's item.}
+        value: {type: string, description: 'Its price or stock, as text to show.'}
     ImportDoubt:
       type: object
       description: A valid line that looks wrong. It is not listed again after its item has been imported that way.
@@ -3121,6 +3223,7 @@ components:
         licence: {$ref: '#/components/schemas/Licence', description: "The licence that the operator's list already requires for it."}
         ageRestricted: {type: boolean, description: "True if the operator's list sets an age limit for it. Otherwise absent."}
         answered: {type: boolean, description: True if the store has said whether it is restricted. Otherwise absent.}
+        suggestedLicence: {$ref: '#/components/schemas/Licence', description: "The kind that the name of an unanswered category, or most of its items' names, suggest."}
     PriceMove:
       type: object
       required: [sku, name, before, after]
