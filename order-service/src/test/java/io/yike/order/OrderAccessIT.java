@@ -193,6 +193,7 @@ class OrderAccessIT extends CouponJourney {
         Map<String, Object> atTheCounter = with(with(quoteRequest, "kind", "counter"), "storeId", STORE);
         walk.on("createQuote")
                 .free("onlyStoreId", "any buyer may choose any store")
+                .free("seenAtStoreId", "every store's items are public")
                 .free("exceptStoreIds", "any buyer may leave out any store")
                 .as(
                         Role.PLATFORM,
@@ -220,6 +221,7 @@ class OrderAccessIT extends CouponJourney {
         Map<String, Object> quoteRequest = with(basket(), "destination", POINT);
         walk.on("placeOrder")
                 .free("onlyStoreId", "any buyer may choose any store")
+                .free("seenAtStoreId", "every store's items are public")
                 .free("facilityId", "any buyer may choose any locker")
                 .as(
                         Role.PLATFORM,

@@ -128,6 +128,7 @@ class StoreAccessIT {
                 .on("getProductPhoto")
                 .asThePublic(() -> by(Tokens.withoutRoles()).get("/v1/product-photos/" + shownPhoto(city)))
                 .on("askServiceability")
+                .free("seenAtStoreId", "every store's items are public")
                 .as(Role.SERVICE, () -> by(service).post("/v1/serviceability", question(city)))
                 .free("storeId", "a service asks about whichever store the buyer named")
                 .free("onlyStoreId", "any buyer may choose any store")
