@@ -53,6 +53,24 @@ store-service:
   markSoldOut:
     own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: manages items for a store without a POS}
+  updateItem:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
+  getTill:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
+  setTill:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
+  listStockChanges:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
+  getStockHistory:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
+  getGoodsSold:
+    own: {store: is the store, chain: the store belongs to the chain}
+    any: {operator: manages items for a store without a POS}
   setSpecialPrice:
     own: {store: is the store, chain: the store belongs to the chain}
     any: {operator: manages items for a store without a POS}

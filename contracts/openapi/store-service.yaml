@@ -36,6 +36,8 @@ tags:
     description: Store profiles, opening hours and delivery areas.
   - name: Items
     description: Price and stock of each item of a store.
+  - name: StockSync
+    description: Keeping a store's point of sale (POS) and its stock in step.
   - name: HolidayOrders
     description: The orders that a new holiday would affect.
   - name: TrustedChains
@@ -587,6 +589,8 @@ paths:
       summary: Create or update an item
       description: |-
         Creates the item, or replaces its name, price and requirements. With `onHand`, the request is also a stock count at `countedAt` (default: now). Without `onHand`, the stock is unchanged. A barcode identifies one item of the store.
+
+        An omitted `licence` or `capability` is removed only if the same API client has set it, or if the caller is a person. Likewise, the item keeps its category if the new one would lift another caller's restriction. `updateItem` changes single fields.
       requestBody:
         required: true
         content:
@@ -810,7 +814,7 @@ paths:
       tags: [Items]
       operationId: adjustStock
       summary: Adjust an item's stock
-      description: An adjustment that takes the stock below the reserved quantity has the same effect as a count below that quantity.
+      description: An adjustment that takes the stock below the reserved quantity has the same effect as a count below that quantity. A sale at the POS (`sold_at_till`) that exceeds the stock leaves none.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -830,17 +834,25 @@ paths:
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
-        '409': {$ref: '#/components/responses/KeyInProgress'}
+        '409':
+          description: 'Rejected: `adjustment_differs` (the reference was reported with another `delta`), `idempotency_key_in_progress`.'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              examples:
+                adjustment_differs: {value: {type: 'urn:yike:problem:adjustment_differs', title: An adjustment with this reference had another amount, status: 409, code: adjustment_differs}}
+                idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
-          description: 'Rejected: `stock_negative` (the adjustment removes more than is in stock), `stock_too_large`, `idempotency_key_reused`.'
+          description: 'Rejected: `stock_negative` (an adjustment other than a sale removes more than is in stock), `happened_at_invalid`, `stock_too_large`, `idempotency_key_reused`.'
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 stock_negative: {value: {type: 'urn:yike:problem:stock_negative', title: The adjustment removes more than is in stock, status: 422, code: stock_negative, fields: [{field: delta, code: stock_negative}]}}
                 stock_too_large: {value: {type: 'urn:yike:problem:stock_too_large', title: The stock would exceed the maximum, status: 422, code: stock_too_large, fields: [{field: delta, code: stock_too_large}]}}
+                happened_at_invalid: {value: {type: 'urn:yike:problem:happened_at_invalid', title: The reported time is not valid, status: 422, code: happened_at_invalid}}
                 idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
@@ -1012,7 +1024,8 @@ paths:
       summary: Set the restrictions and pictures of a store's categories
       description: >-
         Replaces the settings of the categories that the request names, and keeps the others. A setting applies to all present and future items
-        with exactly that category. It adds to the operator's list, and cannot lift a restriction of that list.
+        with exactly that category. It adds to the operator's list, and cannot lift a restriction of that list. An API client cannot lift a
+        restriction that another caller has set.
       requestBody:
         required: true
         content:
@@ -1026,6 +1039,183 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/StoreCategories'}
               example: {items: [{name: Beer, licence: alcohol, ageRestricted: true, picture: goods/bottle/gold}, {name: Dairy}], waivedLicences: [alcohol]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/items/{sku}/updates:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+      - {$ref: '#/components/parameters/Sku'}
+    post:
+      tags: [Items]
+      operationId: updateItem
+      summary: Change some fields of an item
+      description: |-
+        Changes the fields that the request has, and keeps all others. The item must exist.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ItemUpdate'}
+            example: {price: {amount: 1250, currency: CNY}}
+      responses:
+        '200':
+          description: The updated item.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Item'}
+              example: {sku: milk-1l, name: Whole milk 1 l, price: {amount: 1250, currency: CNY}, onHand: 24, reserved: 2, available: 22, shortage: 0, updatedAt: '2026-11-23T08:55:04Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: 'Rejected: `restriction_protected` (an API client cannot lift a licence or capability that another caller has set), `count_outdated`, `barcode_taken`, `unit_in_use`, `count_required`, `idempotency_key_in_progress`.'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              examples:
+                restriction_protected: {value: {type: 'urn:yike:problem:restriction_protected', title: Only a person can lift a restriction that another caller has set, status: 409, code: restriction_protected}}
+                count_outdated: {value: {type: 'urn:yike:problem:count_outdated', title: A more recent count exists, status: 409, code: count_outdated}}
+                barcode_taken: {value: {type: 'urn:yike:problem:barcode_taken', title: Another item of the store has this barcode, status: 409, code: barcode_taken}}
+                unit_in_use: {value: {type: 'urn:yike:problem:unit_in_use', title: The unit cannot change while orders hold the item, status: 409, code: unit_in_use}}
+                count_required: {value: {type: 'urn:yike:problem:count_required', title: The items of a machine and those kept for rounds and programmes must be counted, status: 409, code: count_required}}
+                idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: 'Rejected: `unit_needs_price`, `currency_not_supported`, `counted_in_the_future`, `count_too_old`, `idempotency_key_reused`.'
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              examples:
+                unit_needs_price: {value: {type: 'urn:yike:problem:unit_needs_price', title: A change of the unit needs a new price, status: 422, code: unit_needs_price}}
+                currency_not_supported: {value: {type: 'urn:yike:problem:currency_not_supported', title: The city uses another currency, status: 422, code: currency_not_supported, fields: [{field: price.currency, code: currency_not_supported}]}}
+                counted_in_the_future: {value: {type: 'urn:yike:problem:counted_in_the_future', title: The count time is in the future, status: 422, code: counted_in_the_future, fields: [{field: countedAt, code: counted_in_the_future}]}}
+                count_too_old: {value: {type: 'urn:yike:problem:count_too_old', title: The count is too old to apply later sales, status: 422, code: count_too_old, fields: [{field: countedAt, code: count_too_old}]}}
+                idempotency_key_reused: {value: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/items/{sku}/stock-history:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+      - {$ref: '#/components/parameters/Sku'}
+    get:
+      tags: [StockSync]
+      operationId: getStockHistory
+      summary: Get an item's recent changes of stock
+      description: |-
+        Returns the last 30 changes, newest first.
+      responses:
+        '200':
+          description: The changes.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StockHistory'}
+              example: {items: [{id: '8123', sku: milk-1l, name: Whole milk 1 l, barcode: '6901234567892', unit: piece, delta: -2, reason: sold, at: '2026-11-23T09:10:00Z', orderId: 0199b3a0-0000-7000-8000-000000000001, orderNumber: 7, total: {amount: 2500, currency: CNY}}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/stock-changes:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+    get:
+      tags: [StockSync]
+      operationId: listStockChanges
+      summary: List a store's changes of stock
+      description: |-
+        An endless feed in the order in which the changes were recorded. Store `nextCursor` and poll with it: each change appears once. An API client does not get its own adjustments and figures, but gets every change that an order caused. Reservations, an item's first stock, and switches of its unit or counting are not listed.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: The changes after the cursor, or from the oldest one that is kept.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StockChangePage'}
+              example: {items: [{id: '8123', sku: milk-1l, name: Whole milk 1 l, barcode: '6901234567892', unit: piece, delta: -2, reason: sold, at: '2026-11-23T09:10:00Z', orderId: 0199b3a0-0000-7000-8000-000000000001, orderNumber: 7, total: {amount: 2500, currency: CNY}}], nextCursor: MTc5NTQyNQ, more: false}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/goods-sold:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+    get:
+      tags: [StockSync]
+      operationId: getGoodsSold
+      summary: Get the goods that a store sold through Yike on a day
+      description: |-
+        Goods count on the day on which they left the store, were restocked, or were reported missing.
+      parameters:
+        - {name: date, in: query, description: "The day in the store's time zone. Default: today.", schema: {type: string, format: date}, example: '2026-11-23'}
+      responses:
+        '200':
+          description: The goods, sorted by SKU.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GoodsSold'}
+              example: {date: '2026-11-23', items: [{sku: milk-1l, name: Whole milk 1 l, barcode: '6901234567892', unit: piece, sold: 2, soldAtCounter: 0, returned: 0, missing: 0, total: {amount: 2500, currency: CNY}}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/till:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+    get:
+      tags: [StockSync]
+      operationId: getTill
+      summary: Get a store's POS setting
+      description: |-
+        Also returns when the stock was last updated.
+      responses:
+        '200':
+          description: The setting.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StoreTill'}
+              example: {ringsUpOrders: false, stockUpdatedAt: '2026-11-23T00:10:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [StockSync]
+      operationId: setTill
+      summary: Set whether a store's POS records Yike's orders
+      description: |-
+        Applies to later stock figures with the `stockSource` `till`. The request is idempotent.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StoreTillSetting'}
+            example: {ringsUpOrders: false}
+      responses:
+        '200':
+          description: The saved setting.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StoreTill'}
+              example: {ringsUpOrders: false, stockUpdatedAt: '2026-11-23T00:10:00Z'}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -1123,6 +1313,8 @@ paths:
         - {$ref: '#/components/parameters/FilePriceColumn'}
         - {$ref: '#/components/parameters/FileAddTax'}
         - {$ref: '#/components/parameters/FileUncounted'}
+        - {$ref: '#/components/parameters/FileStockSource'}
+        - {$ref: '#/components/parameters/FileDropAbsent'}
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
@@ -1175,6 +1367,8 @@ paths:
         - {$ref: '#/components/parameters/FileAddTax'}
         - {$ref: '#/components/parameters/FileUncounted'}
         - {$ref: '#/components/parameters/FileAsk'}
+        - {$ref: '#/components/parameters/FileStockSource'}
+        - {$ref: '#/components/parameters/FileDropAbsent'}
       requestBody: {$ref: '#/components/requestBodies/ItemFile'}
       responses:
         '201':
@@ -2251,6 +2445,16 @@ components:
       description: >-
         Whether a file with open `questions` is read provisionally instead of refused. Default: true only with `columns=auto`.
       schema: {type: boolean}
+    FileStockSource:
+      name: stockSource
+      in: query
+      description: "Where the file's stock figures come from. Default: `shelf`."
+      schema: {$ref: '#/components/schemas/StockSource'}
+    FileDropAbsent:
+      name: dropAbsent
+      in: query
+      description: 'Whether the items that the file lacks are taken off sale until a file has them again. Items that a person added and no file has listed stay on sale. Default: false.'
+      schema: {type: boolean}
     FileCountedAt:
       name: countedAt
       in: query
@@ -2853,6 +3057,7 @@ components:
         secondDetails: {type: string, maxLength: 1000, description: 'The description in the second language. Omit it to keep the current value; send an empty string to remove it.'}
         taxRate: {type: string, maxLength: 6, pattern: '^([0-9]{1,2}([.][0-9]{1,3})?)?$', description: "The rate of the tax that the price includes, in percent, such as `6` or `8.875`. Omit it to keep the current value; send an empty string to use the rate of the item's category."}
         uncounted: {type: boolean, description: 'Whether the item is sold without a count, until `markSoldOut`. If true, `onHand` is ignored. A stock count makes the item counted again, and so does false, with `onHand` or 0. Kept items and those of an unattended store must be counted. Omit it to keep the current value. Default for a new item: false.'}
+        stockSource: {$ref: '#/components/schemas/StockSource'}
     Price:
       type: object
       additionalProperties: false
@@ -3033,6 +3238,136 @@ components:
       format: date-time
       description: |-
         Time of an action done offline. At most 24 hours ago, and not before the previous action on the same resource. The client's clock may be up to 2 minutes fast. Default: now.
+    ItemUpdate:
+      type: object
+      additionalProperties: false
+      description: An omitted field keeps its value.
+      properties:
+        name: {type: string, minLength: 1, maxLength: 200, description: The display name of the item.}
+        price: {$ref: '#/components/schemas/Price', description: The store's regular unit price. A special price that is lower stays in force.}
+        unit: {$ref: '#/components/schemas/ItemUnit', description: 'How the item is sold. A change resets the stock to `onHand`, or to 0.'}
+        capability: {$ref: '#/components/schemas/Capability', description: The capability that the store needs to sell the item.}
+        licence: {$ref: '#/components/schemas/Licence', description: The licence that the store needs to sell the item.}
+        category: {type: string, maxLength: 60, description: The category under which buyers find the item. Send an empty string to remove it.}
+        picture: {type: string, maxLength: 500, pattern: '^(https://[^\s]+|[A-Za-z0-9._/-]*)$', description: "A URL (`https://…`), or an image id defined by the buyers' app. Send an empty string to remove it."}
+        barcode: {type: string, maxLength: 14, pattern: '^([0-9]{4,14})?$', description: 'The barcode, if it differs from the SKU. Send an empty string to remove it.'}
+        barcodes:
+          type: array
+          maxItems: 20
+          description: All barcodes of the item. The list replaces the current one and takes precedence over `barcode`, which changes only the first. An empty list changes nothing; an empty `barcode` removes all barcodes.
+          items: {type: string, maxLength: 14, pattern: '^[0-9]{4,14}$'}
+        weightGrams: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'Packed weight of one unit in grams, used to keep loads within what a courier can carry. 0 means unknown.'}
+        volumeMillilitres: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: Packed volume of one unit in millilitres. 0 means unknown.}
+        cold: {type: boolean, description: Whether the item must stay cold in transit.}
+        onSale: {type: boolean, description: 'Whether the item is on sale.'}
+        kept: {type: boolean, description: 'Whether only rounds and programmes sell the item. Other orders and the catalogue treat it as not carried.'}
+        onHand: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'The counted stock, including reserved units.'}
+        countedAt: {type: string, format: date-time, description: 'The time of the count. Ignored without `onHand`. Default: now.'}
+        secondName: {type: string, maxLength: 200, description: 'The name in a second language. Search finds both names. Send an empty string to remove it.'}
+        size: {type: string, maxLength: 60, description: 'The pack size, such as `250 ml`. Items with the same name are the sizes of one product. Send an empty string to remove it.'}
+        keywords: {type: string, maxLength: 200, description: 'Other words that find the item, separated by commas. Send an empty string to remove it.'}
+        details: {type: string, maxLength: 1000, description: 'A description for buyers, such as ingredients and storage. Send an empty string to remove it.'}
+        secondDetails: {type: string, maxLength: 1000, description: 'The description in the second language. Send an empty string to remove it.'}
+        taxRate: {type: string, maxLength: 6, pattern: '^([0-9]{1,2}([.][0-9]{1,3})?)?$', description: "The rate of the tax that the price includes, in percent, such as `6` or `8.875`. Send an empty string to use the rate of the item's category."}
+        uncounted: {type: boolean, description: 'Whether the item is sold without a count, until `markSoldOut`. If true, `onHand` is ignored. A stock count makes the item counted again, and so does false, with `onHand` or 0. Kept items and those of an unattended store must be counted.'}
+        stockSource: {$ref: '#/components/schemas/StockSource'}
+        remove: {type: array, maxItems: 2, items: {$ref: '#/components/schemas/ItemRequirement'}, description: 'The requirements to remove, unless the request also sets them.'}
+    ItemRequirement:
+      type: string
+      description: A field of an item that restricts its sale.
+      enum: [licence, capability]
+    StockSource:
+      type: string
+      description: >-
+        Where a stock figure comes from. `shelf`, the default, is a count of the shelf. `till` is the running figure of the POS. If the store
+        rings up Yike's orders (`setTill`), it is taken as a count; otherwise only its change since the last figure is applied. It puts missing
+        goods back on sale only if it has risen, and is ignored if it is outdated or the item is uncounted. `till_recounted` is the figure of
+        the POS right after a count of the shelf, and replaces the stock.
+      enum: [shelf, till, till_recounted]
+    StoreTillSetting:
+      type: object
+      additionalProperties: false
+      required: [ringsUpOrders]
+      properties:
+        ringsUpOrders: {type: boolean, description: "Whether the store also records Yike's orders and their returns in its POS."}
+    StoreTill:
+      type: object
+      properties:
+        ringsUpOrders: {type: boolean, description: "Whether the store also records Yike's orders in its POS. Absent until the store has answered, which counts as false."}
+        stockUpdatedAt: {type: string, format: date-time, description: 'The time of the newest figure from the POS, or else of the newest count. Absent if there is neither.'}
+    StockChange:
+      type: object
+      required: [id, sku, name, unit, delta, reason, at]
+      properties:
+        id: {type: string, description: The id of the change.}
+        sku: {$ref: '#/components/schemas/Sku'}
+        name: {type: string, description: The item's current name with its size.}
+        barcode: {type: string, description: "The item's first barcode, or else its numeric SKU."}
+        unit: {$ref: '#/components/schemas/ItemUnit', description: Whether the amounts are pieces or grams.}
+        delta: {type: integer, format: int32, description: Units added (positive) or removed (negative).}
+        reason: {type: string, description: '`sold`: left the store with an order. `returned`: restocked. `missing`: written off because a clerk could not find them. `counted`: a count of the shelf. `till_figure`: a figure of the POS. Otherwise the reason of an adjustment.'}
+        at: {type: string, format: date-time, description: When the stock changed.}
+        orderId: {type: string, format: uuid, description: The order with which the goods left or came back.}
+        orderNumber: {type: integer, format: int32, description: The short number of that order.}
+        atCounter: {type: boolean, description: 'True for a counter order, which the clerk may have rung up already. Otherwise absent.'}
+        total: {$ref: '#/components/schemas/Money', description: "The store's price for these goods in that order, before coupons and refunds."}
+    StockChangePage:
+      type: object
+      required: [items, nextCursor, more]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/StockChange'}, description: The changes on this page.}
+        nextCursor: {type: string, description: 'The cursor for the next request, also if this page is empty.'}
+        more: {type: boolean, description: False at the current end of the feed.}
+    StockHistory:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/StockChange'}, description: 'The changes, newest first.'}
+    GoodsSold:
+      type: object
+      required: [date, items]
+      properties:
+        date: {type: string, format: date, description: The day.}
+        items: {type: array, items: {$ref: '#/components/schemas/GoodsSoldItem'}, description: One entry for each item.}
+    GoodsSoldItem:
+      type: object
+      required: [sku, name, unit, sold, soldAtCounter, returned, missing]
+      properties:
+        sku: {$ref: '#/components/schemas/Sku'}
+        name: {type: string, description: The item's current name with its size.}
+        barcode: {type: string, description: "The item's first barcode, or else its numeric SKU."}
+        unit: {$ref: '#/components/schemas/ItemUnit', description: Whether the amounts are pieces or grams.}
+        sold: {type: integer, format: int32, description: Units that left the store with orders.}
+        soldAtCounter: {type: integer, format: int32, description: 'The part of `sold` that left with counter orders.'}
+        returned: {type: integer, format: int32, description: Units of returned orders that were restocked.}
+        missing: {type: integer, format: int32, description: Units that were written off as missing.}
+        total: {$ref: '#/components/schemas/Money', description: "The store's price for `sold` less `returned`, before coupons and refunds. Absent if both are 0."}
+    ImportDifferences:
+      type: object
+      description: What the file changes about the items that the store already has.
+      required: [changed, first, dropped, droppedNames]
+      properties:
+        changed: {type: integer, format: int64, description: Number of items that would change.}
+        first: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/ItemDifference'}, description: 'The first 100 of them, beginning with those that get a new price.'}
+        dropped: {type: integer, format: int64, description: Number of items that `dropAbsent` takes off sale.}
+        droppedNames: {type: array, maxItems: 100, items: {type: string}, description: The names of the first 100 of them.}
+    ItemDifference:
+      type: object
+      description: An item before and after an import. Both are equal if only other fields change.
+      required: [sku, before, after]
+      properties:
+        sku: {$ref: '#/components/schemas/Sku'}
+        before: {$ref: '#/components/schemas/ComparedItem', description: The item now.}
+        after: {$ref: '#/components/schemas/ComparedItem', description: The item after the import.}
+    ComparedItem:
+      type: object
+      required: [name, price, unit, onSale]
+      properties:
+        name: {type: string, description: The name with the size.}
+        price: {$ref: '#/components/schemas/Money', description: The regular price.}
+        unit: {$ref: '#/components/schemas/ItemUnit', description: How the item is sold.}
+        onSale: {type: boolean, description: Whether the item is on sale and not reported missing.}
+        stock: {type: integer, format: int32, description: 'The stock, including reserved units. Absent if the item is not counted.'}
     SoldOutMark:
       type: object
       additionalProperties: false
@@ -3046,6 +3381,8 @@ components:
       properties:
         delta: {type: integer, format: int32, minimum: -1000000, maximum: 1000000, description: Units to add (positive) or remove (negative).}
         reason: {$ref: '#/components/schemas/AdjustmentReason'}
+        happenedAt: {type: string, format: date-time, description: 'When the stock changed, at most 7 days ago. If the item has a stock figure from that time or later, the adjustment is only recorded. Default: now.'}
+        reference: {type: string, minLength: 1, maxLength: 100, description: "The POS's own id, such as a receipt number and line. An adjustment with the same item, reason and reference counts once, whatever its idempotency key."}
     StockCount:
       type: object
       additionalProperties: false
@@ -3053,6 +3390,7 @@ components:
       properties:
         quantity: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'The counted stock, including reserved units.'}
         countedAt: {type: string, format: date-time, description: When the stock was counted. Stock movements after this time are applied to the count.}
+        stockSource: {$ref: '#/components/schemas/StockSource'}
     ItemImport:
       type: object
       required: [id, state, lines, accepted, rejected, errors, startedAt]
@@ -3129,7 +3467,8 @@ components:
       required: [added, absent, priceMoves, prices]
       properties:
         added: {type: integer, format: int64, description: Number of items that the store does not have yet.}
-        absent: {type: integer, format: int64, description: Number of items on sale that are not in the file. They remain unchanged.}
+        absent: {type: integer, format: int64, description: Number of items on sale that are not in the file. Without `dropAbsent` they remain unchanged.}
+        differences: {$ref: '#/components/schemas/ImportDifferences'}
         priceMoves: {type: integer, format: int64, description: Number of prices that would change by more than 50%.}
         prices:
           type: array

@@ -10,16 +10,21 @@ const SYMBOLS = `212222 222122 222221 121223 121322 131222 122213 122312 132212 
 121241 114212 124112 124211 411212 421112 421211 212141 214121 412121 111143 111341 131141 114113 114311 411113 411311
 113141 114131 311141 411131 211412 211214 211232`.split(/\s+/);
 const START_C = 105;
+const CODE_B = 100;
+/** The value of the digit 0 in code set B. */
+const ZERO_IN_B = 16;
 const STOP = '2331112';
 /** The quiet zone that a scanner needs on each side of the barcode, in bar widths. */
 const QUIET = 10;
 
 /**
- * @param {string} digits the digits to encode, an even number of them
+ * @param {string} digits the digits to encode
  * @returns {string} `1` for each black module and `0` for each white one
  */
 export function modulesOf(digits) {
   const values = (digits.match(/\d\d/g) ?? []).map(Number);
+  // Code set C has only pairs of digits.
+  if (digits.length % 2) values.push(CODE_B, ZERO_IN_B + Number(digits.slice(-1)));
   const check = values.reduce((sum, value, index) => sum + value * (index + 1), START_C) % 103;
   const widths = [START_C, ...values, check].map(value => SYMBOLS[value]).join('') + STOP;
   return [...widths].map((width, index) => (index % 2 ? '0' : '1').repeat(Number(width))).join('');
@@ -27,7 +32,7 @@ export function modulesOf(digits) {
 
 /**
  * The barcode as a picture, black on white in every theme.
- * @param {string} digits an even number of them
+ * @param {string} digits
  */
 export function barcode(digits) {
   const modules = modulesOf(digits);

@@ -7,6 +7,7 @@ export default {
   ofRounds: count => `Group buy orders: ${count}`,
   showRounds: 'Show each',
   views: {
+    sold: 'Sold through Yike',
     '': 'Now',
     coming: 'Coming orders',
     history: 'History',

@@ -19,6 +19,7 @@ import { itemOf, saveStockCount, readItem, replaceItem, storeState } from './sto
 import { findItems, isBarcode, searchOnServer } from './item-search.js';
 import { texts as termsTexts } from './terms/texts.js';
 import { texts } from './texts.js';
+import { stockHistory } from './till/history.js';
 
 /** @typedef {import('../types.js').Item} Item */
 
@@ -153,7 +154,8 @@ async function save(formElement) {
       ...(barcodes.join() !== barcodesOf(item).join() && (barcodes.length ? { barcodes } : { barcode: '' })),
       ...(text('category') !== (item.category ?? '') && { category: text('category') }),
       ...changedPresentation(form, item),
-      ...(text('licence') !== (item.licence ?? '') && { licence: text('licence') || undefined }),
+      ...(text('licence') !== (item.licence ?? '') &&
+        (text('licence') ? { licence: text('licence') } : { remove: ['licence'] })),
       ...(form.has('onSale') !== (item.onSale ?? true) && { onSale: form.has('onSale') }),
       ...(form.has('kept') !== (item.kept ?? false) && { kept: form.has('kept') }),
       ...(form.has('cold') !== (item.cold ?? false) && { cold: form.has('cold') }),
@@ -167,8 +169,13 @@ async function save(formElement) {
       );
     } else {
       if (Object.keys(changed).length) {
-        const { name, price, capability, licence } = await readItem(sku);
-        replaceItem(await requestWithRetry('PUT', pathOf(sku), { name, price, capability, licence, ...changed }));
+        replaceItem(
+          await requestWithRetry(
+            'POST',
+            `/v1/stores/${storeState.id}/items/${encodeURIComponent(sku)}/updates`,
+            changed,
+          ),
+        );
       }
       // Saving an item that is marked as missing records a stock count, even if the quantity is unchanged.
       if (!uncounted && !changesUnit && !changesCounting && (onHand !== item.onHand || item.missingSince))
@@ -387,6 +394,7 @@ export const itemSheet = editSpecial =>
       </div>
       <div class="row">${checkbox(termsTexts.kept, 'kept', edited.kept ?? false)}</div>
       ${photoField(edited)} ${presentationFields(edited)}
+      ${edited.sku && !isNewItem ? stockHistory(edited.sku) : nothing}
       <p class="wrong" role="alert">${error}</p>
       <button class="go big" ?disabled=${isRunning('item') || isRunning('photo')}>${commonTexts.save}</button>
     </form>`,

@@ -9,6 +9,7 @@ export default {
   ofRounds: count => `Encomendas em grupo: ${count}`,
   showRounds: 'Mostrar todas',
   views: {
+    sold: 'Vendido pelo Yike',
     '': 'Agora',
     coming: 'Próximas encomendas',
     history: 'Histórico',

@@ -4,6 +4,7 @@ export default {
   ofRounds: (/** @type {number} */ count) => `团购订单 ${count} 单`,
   showRounds: '逐单显示',
   views: {
+    sold: '一刻售出商品',
     '': '当前订单',
     coming: '后续订单',
     history: '历史订单',

@@ -39,4 +39,6 @@ export default {
   },
   countHint: 'Leave it empty if you do not count this item. It is then on sale until you mark it sold out.',
   noBarcode: 'Leave empty if it has none',
+  updated: time => `Stock last updated ${time}`,
+  fromTill: 'Update from the till',
 };

@@ -35,4 +35,6 @@ export default {
   marked: { today: 'Esgotado até amanhã', until_further_notice: 'Esgotado até novo aviso', none: 'De novo à venda' },
   countHint: 'Deixe em branco se não conta este artigo. Fica à venda até o marcar como esgotado.',
   noBarcode: 'Deixe em branco se não tiver',
+  updated: time => `Stock atualizado: ${time}`,
+  fromTill: 'Atualizar pela caixa',
 };

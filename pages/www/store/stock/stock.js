@@ -1,6 +1,7 @@
 /// The stock: items by category with those that need attention first, search, and scanner input.
+import { now } from '../../shared/api.js';
 import { illustration, itemPicture } from '../../shared/goods.js';
-import { errorMessage, language } from '../../shared/i18n.js';
+import { errorMessage, formatDay, formatTime, language, localDate } from '../../shared/i18n.js';
 import { queueImport } from '../../shared/lazy.js';
 import { startPolling } from '../../shared/polling.js';
 import { redraw, html, icon, live, nothing, showToast } from '../../shared/render.js';
@@ -13,6 +14,7 @@ import { texts as specialTexts } from '../special/texts.js';
 import { storeState } from '../store-state.js';
 import { texts as termsTexts } from '../terms/texts.js';
 import { texts as storeTexts } from '../texts.js';
+import { tillSetting } from '../till/setting.js';
 import { countOf, resetOrder, stockList } from './list.js';
 import { stockColumns } from './rows.js';
 import { texts } from './texts.js';
@@ -23,6 +25,8 @@ await loadStyles(new URL('../panes.css', import.meta.url));
 /** @typedef {import('./list.js').Category} Category */
 
 const MAX_FOUND = 50;
+/** The age at which a daily update from the till has been missed. */
+const STALE_MS = 26 * 3_600_000;
 /** The states that need action. Their tabs show only while they have items. */
 const PROBLEMS = ['short', 'missing', 'blocked'];
 
@@ -168,6 +172,18 @@ function stateTabs(counts, specialCount) {
 /** @param {Event & {currentTarget: Element}} event */
 const closeMenu = ({ currentTarget }) => currentTarget.closest('details')?.removeAttribute('open');
 
+/** Says when the stock was last updated, and starts the morning routine of a store that has a till. */
+function lastUpdate() {
+  const { stockUpdatedAt: at, ringsUpOrders } = tillSetting().value ?? {};
+  const hasTill = ringsUpOrders !== undefined;
+  const isStale = at && hasTill && now() - Date.parse(at) > STALE_MS;
+  const chooseFile = () => /** @type {HTMLElement | null} */ (document.querySelector('.file-menu input'))?.click();
+  return html`<div class="row wrap last-update">
+    <small class=${isStale ? 'hot' : ''}>${at && texts.updated(`${formatDay(localDate(at))} ${formatTime(at)}`)}</small>
+    ${hasTill ? html`<button @click=${chooseFile}>${texts.fromTill}</button>` : nothing}
+  </div>`;
+}
+
 const toolbar = () =>
   html`<div class="row wrap">
     <label class="find"
@@ -239,6 +255,7 @@ export function stock() {
   if (isClosed && !isEditing) resetOrder();
   const list = stockList(view.category, view.state);
   if (isClosed && isEditing) void list.source.reload();
+  if (isClosed) void tillSetting().reload();
   hadSheet = Boolean(sheet);
   isEditing = Boolean(specialSheet || (itemModule?.isOpen() && !itemModule.isNew()));
   return html`<main class="paned stock">
@@ -250,7 +267,7 @@ export function stock() {
             </p>`
           : nothing
       }
-      ${toolbar()}
+      ${toolbar()} ${lastUpdate()}
       <div class="panes">${categoryRail(list.categories)}${itemsTable(list)}</div>
     </main>
     ${sheet ?? nothing}`;

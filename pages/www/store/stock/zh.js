@@ -33,4 +33,6 @@ export default {
   marked: { today: '已售罄，明天自动恢复', until_further_notice: '已售罄，需手动恢复', none: '已恢复售卖' },
   countHint: '不计库存的商品请留空，标记售罄前会一直在售。',
   noBarcode: '没有条码可留空',
+  updated: (/** @type {string} */ time) => `库存更新于 ${time}`,
+  fromTill: '用收银机文件更新',
 };

@@ -150,7 +150,7 @@ class MachinePageTest extends PageTest {
                 .formatted(yuan(3000));
         api.lists(STORE + "/items", rice);
         api.stub("GET " + STORE + "/items/rice", rice);
-        api.stub("PUT " + STORE + "/items/rice", rice.replace("'sku'", "'kept': true, 'sku'"));
+        api.stub("POST " + STORE + "/items/rice/updates", rice.replace("'sku'", "'kept': true, 'sku'"));
         Page storePage = browsers.open(platform.uri() + "/store/#/stock", 390, "en-GB");
 
         storePage.locator("button.named").click();
@@ -158,7 +158,9 @@ class MachinePageTest extends PageTest {
         assertThat(Browsers.obstacles(storePage)).isEmpty();
         press(storePage, "Save");
 
-        assertThat(api.received("PUT " + STORE + "/items/rice").path("kept").asBoolean())
+        assertThat(api.received("POST " + STORE + "/items/rice/updates")
+                        .path("kept")
+                        .asBoolean())
                 .isTrue();
         assertThat(storePage.locator("button.named")).containsText("Only for group buys and programmes");
     }

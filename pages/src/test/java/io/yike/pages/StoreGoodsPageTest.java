@@ -124,7 +124,7 @@ class StoreGoodsPageTest extends PageTest {
     @Test
     void aMissingItemIsCountedAndPricedPer500Grams() throws InterruptedException {
         pork.putAll(Map.of("missingSince", "2026-11-23T06:05:00Z", "available", 0));
-        capture("PUT " + STORE + "/items/10001", () -> pork);
+        capture("POST " + STORE + "/items/10001/updates", () -> pork);
         capture("POST " + STORE + "/items/10001/counts", () -> pork);
         Page page = store("#/stock");
         assertThat(page.getByText("14:05 报了缺货")).isVisible();
@@ -216,7 +216,7 @@ class StoreGoodsPageTest extends PageTest {
 
     @Test
     void anItemGetsItsSizeSecondNameAndIllustration() throws InterruptedException {
-        capture("PUT " + STORE + "/items/10001", () -> pork);
+        capture("POST " + STORE + "/items/10001/updates", () -> pork);
         Page page = store("#/stock");
         page.getByText("猪五花").click();
 
@@ -259,7 +259,7 @@ class StoreGoodsPageTest extends PageTest {
     void aUsStoreCountsPricesAndWeighsInPounds() throws InterruptedException {
         platform.city.set(FakeCity.BALTIMORE);
         pork.putAll(Map.of("name", "Turkey", "price", dollars(2423), "onHand", 3810, "available", 3810));
-        capture("PUT " + STORE + "/items/10001", () -> pork);
+        capture("POST " + STORE + "/items/10001/updates", () -> pork);
         capture("POST " + STORE + "/items/10001/counts", () -> pork);
         Page page = store("#/stock");
         assertThat(page.getByText("$10.99/lb")).isVisible();

@@ -296,7 +296,7 @@ class StorePageTest extends PageTest {
         assertThat(page.locator(".stock tbody tr", new Page.LocatorOptions().setHasText("鸡蛋 10 枚")))
                 .containsText("24");
         // A count must not send the price, which another device may have changed.
-        assertThat(platform.requests).noneMatch(call -> call.startsWith("PUT "));
+        assertThat(platform.requests).noneMatch(call -> call.startsWith("PUT ") || call.contains("/updates"));
     }
 
     /// The store's SKU differs from the barcode, and the scanner omits a leading zero.

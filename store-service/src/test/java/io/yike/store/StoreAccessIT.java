@@ -281,6 +281,24 @@ class StoreAccessIT {
             city.operator().put(bun, Map.of("name", "Bun", "price", StoreFixtures.money(1), "uncounted", true));
             return call.put(bun + "/sold-out", Map.of("period", "today"));
         });
+        allowEditors(
+                walk,
+                city,
+                "updateItem",
+                (call, id) -> call.post("/v1/stores/" + id + "/items/milk/updates", Map.of("cold", true)));
+        allowEditors(walk, city, "getTill", (call, id) -> call.get("/v1/stores/" + id + "/till"));
+        allowEditors(
+                walk,
+                city,
+                "setTill",
+                (call, id) -> call.put("/v1/stores/" + id + "/till", Map.of("ringsUpOrders", true)));
+        allowEditors(walk, city, "listStockChanges", (call, id) -> call.get("/v1/stores/" + id + "/stock-changes"));
+        allowEditors(
+                walk,
+                city,
+                "getStockHistory",
+                (call, id) -> call.get("/v1/stores/" + id + "/items/milk/stock-history"));
+        allowEditors(walk, city, "getGoodsSold", (call, id) -> call.get("/v1/stores/" + id + "/goods-sold"));
         String photo = "/items/milk/photo";
         allowEditors(
                 walk,

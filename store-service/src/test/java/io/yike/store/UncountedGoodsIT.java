@@ -109,6 +109,52 @@ class UncountedGoodsIT {
     }
 
     @Test
+    void weighedGoodsAndSubstitutesNeedNoCount() {
+        pos.put(
+                "/v1/stores/" + store + "/items/cake",
+                Map.of("name", "Cake", "price", money(2_000), "unit", "weight", "uncounted", true));
+        city.stock(store, "roll", 5);
+        Map<String, Object> cake = new HashMap<>(city.line(1, "cake", 1, false));
+        cake.put("weightGrams", 500);
+        String offer = offerOf(city.place(List.of(cake, city.line(2, "roll", 1, true))));
+        Map<String, Object> bag = Map.of(
+                "lines",
+                List.of(
+                        Map.of("line", 1, "quantity", 1, "weightGrams", 520),
+                        Map.of("line", 2, "quantity", 0, "substitute", Map.of("sku", "bun", "quantity", 2))));
+
+        mark("today");
+        assertThat(pos.post(offer + "/accept", bag).code()).startsWith("substitute_");
+        mark("none");
+        pos.post(offer + "/accept", bag);
+
+        assertThat(city.stockOf(store, "cake")).isEqualTo("1000000/520/0");
+        assertThat(city.stockOf(store, "bun")).isEqualTo("1000000/2/0");
+    }
+
+    @Test
+    void aRoundHoldsGoodsThatAreSoldOutToday() {
+        Instant tomorrow = Instant.parse(mark("today").text("/soldOutUntil")).plus(Duration.ofHours(9));
+
+        city.awaitRouting(orderFor(tomorrow, Map.of("roundId", UUID.randomUUID(), "onlyStoreId", store)), "scheduled");
+
+        assertThat(city.stockOf(store, "bun")).isEqualTo("1000000/2/0");
+    }
+
+    @Test
+    void theDayOfANightShopEndsWhenItCloses() {
+        UUID stall = city.store(
+                "Stall",
+                300,
+                profile -> profile.put("hours", Map.of("weekly", StoreFixtures.everyDay("18:00", "02:00"))));
+        pos = city.pos(stall);
+        buns = "/v1/stores/" + stall + "/items/bun";
+        set(Map.of("uncounted", true));
+
+        assertThat(mark("today").text("/soldOutUntil")).endsWith("T18:00:00Z");
+    }
+
+    @Test
     void switchingKeepsTheReservations() {
         pos.post(offerOf(city.place("bun", 3)) + "/accept");
 
@@ -154,9 +200,14 @@ class UncountedGoodsIT {
     }
 
     private UUID orderFor(Instant start) {
+        return orderFor(start, Map.of());
+    }
+
+    private UUID orderFor(Instant start, Map<String, Object> fields) {
         UUID order = UUID.randomUUID();
         Instant end = start.plus(Duration.ofMinutes(30));
         Map<String, Object> placed = city.placed(order, List.of(city.line(1, "bun", 2, false)));
+        placed.putAll(fields);
         placed.put("fulfilment", "pickup");
         placed.put("window", Map.of("start", start, "end", end));
         city.sendEvent("order.placed.v1", order, 1, placed);

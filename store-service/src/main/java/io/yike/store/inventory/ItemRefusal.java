@@ -19,6 +19,8 @@ public enum ItemRefusal {
     COUNT_TOO_LARGE("onHand", "The stock exceeds the maximum"),
     COUNT_REQUIRED("uncounted", "The items of a machine and those kept for rounds and programmes must be counted"),
     ITEM_COUNTED("period", "A counted item is sold out by a count of zero"),
+    ADJUSTMENT_DIFFERS("reference", "An adjustment with this reference had another amount"),
+    RESTRICTION_PROTECTED("remove", "Only a person can lift a restriction that another caller has set"),
     PRICE_TOO_HIGH("price", "The price per kilogram exceeds the maximum"),
     SPECIAL_PRICE_NOT_LOWER("price.amount", "A special price must be above zero and below the regular price"),
     SPECIAL_PRICE_END_INVALID("until", "A special price must end within the next 31 days"),

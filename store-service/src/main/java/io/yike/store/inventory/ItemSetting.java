@@ -2,6 +2,7 @@ package io.yike.store.inventory;
 
 import io.yike.store.inventory.domain.Counting;
 import io.yike.store.inventory.domain.DescriptionUpdate;
+import io.yike.store.inventory.domain.StockSource;
 import io.yike.store.registering.domain.Licence;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///     instead of a kilogram and grams, as in the API
 /// @param kept whether only rounds and programmes sell the item; null for no change
 /// @param counting whether the stock is counted; an item that ends up uncounted ignores `counted`
+/// @param source where `counted` and the other values come from
 public record ItemSetting(
         String sku,
         DescriptionUpdate statement,
@@ -25,7 +27,8 @@ public record ItemSetting(
         @Nullable Instant countedAt,
         boolean inOwnUnit,
         @Nullable Boolean kept,
-        Counting counting) {
+        Counting counting,
+        StockSource source) {
 
     public ItemSetting {
         counted = counted == null ? null : counted.stripTrailingZeros();
@@ -39,7 +42,7 @@ public record ItemSetting(
             @Nullable BigDecimal counted,
             @Nullable Instant countedAt,
             boolean inOwnUnit) {
-        this(sku, statement, onSale, counted, countedAt, inOwnUnit, null, Counting.UNSTATED);
+        this(sku, statement, onSale, counted, countedAt, inOwnUnit, null, Counting.UNSTATED, StockSource.SHELF);
     }
 
     /// Creates the update for a row of an import table whose stock is a whole number.
@@ -52,16 +55,24 @@ public record ItemSetting(
         this(sku, statement, onSale, counted == null ? null : BigDecimal.valueOf(counted), countedAt, true);
     }
 
+    public ItemSetting withSource(StockSource stated) {
+        return new ItemSetting(sku, statement, onSale, counted, countedAt, inOwnUnit, kept, counting, stated);
+    }
+
+    boolean isFromTill() {
+        return source != StockSource.SHELF;
+    }
+
     public ItemSetting withCounting(Counting stated) {
-        return new ItemSetting(sku, statement, onSale, counted, countedAt, inOwnUnit, kept, stated);
+        return new ItemSetting(sku, statement, onSale, counted, countedAt, inOwnUnit, kept, stated, source);
     }
 
     ItemSetting withLicence(Licence licence) {
         return new ItemSetting(
-                sku, statement.withLicence(licence), onSale, counted, countedAt, inOwnUnit, kept, counting);
+                sku, statement.withLicence(licence), onSale, counted, countedAt, inOwnUnit, kept, counting, source);
     }
 
     ItemSetting withSku(String itemSku) {
-        return new ItemSetting(itemSku, statement, onSale, counted, countedAt, inOwnUnit, kept, counting);
+        return new ItemSetting(itemSku, statement, onSale, counted, countedAt, inOwnUnit, kept, counting, source);
     }
 }

@@ -13,6 +13,7 @@ import io.yike.store.inventory.domain.Item;
 import io.yike.store.inventory.domain.Item.Sale;
 import io.yike.store.inventory.domain.Presentation;
 import io.yike.store.inventory.domain.Stock;
+import io.yike.store.registering.domain.Author;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Licence;
 import java.sql.SQLException;
@@ -21,10 +22,8 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +48,8 @@ public class Items {
                               shortage, counted_at, updated_at, other_barcodes, unit_grams, missing_since,
                               second_name, size, keywords, details, second_details, kept, tax_rate,
                               special_amount, special_since, special_until, regular_amount, lowest_amount,
-                              price_lowered_at, past_prices, uncounted, sold_out_until)
+                              price_lowered_at, past_prices, uncounted, sold_out_until, till_figure, till_figure_at,
+                              till_deficit, licence_set_by, capability_set_by, category_set_by, unlisted)
             SELECT :store, * FROM unnest(CAST(:skus AS text[]), CAST(:names AS text[]), CAST(:amounts AS bigint[]),
                                          CAST(:currencies AS text[]), CAST(:capabilities AS text[]),
                                          CAST(:licences AS text[]), CAST(:categories AS text[]),
@@ -69,16 +69,19 @@ public class Items {
                                          CAST(:specialUntil AS timestamptz[]), CAST(:regularAmounts AS bigint[]),
                                          CAST(:lowestAmounts AS bigint[]), CAST(:priceLowered AS timestamptz[]),
                                          CAST(:pastPrices AS text[]), CAST(:uncounted AS boolean[]),
-                                         CAST(:soldOutUntil AS timestamptz[]))
+                                         CAST(:soldOutUntil AS timestamptz[]), CAST(:tillFigures AS bigint[]),
+                                         CAST(:tillTimes AS timestamptz[]), CAST(:tillDeficits AS bigint[]),
+                                         CAST(:licenceSetBy AS text[]), CAST(:capabilitySetBy AS text[]),
+                                         CAST(:categorySetBy AS text[]), CAST(:unlisted AS text[]))
             """;
 
     private static final String SELECT_BY_SKU =
             "SELECT * FROM item WHERE store_id = :store AND sku = ANY (CAST(:skus AS text[])) ORDER BY sku";
 
-    /// The SQL condition for an order's stock movements. They have no index by order, so the time limits how many
-    /// are read per item.
+    /// The SQL condition for the movements of an order's goods out of the store. They have no index by order, so the
+    /// time limits how many are read per item.
     private static final String OF_ORDER =
-            "store_id = :store AND sku = ANY (CAST(:skus AS text[])) AND at > :after AND order_id = :order";
+            "store_id = :store AND sku = ANY (CAST(:skus AS text[])) AND at > :after AND order_id = :order AND delta < 0";
 
     /// Updates the stock of several items. An UPDATE locks rows in no fixed order, so callers must lock them
     /// first.
@@ -100,12 +103,22 @@ public class Items {
     }
 
     /// A change to an item's stock, with its cause.
+    ///
+    /// @param madeBy null for a change that an order caused
+    /// @param reference the till's own id of the change
     public record Movement(
-            String sku,
+            Item item,
             Instant at,
             int delta,
             String kind,
-            @Nullable UUID orderId) {}
+            @Nullable UUID orderId,
+            @Nullable Author madeBy,
+            @Nullable String reference) {
+
+        Movement(Item item, Instant at, int delta, String kind, @Nullable UUID orderId) {
+            this(item, at, delta, kind, orderId, null, null);
+        }
+    }
 
     public Optional<Item> find(UUID storeId, String sku) {
         return jdbc.sql("SELECT * FROM item WHERE store_id = :store AND sku = :sku")
@@ -212,7 +225,10 @@ public class Items {
                            special_until = excluded.special_until, regular_amount = excluded.regular_amount,
                            lowest_amount = excluded.lowest_amount, price_lowered_at = excluded.price_lowered_at,
                            past_prices = excluded.past_prices, uncounted = excluded.uncounted,
-                           sold_out_until = excluded.sold_out_until""").update();
+                           sold_out_until = excluded.sold_out_until, till_figure = excluded.till_figure,
+                           till_figure_at = excluded.till_figure_at, till_deficit = excluded.till_deficit,
+                           licence_set_by = excluded.licence_set_by, capability_set_by = excluded.capability_set_by,
+                           category_set_by = excluded.category_set_by, unlisted = excluded.unlisted""").update();
         }
     }
 
@@ -234,7 +250,7 @@ public class Items {
                 unordered.stream().sorted(Comparator.comparing(Item::sku)).toList();
         List<Presentation> texts =
                 items.stream().map(item -> item.description().presentation()).toList();
-        return PricingColumns.bind(jdbc.sql(sql), items)
+        return PricingColumns.bind(ProvenanceColumns.bind(jdbc.sql(sql), items), items)
                 .param("store", storeId)
                 .param("skus", column(items, Item::sku))
                 .param("names", column(items, Item::name))
@@ -305,25 +321,8 @@ public class Items {
 
     /// Saves the changed stock of locked items together with their stock movements.
     public void saveStock(UUID storeId, Collection<Item> locked, Collection<Movement> movements) {
-        List<Movement> all = List.copyOf(movements);
-        saveStock(jdbc.sql("""
-                        WITH moved AS (
-                            INSERT INTO stock_movement (store_id, sku, at, delta, kind, order_id)
-                            SELECT :store, * FROM unnest(CAST(:moved AS text[]), CAST(:times AS timestamptz[]),
-                                                         CAST(:deltas AS integer[]), CAST(:kinds AS text[]),
-                                                         CAST(:orders AS uuid[])))
-                        """ + UPDATE_STOCK), storeId, locked)
-                .param("moved", column(all, Movement::sku))
-                .param("times", column(all, movement -> movement.at().toString()))
-                .param("deltas", all.stream().map(Movement::delta).toArray(Integer[]::new))
-                .param("kinds", column(all, Movement::kind))
-                .param(
-                        "orders",
-                        column(
-                                all,
-                                movement -> movement.orderId() == null
-                                        ? null
-                                        : movement.orderId().toString()))
+        var statement = jdbc.sql("WITH moved AS (" + StockMovements.INSERT + ") " + UPDATE_STOCK);
+        saveStock(StockMovements.bind(statement, List.copyOf(movements)), storeId, locked)
                 .update();
     }
 
@@ -338,32 +337,6 @@ public class Items {
                 .param("reserved", numbers(items, Stock::reserved))
                 .param("shortages", numbers(items, Stock::shortage))
                 .param("updated", column(items, item -> item.updatedAt().toString()));
-    }
-
-    /// Returns, for each SKU, the sum of its stock movements after the given time.
-    public Map<String, Integer> movedSince(UUID storeId, Map<String, Instant> since) {
-        Map<String, Integer> moved = new HashMap<>();
-        List<String> skus = List.copyOf(since.keySet());
-        ManyRows.read(
-                        jdbc,
-                        skus.size(),
-                        () -> jdbc.sql("""
-                        SELECT asked.sku, sum(movement.delta) AS pieces
-                          FROM unnest(CAST(:skus AS text[]), CAST(:since AS timestamptz[])) AS asked (sku, since)
-                          JOIN stock_movement movement
-                            ON movement.store_id = :store AND movement.sku = asked.sku AND movement.at > asked.since
-                         GROUP BY asked.sku""")
-                                .param("store", storeId)
-                                .param("skus", skus.toArray(String[]::new))
-                                .param(
-                                        "since",
-                                        skus.stream()
-                                                .map(sku -> String.valueOf(since.get(sku)))
-                                                .toArray(String[]::new))
-                                .query(Row.to(row -> Map.entry(row.text("sku"), (int) row.number("pieces"))))
-                                .list())
-                .forEach(entry -> moved.put(entry.getKey(), entry.getValue()));
-        return moved;
     }
 
     /// Returns when the goods of an order were recorded as having left the store, if they were.
@@ -440,7 +413,8 @@ public class Items {
                         row.flag("uncounted")),
                 row.findUuid("photo_id").orElse(null),
                 row.findInstant("counted_at").orElse(null),
-                row.instant("updated_at"));
+                row.instant("updated_at"),
+                ProvenanceColumns.read(row));
     }
 
     static <T> @Nullable String[] column(List<T> rows, Function<T, @Nullable String> value) {

@@ -52,7 +52,7 @@ public class ReportMissing {
             changed.add(item.withStock(item.stock().count(left), now).missing(now, now));
             if (left < counted) {
                 // The time is read under the lock, so it follows every reservation and movement that it includes.
-                movements.add(new Movement(item.sku(), clock.instant(), left - counted, "missing", null));
+                movements.add(new Movement(item, clock.instant(), left - counted, "missing", null));
             }
             if (left < item.stock().reserved()) {
                 shortages.report(storeId, item.sku(), now);

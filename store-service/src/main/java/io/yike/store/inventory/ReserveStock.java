@@ -193,7 +193,12 @@ public class ReserveStock {
                             })
                             .toList(),
                     held.pieces().entrySet().stream()
-                            .map(line -> new Movement(line.getKey(), at, -line.getValue(), kind, orderId))
+                            .map(line -> new Movement(
+                                    Objects.requireNonNull(locked.get(line.getKey())),
+                                    at,
+                                    -line.getValue(),
+                                    kind,
+                                    orderId))
                             .toList());
         });
     }
@@ -216,7 +221,7 @@ public class ReserveStock {
                         item.stock().count(Math.max(0, item.stock().counted() - taken)), now));
             }
             if (estimated == null) {
-                movements.add(new Movement(item.sku(), at, -taken, "left_with_order", orderId));
+                movements.add(new Movement(item, at, -taken, "left_with_order", orderId));
             }
         }
         items.correctLeftAt(storeId, pieces.keySet(), orderId, at);

@@ -1,18 +1,13 @@
 package io.yike.store.inventory;
 
 import io.yike.kit.time.ReportedTime;
-import io.yike.payments.Money;
-import io.yike.store.StoreSettings;
 import io.yike.store.inventory.Items.Movement;
-import io.yike.store.inventory.domain.Description;
 import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.inventory.domain.Item;
-import io.yike.store.inventory.domain.Stock;
-import io.yike.store.inventory.domain.WeightUnit;
-import io.yike.store.registering.Stores;
-import java.math.BigDecimal;
+import io.yike.store.inventory.domain.StockFigure;
+import io.yike.store.registering.StoreAccess;
+import io.yike.store.registering.domain.Author;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Applies a store's updates to its items: names, prices, stock counts and adjustments.
+/// Applies the current caller's updates to a store's items: names, prices and stock figures.
 ///
 /// A count has a time, and later stock movements are added to it. If it is below the reserved quantity, the newest
 /// reservations that the store has not accepted are released. Whatever accepted orders need beyond the count is
@@ -39,30 +34,46 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class SetItems {
 
-    /// How far a POS system's clock may be ahead.
-    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
-
-    /// The highest price of an item, in minor units.
-    private static final long HIGHEST_PRICE = 100_000_000;
-
     private final Items items;
     private final Barcodes barcodes;
     private final Shortages shortages;
-    private final Stores stores;
-    private final StoreSettings settings;
+    private final StockMovements movements;
+    private final LoadUpdateRules loadRules;
+    private final StoreAccess access;
     private final Clock clock;
 
-    SetItems(Items items, Barcodes barcodes, Shortages shortages, Stores stores, StoreSettings settings, Clock clock) {
+    SetItems(
+            Items items,
+            Barcodes barcodes,
+            Shortages shortages,
+            StockMovements movements,
+            LoadUpdateRules loadRules,
+            StoreAccess access,
+            Clock clock) {
         this.items = items;
         this.barcodes = barcodes;
         this.shortages = shortages;
-        this.stores = stores;
-        this.settings = settings;
+        this.movements = movements;
+        this.loadRules = loadRules;
+        this.access = access;
         this.clock = clock;
     }
 
     public ItemDecision set(UUID storeId, ItemSetting setting) {
         return setAll(storeId, List.of(setting)).getFirst();
+    }
+
+    /// Changes an existing item. Unlike [#set], it refuses the whole update if a restriction that it names must stay.
+    public ItemDecision update(UUID storeId, ItemSetting setting) {
+        Evaluation evaluation = evaluate(storeId, List.of(setting)).getFirst();
+        if (evaluation.before() == null && !evaluation.decision().equals(refused(ItemRefusal.BARCODE_TAKEN))) {
+            return refused(ItemRefusal.NO_SUCH_ITEM);
+        }
+        if (evaluation.decision() instanceof ItemDecision.Applied(Item item)
+                && !setting.statement().hasRequirementsOf(item.description())) {
+            return refused(ItemRefusal.RESTRICTION_PROTECTED);
+        }
+        return set(storeId, setting);
     }
 
     /// Applies each setting independently, and returns one decision per setting in the same order. Of several
@@ -89,15 +100,13 @@ public class SetItems {
         List<Evaluation> evaluations = existingItemSettings.isEmpty()
                 ? List.of()
                 : evaluate(storeId, existingItemSettings, items.lock(storeId, skus(existingItemSettings)), now);
-        Collection<Item> changed = changed(evaluations);
-        items.save(storeId, changed);
+        save(storeId, existingItemSettings, evaluations, now);
         barcodes.save(
                 storeId,
                 Stream.concat(
                                 withNewBarcodes(newItemEvaluations).filter(item -> added.contains(item.sku())),
                                 withNewBarcodes(evaluations))
                         .toList());
-        reportShortages(changed, now);
         Iterator<Evaluation> ofNew = newItemEvaluations.iterator();
         Iterator<Evaluation> ofOthers = evaluations.iterator();
         List<ItemDecision> decisions = new ArrayList<>(settings.size());
@@ -155,11 +164,7 @@ public class SetItems {
     private List<Evaluation> evaluate(
             UUID storeId, List<ItemSetting> settings, Map<String, Item> existingItems, Instant now) {
         Map<String, Item> items = new HashMap<>(existingItems);
-        // New items have no stock movements.
-        Map<String, Integer> movedSince = existingItems.isEmpty() ? Map.of() : movedSinceCounts(storeId, settings, now);
-        boolean isMachine =
-                settings.stream().anyMatch(setting -> setting.counting().mayEndCounting())
-                        && stores.find(storeId).orElseThrow().profile().unattended();
+        ItemUpdateRules rules = loadRules.load(storeId, settings, existingItems, access.author(), now);
         List<Evaluation> evaluations = new ArrayList<>(settings.size());
         // Tracks the SKUs that already got a barcode in this batch. POS systems list an item once per barcode,
         // so a later line adds to the first.
@@ -168,7 +173,7 @@ public class SetItems {
             Item before = items.get(setting.sku());
             boolean addsBarcode =
                     !setting.statement().statedBarcodes().isEmpty() && !skusWithBarcode.add(setting.sku());
-            ItemDecision decision = decide(storeId, setting, before, addsBarcode, isMachine, movedSince, now);
+            ItemDecision decision = rules.decide(setting, before, addsBarcode);
             if (decision instanceof ItemDecision.Applied(Item item)) {
                 items.put(item.sku(), item);
             }
@@ -177,22 +182,41 @@ public class SetItems {
         return evaluations;
     }
 
-    public ItemDecision count(UUID storeId, String sku, int pieces, Instant countedAt) {
+    public ItemDecision count(UUID storeId, String sku, StockFigure figure) {
         Instant now = clock.instant();
-        Item item = items.lock(storeId, List.of(sku)).get(sku);
+        Map<String, Item> locked = items.lock(storeId, List.of(sku));
+        Item item = locked.get(sku);
         if (item == null) {
             return refused(ItemRefusal.NO_SUCH_ITEM);
         }
-        ItemRefusal refusal = validateCount(countedAt, item, now);
-        if (refusal != null) {
-            return refused(refusal);
+        List<ItemSetting> settings =
+                List.of(new ItemSetting(sku, DescriptionUpdate.NONE, null, figure.amount(), figure.at())
+                        .withSource(figure.source()));
+        ItemDecision decision =
+                loadRules.load(storeId, settings, locked, access.author(), now).count(item, figure);
+        save(storeId, settings, List.of(new Evaluation(item, decision)), now);
+        return decision;
+    }
+
+    /// Saves the outcomes for existing items, with a movement for each figure that changed a stock.
+    private void save(UUID storeId, List<ItemSetting> settings, List<Evaluation> evaluations, Instant now) {
+        Author author = access.author();
+        List<Movement> moved = new ArrayList<>();
+        for (int i = 0; i < evaluations.size(); i++) {
+            Item before = evaluations.get(i).before();
+            if (before != null
+                    && evaluations.get(i).decision() instanceof ItemDecision.Applied(Item after)
+                    && after.stockChangeSince(before) != 0) {
+                ItemSetting setting = settings.get(i);
+                Instant at = setting.countedAt() == null ? now : setting.countedAt();
+                String kind = setting.isFromTill() ? "till_figure" : "counted";
+                moved.add(new Movement(after, at, after.stockChangeSince(before), kind, null, author, null));
+            }
         }
-        int moved = items.movedSince(storeId, Map.of(sku, countedAt)).getOrDefault(sku, 0);
-        item = item.withUncounted(false, now);
-        Item counted = item.counted(item.stock().count(bounded((long) pieces + moved)), countedAt, now);
-        items.save(storeId, List.of(counted));
-        reportShortages(List.of(counted), now);
-        return new ItemDecision.Applied(counted);
+        Collection<Item> changed = changed(evaluations);
+        items.save(storeId, changed);
+        movements.add(storeId, moved);
+        reportShortages(changed, now);
     }
 
     /// Sets an item's photo.
@@ -202,33 +226,6 @@ public class SetItems {
         return items.setPhoto(storeId, sku, photoId, clock.instant())
                 .<ItemDecision>map(ItemDecision.Applied::new)
                 .orElseGet(() -> refused(ItemRefusal.NO_SUCH_ITEM));
-    }
-
-    /// Adds or removes stock. Added stock puts a missing item back on sale.
-    ///
-    /// @param reason the kind of stock movement
-    public ItemDecision adjust(UUID storeId, String sku, int delta, String reason) {
-        Instant now = clock.instant();
-        Item item = items.lock(storeId, List.of(sku)).get(sku);
-        if (item == null) {
-            return refused(ItemRefusal.NO_SUCH_ITEM);
-        }
-        long pieces = (long) item.stock().counted() + delta;
-        if (pieces < 0) {
-            return refused(ItemRefusal.STOCK_NEGATIVE);
-        }
-        if (pieces > Stock.MAX_QUANTITY) {
-            return refused(ItemRefusal.STOCK_TOO_LARGE);
-        }
-        Item adjusted = item.withStock(item.stock().count((int) pieces), now);
-        items.saveStock(storeId, List.of(adjusted), List.of(new Movement(sku, now, delta, reason, null)));
-        // One returned piece must not put an unlimited number on sale.
-        if (delta > 0 && adjusted.isMissing() && (!item.isUncounted() || reason.equals("received"))) {
-            adjusted = adjusted.missing(null, now);
-            items.save(storeId, List.of(adjusted));
-        }
-        reportShortages(List.of(adjusted), now);
-        return new ItemDecision.Applied(adjusted);
     }
 
     /// Takes an item off sale, or puts it back.
@@ -260,121 +257,10 @@ public class SetItems {
         return new ItemDecision.Applied(changed);
     }
 
-    private ItemDecision decide(
-            UUID storeId,
-            ItemSetting setting,
-            @Nullable Item existingItem,
-            boolean addsBarcode,
-            boolean isMachine,
-            Map<String, Integer> movedSince,
-            Instant now) {
-        DescriptionUpdate statement = setting.statement();
-        Money price = statement.price();
-        if (price != null && !price.currency().equals(settings.currency())) {
-            return refused(ItemRefusal.CURRENCY_NOT_SUPPORTED);
-        }
-        Description before = existingItem == null ? null : existingItem.description();
-        int unitGrams = setting.inOwnUnit() ? statement.unitGramsAfter(before) : 0;
-        if (price != null && unitGrams > 0) {
-            price = new WeightUnit(unitGrams).toPricePerKg(price);
-            if (price.amount() > HIGHEST_PRICE) {
-                return refused(ItemRefusal.PRICE_TOO_HIGH);
-            }
-        }
-        Description description = statement.after(before, price, addsBarcode);
-        if (description == null) {
-            return refused(existingItem == null ? ItemRefusal.ITEM_INCOMPLETE : ItemRefusal.UNIT_NEEDS_PRICE);
-        }
-        boolean changesUnit = existingItem != null && existingItem.isWeighed() != description.isWeighed();
-        Item described = existingItem == null
-                ? Item.create(storeId, setting.sku(), description, now)
-                : existingItem.described(description, now);
-        if (changesUnit && described.stock().reserved() > 0) {
-            return refused(ItemRefusal.UNIT_IN_USE);
-        }
-        Boolean onSale = setting.onSale();
-        Item item = (onSale == null || onSale == described.sale().on() ? described : described.onSale(onSale, now, now))
-                .kept(setting.kept(), now);
-        BigDecimal counted = setting.counted();
-        // A client that knows only counted items may send back the figure that it has read.
-        boolean hasFigure = counted != null && !(item.isUncounted() && counted.longValue() == Stock.PLENTY);
-        boolean mustBeCounted = isMachine || item.sale().kept();
-        item = item.withUncounted(setting.counting().leavesUncounted(item, hasFigure, mustBeCounted), now);
-        if (item.isUncounted()) {
-            return mustBeCounted ? refused(ItemRefusal.COUNT_REQUIRED) : new ItemDecision.Applied(item);
-        }
-        if (counted == null) {
-            return new ItemDecision.Applied(changesUnit ? item.counted(Stock.NONE, now, now) : item);
-        }
-        if (unitGrams > 0) {
-            counted = new WeightUnit(unitGrams).toGrams(counted);
-        }
-        if (counted.scale() > 0) {
-            return refused(ItemRefusal.COUNT_NOT_WHOLE);
-        }
-        if (counted.longValue() > Stock.MAX_QUANTITY) {
-            return refused(ItemRefusal.COUNT_TOO_LARGE);
-        }
-        if (changesUnit) {
-            // Earlier movements are in the other unit, so none of them may be applied to this or a later count.
-            return new ItemDecision.Applied(item.counted(Stock.NONE.count(counted.intValue()), now, now));
-        }
-        Instant countedAt = setting.countedAt() == null ? now : setting.countedAt();
-        boolean isSentBackUnchanged = setting.countedAt() != null
-                && countedAt.equals(item.countedAt())
-                && counted.intValue() == item.stock().onHand();
-        if (isSentBackUnchanged) {
-            // The stock includes the sales since that count, which must not be deducted again.
-            return new ItemDecision.Applied(item);
-        }
-        ItemRefusal refusal = validateCount(countedAt, item, now);
-        if (refusal != null) {
-            return refused(refusal);
-        }
-        int moved = setting.countedAt() == null ? 0 : movedSince.getOrDefault(setting.sku(), 0);
-        return new ItemDecision.Applied(
-                item.counted(item.stock().count(bounded(counted.longValue() + moved)), countedAt, now));
-    }
-
-    private @Nullable ItemRefusal validateCount(Instant countedAt, Item item, Instant now) {
-        ItemRefusal reason = validateCountTime(countedAt, now);
-        if (reason != null) {
-            return reason;
-        }
-        return item.countedAt() != null && countedAt.isBefore(item.countedAt()) ? ItemRefusal.COUNT_OUTDATED : null;
-    }
-
-    private @Nullable ItemRefusal validateCountTime(Instant countedAt, Instant now) {
-        if (countedAt.isAfter(now.plus(CLOCK_SKEW))) {
-            return ItemRefusal.COUNTED_IN_THE_FUTURE;
-        }
-        if (countedAt.isBefore(now.minus(settings.countValidFor()))) {
-            return ItemRefusal.COUNT_TOO_OLD;
-        }
-        return null;
-    }
-
-    /// Returns the stock movements since each count with a valid time. An invalid time may be outside the database's
-    /// range.
-    private Map<String, Integer> movedSinceCounts(UUID storeId, List<ItemSetting> settings, Instant now) {
-        Map<String, Instant> since = new HashMap<>();
-        for (ItemSetting setting : settings) {
-            Instant countedAt = setting.countedAt();
-            if (setting.counted() != null && countedAt != null && validateCountTime(countedAt, now) == null) {
-                since.put(setting.sku(), countedAt);
-            }
-        }
-        return since.isEmpty() ? Map.of() : items.movedSince(storeId, since);
-    }
-
     private void reportShortages(Collection<Item> changed, Instant now) {
         changed.stream()
                 .filter(item -> item.stock().shortage() > 0)
                 .forEach(item -> shortages.report(item.storeId(), item.sku(), now));
-    }
-
-    private static int bounded(long pieces) {
-        return Math.clamp(pieces, 0, Stock.MAX_QUANTITY);
     }
 
     private static ItemDecision refused(ItemRefusal refusal) {

@@ -5,6 +5,7 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.store.registering.domain.Author;
 import io.yike.store.registering.domain.Store;
 import java.util.HashSet;
 import java.util.Optional;
@@ -103,6 +104,12 @@ public class StoreAccess {
         return caller.has(Role.CHAIN) && chainId != null && caller.is("chain", chainId)
                 ? new Editor.Chain()
                 : new Editor.StoreItself();
+    }
+
+    /// Returns the caller as the author of an update.
+    public Author author() {
+        Caller caller = currentCaller.get();
+        return caller.subject().equals(caller.clientId()) ? Author.client(caller.clientId()) : Author.PERSON;
     }
 
     /// A store's chain. The id is null for an independent store.

@@ -74,7 +74,7 @@ class RestrictedCategoriesController implements RestrictedCategoriesApi {
     @Override
     public ResponseEntity<StoreCategoriesJson> setStoreCategories(UUID storeId, StoreCategorySettingsJson body) {
         access.editable(storeId);
-        storeCategories.save(storeId, StoreCategoryWire.read(body));
+        storeCategories.save(storeId, StoreCategoryWire.read(body), access.author());
         return getStoreCategories(storeId);
     }
 

@@ -5,6 +5,7 @@ import static io.yike.kit.wire.WireValues.wireValueOrNull;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.store.StoreChanges;
+import io.yike.store.registering.domain.Author;
 import io.yike.store.registering.domain.Licence;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
@@ -68,17 +70,39 @@ public class StoreCategories {
                 .list();
     }
 
-    /// Saves the settings, and makes every instance's index reload the items of their categories.
+    /// Returns the ids of the authors of the store's restrictions, by category.
+    public Map<String, String> authors(UUID storeId) {
+        return jdbc
+                .sql(
+                        "SELECT category, restricted_by FROM store_category WHERE store_id = :store AND restricted_by IS NOT NULL")
+                .param("store", storeId)
+                .query(Row.to(row -> Map.entry(row.text("category"), row.text("restricted_by"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// Saves the settings, and makes every instance's index reload the items of their categories. An API client can add
+    /// to a restriction that another caller has set, but cannot lift it.
     ///
     /// @param settings sorted, so that two requests lock their rows in the same order
     @Transactional
-    public void save(UUID storeId, SortedMap<String, CategorySetting> settings) {
+    public void save(UUID storeId, SortedMap<String, CategorySetting> settings, Author author) {
         settings.forEach((category, setting) -> jdbc.sql("""
-                        INSERT INTO store_category (store_id, category, licence, age_restricted, picture, shown_as, hidden)
+                        INSERT INTO store_category (store_id, category, licence, age_restricted, picture, shown_as, hidden,
+                                                    restricted_by)
                         VALUES (:store, :category, :licence, :ageRestricted, :picture,
-                                nullif(CAST(:shownAs AS text), ''), coalesce(CAST(:hidden AS boolean), false))
+                                nullif(CAST(:shownAs AS text), ''), coalesce(CAST(:hidden AS boolean), false), :author)
                         ON CONFLICT (store_id, category) DO UPDATE
-                           SET licence = excluded.licence, age_restricted = excluded.age_restricted,
+                           SET (licence, age_restricted, restricted_by) = (
+                                   SELECT CASE WHEN stays THEN coalesce(was.licence, excluded.licence) ELSE excluded.licence END,
+                                          CASE WHEN stays THEN greatest(was.age_restricted, excluded.age_restricted)
+                                               ELSE excluded.age_restricted END,
+                                          CASE WHEN stays THEN was.restricted_by ELSE :author END
+                                     FROM (SELECT store_category.*) was,
+                                          LATERAL (SELECT NOT :isPerson AND (was.licence IS NOT NULL OR was.age_restricted)
+                                                          AND coalesce(was.restricted_by <> :author,
+                                                                       excluded.age_restricted IS NULL) AS stays) guard),
                                picture = excluded.picture,
                                shown_as = nullif(coalesce(CAST(:shownAs AS text), store_category.shown_as), ''),
                                hidden = coalesce(CAST(:hidden AS boolean), store_category.hidden)""")
@@ -88,6 +112,8 @@ public class StoreCategories {
                 .param("ageRestricted", setting.ageRestricted())
                 .param("picture", setting.picture())
                 .param("shownAs", setting.shownAs())
+                .param("author", author.id())
+                .param("isPerson", author.isPerson())
                 .param("hidden", setting.hidden())
                 .update());
         changes.markChanged();

@@ -2,8 +2,8 @@ package io.yike.store.routing;
 
 import io.yike.contracts.event.SaleableLine;
 import io.yike.contracts.event.StoreBagRestocked;
+import io.yike.store.inventory.AdjustStock;
 import io.yike.store.inventory.Items;
-import io.yike.store.inventory.SetItems;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.routing.domain.Offer;
 import io.yike.store.routing.domain.PackedLine;
@@ -26,14 +26,14 @@ public class RestockBag {
     private final Routings routings;
     private final ReturnedBags bags;
     private final Items items;
-    private final SetItems setItems;
+    private final AdjustStock adjustStock;
     private final Clock clock;
 
-    RestockBag(Routings routings, ReturnedBags bags, Items items, SetItems setItems, Clock clock) {
+    RestockBag(Routings routings, ReturnedBags bags, Items items, AdjustStock adjustStock, Clock clock) {
         this.routings = routings;
         this.bags = bags;
         this.items = items;
-        this.setItems = setItems;
+        this.adjustStock = adjustStock;
         this.clock = clock;
     }
 
@@ -64,7 +64,7 @@ public class RestockBag {
             Item item = locked.get(line.sku());
             // Skip an item that has changed between pieces and grams since: its stock was counted again.
             if (item != null && item.isWeighed() == (line.weight() != null)) {
-                setItems.adjust(offer.storeId(), line.sku(), line.stock(), "returned");
+                adjustStock.restock(offer.storeId(), line.sku(), line.stock(), offer.orderId());
             }
         }
         List<SaleableLine> lines = saleable.stream()

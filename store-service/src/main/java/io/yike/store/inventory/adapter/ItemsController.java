@@ -10,7 +10,7 @@ import io.yike.contracts.store.model.ItemPageJson;
 import io.yike.contracts.store.model.ItemPhotoJson;
 import io.yike.contracts.store.model.ItemSettingJson;
 import io.yike.contracts.store.model.ItemStockStateJson;
-import io.yike.contracts.store.model.ItemUnitJson;
+import io.yike.contracts.store.model.ItemUpdateJson;
 import io.yike.contracts.store.model.ScaleLabelLayoutsJson;
 import io.yike.contracts.store.model.SoldOutMarkJson;
 import io.yike.contracts.store.model.SpecialPriceSettingJson;
@@ -23,30 +23,24 @@ import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.payments.Money;
+import io.yike.store.inventory.AdjustStock;
 import io.yike.store.inventory.Barcodes;
 import io.yike.store.inventory.CategoryTaxRates;
 import io.yike.store.inventory.ItemDecision;
 import io.yike.store.inventory.ItemRefusal;
-import io.yike.store.inventory.ItemSetting;
 import io.yike.store.inventory.Items;
 import io.yike.store.inventory.MarkSoldOut;
 import io.yike.store.inventory.ScaleLabels;
 import io.yike.store.inventory.SetItems;
 import io.yike.store.inventory.SetSpecialPrice;
 import io.yike.store.inventory.StockLists;
-import io.yike.store.inventory.domain.Counting;
-import io.yike.store.inventory.domain.DescriptionUpdate;
-import io.yike.store.inventory.domain.DescriptionUpdate.Stated;
 import io.yike.store.inventory.domain.Item;
-import io.yike.store.inventory.domain.Presentation;
 import io.yike.store.inventory.domain.ScaleLayout;
+import io.yike.store.inventory.domain.StockFigure;
 import io.yike.store.photos.ProductPhotos;
 import io.yike.store.registering.StoreAccess;
-import io.yike.store.registering.domain.Capability;
-import io.yike.store.registering.domain.Licence;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.restrictions.StoreCategories;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -69,6 +63,7 @@ class ItemsController implements ItemsApi {
     private final SetItems setItems;
     private final SetSpecialPrice specialPrices;
     private final MarkSoldOut soldOut;
+    private final AdjustStock adjustStock;
     private final StoreAccess access;
     private final Idempotency idempotency;
     private final ProductPhotos photos;
@@ -84,6 +79,7 @@ class ItemsController implements ItemsApi {
             SetItems setItems,
             SetSpecialPrice specialPrices,
             MarkSoldOut soldOut,
+            AdjustStock adjustStock,
             StoreAccess access,
             Idempotency idempotency,
             ProductPhotos photos) {
@@ -97,6 +93,7 @@ class ItemsController implements ItemsApi {
         this.setItems = setItems;
         this.specialPrices = specialPrices;
         this.soldOut = soldOut;
+        this.adjustStock = adjustStock;
         this.access = access;
         this.idempotency = idempotency;
         this.photos = photos;
@@ -138,52 +135,20 @@ class ItemsController implements ItemsApi {
     @Override
     public ResponseEntity<ItemJson> setItem(UUID storeId, String sku, ItemSettingJson itemSetting) {
         Store store = access.editable(storeId);
-        ItemSetting setting = new ItemSetting(
-                sku,
-                new DescriptionUpdate(
-                        itemSetting.getName(),
-                        new Money(
-                                itemSetting.getPrice().getAmount(),
-                                itemSetting.getPrice().getCurrency()),
-                        new Stated<>(
-                                itemSetting.getCapability() == null
-                                        ? null
-                                        : constant(
-                                                Capability.class,
-                                                itemSetting.getCapability().getValue())),
-                        new Stated<>(
-                                itemSetting.getLicence() == null
-                                        ? null
-                                        : constant(
-                                                Licence.class,
-                                                itemSetting.getLicence().getValue())),
-                        itemSetting.getCategory(),
-                        itemSetting.getPicture(),
-                        itemSetting.getBarcode(),
-                        itemSetting.getWeightGrams(),
-                        itemSetting.getVolumeMillilitres(),
-                        itemSetting.getCold(),
-                        itemSetting.getBarcodes() == null
-                                        || itemSetting.getBarcodes().isEmpty()
-                                ? null
-                                : itemSetting.getBarcodes(),
-                        unitGrams(itemSetting.getUnit()),
-                        new Presentation(
-                                itemSetting.getSecondName(),
-                                itemSetting.getSize(),
-                                itemSetting.getKeywords(),
-                                itemSetting.getDetails(),
-                                itemSetting.getSecondDetails()),
-                        itemSetting.getTaxRate()),
-                itemSetting.getOnSale(),
-                itemSetting.getOnHand() == null ? null : BigDecimal.valueOf(itemSetting.getOnHand()),
-                itemSetting.getCountedAt() == null
-                        ? null
-                        : itemSetting.getCountedAt().toInstant(),
-                false,
-                itemSetting.getKept(),
-                counting(itemSetting.getUncounted()));
-        return ResponseEntity.ok(views.wire(store, itemOrThrow(setItems.set(storeId, setting))));
+        return ResponseEntity.ok(
+                views.wire(store, itemOrThrow(setItems.set(storeId, ItemRequests.read(sku, itemSetting)))));
+    }
+
+    @Override
+    public ResponseEntity<ItemJson> updateItem(String idempotencyKey, UUID storeId, String sku, ItemUpdateJson update) {
+        Store store = access.editable(storeId);
+        return idempotency.once(
+                "updateItem",
+                idempotencyKey,
+                new ItemRequest(storeId, sku, update),
+                ItemJson.class,
+                () -> ResponseEntity.ok(
+                        views.wire(store, itemOrThrow(setItems.update(storeId, ItemRequests.read(sku, update))))));
     }
 
     @Override
@@ -249,6 +214,11 @@ class ItemsController implements ItemsApi {
     public ResponseEntity<ItemJson> adjustStock(
             String idempotencyKey, UUID storeId, String sku, StockAdjustmentJson stockAdjustment) {
         Store store = access.editable(storeId);
+        var adjustment = new AdjustStock.Adjustment(
+                stockAdjustment.getDelta(),
+                stockAdjustment.getReason().getValue(),
+                instantOrNull("happenedAt", stockAdjustment.getHappenedAt()),
+                stockAdjustment.getReference());
         return idempotency.once(
                 "adjustStock",
                 idempotencyKey,
@@ -257,17 +227,18 @@ class ItemsController implements ItemsApi {
                 () -> ResponseEntity.status(HttpStatus.CREATED)
                         .body(views.wire(
                                 store,
-                                itemOrThrow(setItems.adjust(
-                                        storeId,
-                                        barcodes.skuOf(storeId, sku),
-                                        stockAdjustment.getDelta(),
-                                        stockAdjustment.getReason().getValue())))));
+                                itemOrThrow(adjustStock.adjust(
+                                        storeId, barcodes.skuOf(storeId, sku), adjustment, access.author())))));
     }
 
     @Override
     public ResponseEntity<ItemJson> countStock(
             String idempotencyKey, UUID storeId, String sku, StockCountJson stockCount) {
         Store store = access.editable(storeId);
+        var figure = new StockFigure(
+                stockCount.getQuantity(),
+                stockCount.getCountedAt().toInstant(),
+                ItemRequests.source(stockCount.getStockSource()));
         return idempotency.once(
                 "countStock",
                 idempotencyKey,
@@ -275,12 +246,7 @@ class ItemsController implements ItemsApi {
                 ItemJson.class,
                 () -> ResponseEntity.status(HttpStatus.CREATED)
                         .body(views.wire(
-                                store,
-                                itemOrThrow(setItems.count(
-                                        storeId,
-                                        barcodes.skuOf(storeId, sku),
-                                        stockCount.getQuantity(),
-                                        stockCount.getCountedAt().toInstant())))));
+                                store, itemOrThrow(setItems.count(storeId, barcodes.skuOf(storeId, sku), figure)))));
     }
 
     @Override
@@ -315,20 +281,6 @@ class ItemsController implements ItemsApi {
         return getTaxRates(storeId);
     }
 
-    private static Counting counting(@Nullable Boolean uncounted) {
-        if (uncounted == null) {
-            return Counting.UNSTATED;
-        }
-        return uncounted ? Counting.UNCOUNTED : Counting.COUNTED;
-    }
-
-    private static @Nullable Integer unitGrams(@Nullable ItemUnitJson unit) {
-        if (unit == null) {
-            return null;
-        }
-        return unit == ItemUnitJson.WEIGHT ? DescriptionUpdate.ANY_WEIGHT : Units.PIECE;
-    }
-
     private static Item itemOrThrow(ItemDecision decision) {
         return switch (decision) {
             case ItemDecision.Applied(Item item) -> item;
@@ -340,8 +292,13 @@ class ItemsController implements ItemsApi {
         String code = refusal.code();
         return switch (refusal) {
             case NO_SUCH_ITEM -> Problem.notFound();
-            case COUNT_OUTDATED, BARCODE_TAKEN, UNIT_IN_USE, COUNT_REQUIRED, ITEM_COUNTED ->
-                Problem.conflict(code, refusal.title());
+            case COUNT_OUTDATED,
+                    BARCODE_TAKEN,
+                    UNIT_IN_USE,
+                    COUNT_REQUIRED,
+                    ITEM_COUNTED,
+                    ADJUSTMENT_DIFFERS,
+                    RESTRICTION_PROTECTED -> Problem.conflict(code, refusal.title());
             case ITEM_INCOMPLETE,
                     UNIT_NEEDS_PRICE,
                     COUNT_NOT_WHOLE,

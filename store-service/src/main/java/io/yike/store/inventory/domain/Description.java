@@ -48,6 +48,23 @@ public record Description(
         this(name, price, null, null, null, null, List.of(), 0, 0, false, unitGrams, Presentation.NONE, null);
     }
 
+    public Description restrictedBy(@Nullable Capability needed, @Nullable Licence required, @Nullable String under) {
+        return new Description(
+                name,
+                price,
+                needed,
+                required,
+                under,
+                picture,
+                barcodes,
+                grams,
+                millilitres,
+                cold,
+                unitGrams,
+                presentation,
+                taxRate);
+    }
+
     /// Whether the price is per kilogram and the stock in grams.
     public boolean isWeighed() {
         return unitGrams > 0;

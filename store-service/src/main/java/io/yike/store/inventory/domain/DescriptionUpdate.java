@@ -38,6 +38,8 @@ public record DescriptionUpdate(
     /// The item is sold by weight, in the unit that it already has, or else by the kilogram or the [pound][Pounds].
     public static final int ANY_WEIGHT = -1;
 
+    public static final DescriptionUpdate NONE = new DescriptionUpdate(null, null, null, null, null, null, null);
+
     /// Creates an update that leaves the weight, volume, cooling, unit and optional texts unchanged.
     public DescriptionUpdate(
             @Nullable String name,
@@ -83,6 +85,12 @@ public record DescriptionUpdate(
                 unitGrams,
                 presentation,
                 taxRate);
+    }
+
+    /// Whether the description has the licence and capability that this update states.
+    public boolean hasRequirementsOf(Description description) {
+        return updated(licence, description.licence()) == description.licence()
+                && updated(capability, description.capability()) == description.capability();
     }
 
     /// Returns the barcodes that this update sets.

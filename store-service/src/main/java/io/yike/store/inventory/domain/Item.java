@@ -1,6 +1,8 @@
 package io.yike.store.inventory.domain;
 
 import io.yike.payments.Money;
+import io.yike.store.inventory.domain.Provenance.TillFigure;
+import io.yike.store.inventory.domain.Provenance.Unlisted;
 import io.yike.store.ranking.Codes;
 import io.yike.store.ranking.Goods;
 import io.yike.store.ranking.ItemName;
@@ -22,7 +24,8 @@ public record Item(
         Stock stock,
         @Nullable UUID photoId,
         @Nullable Instant countedAt,
-        Instant updatedAt) {
+        Instant updatedAt,
+        Provenance provenance) {
 
     /// Whether the item can be ordered.
     ///
@@ -42,7 +45,7 @@ public record Item(
 
     /// Creates a new item that is on sale and has no stock.
     public static Item create(UUID storeId, String sku, Description description, Instant now) {
-        return new Item(storeId, sku, description, Pricing.NONE, Sale.ON, Stock.NONE, null, null, now);
+        return new Item(storeId, sku, description, Pricing.NONE, Sale.ON, Stock.NONE, null, null, now, Provenance.NONE);
     }
 
     /// Returns the name with the size.
@@ -136,23 +139,44 @@ public record Item(
     public Item withUncounted(boolean uncounted, Instant now) {
         return uncounted == isUncounted()
                 ? this
-                : withStock(stock.withUncounted(uncounted), now).missing(null, now);
+                : withStock(stock.withUncounted(uncounted), now)
+                        .missing(null, now)
+                        .with(provenance.withTillFigure(null));
+    }
+
+    public Item with(Provenance changed) {
+        return new Item(storeId, sku, description, pricing, sale, stock, photoId, countedAt, updatedAt, changed);
+    }
+
+    /// Whether the last count or the till's last figure is from after that time.
+    public boolean hasFigureAfter(Instant at) {
+        TillFigure ofTill = provenance.tillFigure();
+        return (countedAt != null && countedAt.isAfter(at))
+                || (ofTill != null && ofTill.at().isAfter(at));
+    }
+
+    /// Returns by how much the stock has grown; 0 if the two states cannot be compared.
+    public int stockChangeSince(Item before) {
+        return isUncounted() || before.isUncounted() || isWeighed() != before.isWeighed()
+                ? 0
+                : stock.counted() - before.stock.counted();
     }
 
     private Item withSale(Sale changed, Instant now) {
         return changed.equals(sale)
                 ? this
-                : new Item(storeId, sku, description, pricing, changed, stock, photoId, countedAt, now);
+                : new Item(storeId, sku, description, pricing, changed, stock, photoId, countedAt, now, provenance);
     }
 
     public Item withStock(Stock changed, Instant now) {
-        return new Item(storeId, sku, description, pricing, sale, changed, photoId, countedAt, now);
+        return new Item(storeId, sku, description, pricing, sale, changed, photoId, countedAt, now, provenance);
     }
 
     /// Returns a copy with the counted stock. A count puts a missing item back on sale, unless it was made before
     /// the item went missing.
     public Item counted(Stock changed, Instant at, Instant now) {
-        Item counted = new Item(storeId, sku, description, pricing, sale, changed, photoId, at, now);
+        Item counted = new Item(
+                storeId, sku, description, pricing, sale, changed, photoId, at, now, provenance.withDeficit(0));
         Instant missingSince = sale.missingSince();
         return missingSince == null || at.isBefore(missingSince) ? counted : counted.missing(null, now);
     }
@@ -165,7 +189,7 @@ public record Item(
         Pricing repriced = changed.isWeighed() == isWeighed()
                 ? pricing.withRegular(regularPrice().amount(), changed.price().amount(), now)
                 : Pricing.NONE;
-        return new Item(storeId, sku, changed, repriced, sale, stock, photoId, countedAt, now);
+        return new Item(storeId, sku, changed, repriced, sale, stock, photoId, countedAt, now, provenance);
     }
 
     /// Returns a copy with a special price, which must be below the regular one.
@@ -180,11 +204,12 @@ public record Item(
     private Item priced(Pricing changed, Instant now) {
         return changed.equals(pricing)
                 ? this
-                : new Item(storeId, sku, description, changed, sale, stock, photoId, countedAt, now);
+                : new Item(storeId, sku, description, changed, sale, stock, photoId, countedAt, now, provenance);
     }
 
     public Item onSale(boolean on, Instant at, Instant now) {
-        return withSale(new Sale(on, at, sale.missingSince(), sale.soldOutUntil(), sale.kept()), now);
+        return withSale(new Sale(on, at, sale.missingSince(), sale.soldOutUntil(), sale.kept()), now)
+                .with(provenance.unlisted() == Unlisted.DROPPED ? provenance.withUnlisted(null) : provenance);
     }
 
     /// Returns a copy that only rounds and programmes sell, or that all buyers can order.

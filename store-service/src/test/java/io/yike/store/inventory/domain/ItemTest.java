@@ -22,6 +22,16 @@ class ItemTest {
 
     private static Item inStock(Item.Sale sale) {
         var tea = new Description("Tea", new Money(500, "CNY"));
-        return new Item(UUID.randomUUID(), "tea", tea, Pricing.NONE, sale, new Stock(5, 0, 0), null, null, NOW);
+        return new Item(
+                UUID.randomUUID(),
+                "tea",
+                tea,
+                Pricing.NONE,
+                sale,
+                new Stock(5, 0, 0),
+                null,
+                null,
+                NOW,
+                Provenance.NONE);
     }
 }

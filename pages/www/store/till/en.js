@@ -1,0 +1,41 @@
+/// English texts. The keys match those of zh.js.
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  question: "Do you also ring up Yike's orders in your till?",
+  yes: 'Yes, every order',
+  no: 'No',
+  yesMeans: "The stock in your till's file replaces the stock here. Ring up orders and returns before you export it.",
+  noMeans: "Yike deducts its own orders, and takes from your till's file only what has changed since the last one.",
+  soldThroughYike: 'Sold through Yike',
+  day: 'Day',
+  dayBefore: 'Previous day',
+  exportDay: 'Export',
+  nothingSold: 'No goods left the store on this day',
+  soldMeans: 'Goods are listed once they have left the store. Amounts are before coupons and refunds.',
+  columns: {
+    sku: 'Item number',
+    barcode: 'Barcode',
+    name: 'Item',
+    unit: 'Unit',
+    net: 'To ring up',
+    sold: 'Sold',
+    soldAtCounter: 'In counter orders',
+    returned: 'Returned',
+    missing: 'Missing',
+    total: 'Amount',
+  },
+  recentChanges: 'Recent changes of stock',
+  noChanges: 'The stock has not changed yet.',
+  reasons: {
+    sold: 'Sold through Yike',
+    returned: 'Returned',
+    missing: 'Reported missing',
+    counted: 'Counted',
+    till_figure: 'Updated from the till',
+    sold_at_till: 'Sold at the till',
+    received: 'Received',
+    damaged: 'Damaged',
+    corrected: 'Corrected',
+  },
+};

@@ -1,0 +1,82 @@
+package io.yike.store.inventory;
+
+import io.yike.store.StoreSettings;
+import io.yike.store.inventory.StockMovements.Interval;
+import io.yike.store.inventory.domain.Item;
+import io.yike.store.inventory.domain.Provenance.TillFigure;
+import io.yike.store.inventory.domain.StockFigure.Moved;
+import io.yike.store.registering.Stores;
+import io.yike.store.registering.domain.Author;
+import io.yike.store.restrictions.RestrictedCategories;
+import io.yike.store.restrictions.StoreCategories;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Reads what a batch of item updates depends on. Each query runs only if an update of the batch needs it.
+@Component
+class LoadUpdateRules {
+
+    private final Stores stores;
+    private final StoreTills tills;
+    private final StockMovements movements;
+    private final RestrictedCategories restricted;
+    private final StoreCategories categories;
+    private final StoreSettings settings;
+
+    LoadUpdateRules(
+            Stores stores,
+            StoreTills tills,
+            StockMovements movements,
+            RestrictedCategories restricted,
+            StoreCategories categories,
+            StoreSettings settings) {
+        this.stores = stores;
+        this.tills = tills;
+        this.movements = movements;
+        this.restricted = restricted;
+        this.categories = categories;
+        this.settings = settings;
+    }
+
+    ItemUpdateRules load(UUID storeId, List<ItemSetting> batch, Map<String, Item> items, Author author, Instant now) {
+        boolean changesCategory = false;
+        Map<String, Interval> intervals = new HashMap<>();
+        for (ItemSetting setting : batch) {
+            Item item = items.get(setting.sku());
+            if (item != null) {
+                String category = setting.statement().category();
+                changesCategory |=
+                        category != null && !category.equals(item.description().category());
+                findInterval(item, setting, now).ifPresent(interval -> intervals.put(item.sku(), interval));
+            }
+        }
+        RestrictionGuard guard = changesCategory
+                ? new RestrictionGuard(author, restricted.rulesOf(storeId), categories.authors(storeId))
+                : new RestrictionGuard(author, null, Map.of());
+        boolean isMachine =
+                batch.stream().anyMatch(setting -> setting.counting().mayEndCounting())
+                        && stores.find(storeId).orElseThrow().profile().unattended();
+        // Without an answer, the stock can only be too low.
+        boolean ringsUpOrders = batch.stream().anyMatch(ItemSetting::isFromTill)
+                && tills.ringsUpOrders(storeId).orElse(false);
+        Map<String, Moved> moved = movements.sum(storeId, List.copyOf(intervals.values()));
+        return new ItemUpdateRules(storeId, settings, guard, isMachine, ringsUpOrders, moved, now);
+    }
+
+    /// Skips a figure with an invalid time, which may be outside the database's range.
+    private Optional<Interval> findInterval(Item item, ItemSetting setting, Instant now) {
+        Instant at = setting.countedAt() == null ? now : setting.countedAt();
+        if (setting.counted() == null
+                || (setting.countedAt() == null && !setting.isFromTill())
+                || ItemUpdateRules.validateTime(at, settings, now) != null) {
+            return Optional.empty();
+        }
+        TillFigure last = setting.isFromTill() ? item.provenance().tillFigure() : null;
+        return Optional.of(new Interval(item.sku(), last != null && last.at().isBefore(at) ? last.at() : at, at));
+    }
+}

@@ -1,0 +1,55 @@
+package io.yike.store.inventory.domain;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// Where an item's data came from, which decides what a later update may do to it.
+///
+/// @param tillFigure the till's last stock figure; null before the first
+/// @param unlisted why the store's files lack the item; null if they are expected to have it
+public record Provenance(
+        SetBy setBy,
+        @Nullable TillFigure tillFigure,
+        @Nullable Unlisted unlisted) {
+
+    public static final Provenance NONE = new Provenance(new SetBy(null, null, null), null, null);
+
+    /// The ids of the authors of the fields that can restrict a sale; null if unknown.
+    public record SetBy(
+            @Nullable String licence,
+            @Nullable String capability,
+            @Nullable String category) {}
+
+    /// A stock figure of the till.
+    ///
+    /// @param deficit the sales since then that the stock could not cover, which the next figure must cover
+    public record TillFigure(long amount, Instant at, long deficit) {}
+
+    public enum Unlisted {
+        ADDED_BY_HAND,
+        /// An import took the item off sale, and the next file that has it puts it back.
+        DROPPED
+    }
+
+    public Provenance withSetBy(SetBy changed) {
+        return new Provenance(changed, tillFigure, unlisted);
+    }
+
+    public Provenance withTillFigure(@Nullable TillFigure changed) {
+        return new Provenance(setBy, changed, unlisted);
+    }
+
+    public Provenance withUnlisted(@Nullable Unlisted changed) {
+        return new Provenance(setBy, tillFigure, changed);
+    }
+
+    public long deficit() {
+        return tillFigure == null ? 0 : tillFigure.deficit();
+    }
+
+    public Provenance withDeficit(long deficit) {
+        return tillFigure == null
+                ? this
+                : withTillFigure(new TillFigure(tillFigure.amount(), tillFigure.at(), deficit));
+    }
+}

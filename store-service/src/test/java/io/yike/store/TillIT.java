@@ -1,0 +1,252 @@
+package io.yike.store;
+
+import static io.yike.store.StoreFixtures.money;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.kit.security.Caller;
+import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.EventSender;
+import io.yike.kit.testing.MutableClock;
+import io.yike.kit.testing.ServiceTest;
+import io.yike.store.indexing.StoreIndex;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/// What a store's till may change, and what it can read.
+@ServiceTest
+class TillIT {
+
+    @Autowired
+    private DataSource database;
+
+    @Autowired
+    private ApiClient api;
+
+    @Autowired
+    private EventSender events;
+
+    @Autowired
+    private MutableClock clock;
+
+    @Autowired
+    private StoreIndex index;
+
+    private StoreFixtures city;
+    private UUID store;
+    private ApiClient pos;
+    private String path;
+    private ApiClient owner;
+
+    @BeforeEach
+    void openAStore() {
+        city = new StoreFixtures(api, events, clock, index);
+        store = city.store("Store", 200);
+        pos = city.pos(store);
+        path = "/v1/stores/" + store;
+        Caller till = StoreFixtures.pos(store.toString());
+        owner = api.as(new Caller("owner", "pages", till.roles(), till.parties()));
+        set(Map.of("onHand", 24, "stockSource", "till", "barcode", "6901234567892", "category", "Shelf 1"));
+    }
+
+    @Test
+    void aTillThatLacksTheOrdersChangesTheStockByItsDifferences() {
+        sell(1);
+
+        assertThat(List.of(figure(24, "till"), figure(22, "till"), figure(22, "till_recounted")))
+                .containsExactly(23, 21, 22);
+        assertThat(pos.get(path + "/till").json().has("stockUpdatedAt")).isTrue();
+    }
+
+    @Test
+    void aDeliveryThatWasAlsoEnteredInYikeCountsOnce() {
+        sell(4);
+        figure(30, "shelf");
+        assertThat(figure(34, "till")).isEqualTo(30);
+
+        adjust(Map.of("delta", 6, "reason", "received"));
+        assertThat(figure(39, "till")).isEqualTo(35);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 30", "false, 7"})
+    void missingGoodsStayOffSaleUntilTheFigureRises(boolean ringsUp, int afterDelivery) {
+        pos.put(path + "/till", Map.of("ringsUpOrders", ringsUp));
+        pos.post(
+                "/v1/offers/" + city.awaitOffer(city.place("can", 1), store) + "/decline",
+                Map.of("reason", "item_sold_out"));
+
+        assertThat(List.of(figure(24, "till"), figure(23, "till"), figure(30, "till")))
+                .containsExactly(0, 0, afterDelivery);
+    }
+
+    @Test
+    void aTillsFigureLeavesAnUncountedItemAlone() {
+        update(owner, Map.of("uncounted", true));
+
+        assertThat(set(Map.of("onHand", 0, "stockSource", "till")).json().has("uncounted"))
+                .isTrue();
+        assertThat(figure(0, "till")).isEqualTo(1_000_000);
+    }
+
+    @Test
+    void aSaleCountsOnceWhetherItIsLateRepeatedOrAboveTheStock() {
+        String soldAt = clock.instant().toString();
+        figure(22, "till");
+        adjust(Map.of("delta", -2, "happenedAt", soldAt));
+        adjust(Map.of("delta", -3, "reference", "r1"));
+        adjust(Map.of("delta", -3, "reference", "r1"));
+
+        assertThat(city.stockOf(store, "can")).isEqualTo("19/0/0");
+        assertThat(adjust(Map.of("delta", -4, "reference", "r1")).code()).isEqualTo("adjustment_differs");
+        assertThat(adjust(Map.of("delta", -1, "happenedAt", "2020-01-01T00:00:00Z"))
+                        .code())
+                .isEqualTo("happened_at_invalid");
+        assertThat(adjust(Map.of("delta", -20)).json().path("available").asInt(-1))
+                .isZero();
+    }
+
+    @Test
+    void anUpdateChangesOnlyItsFields() {
+        set(Map.of("licence", "food"));
+
+        ApiResponse updated = update(pos, Map.of("price", money(550)));
+
+        assertThat(updated.body()).contains("\"amount\":550", "\"food\"", "\"onHand\":24", "6901234567892");
+        assertThat(update(pos, Map.of("unit", "weight")).code()).isEqualTo("unit_needs_price");
+        assertThat(pos.post(path + "/items/other/updates", Map.of("name", "Other", "price", money(1)))
+                        .status())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void aTillLiftsOnlyItsOwnRestrictions() {
+        set(Map.of("licence", "alcohol", "capability", "fresh"));
+        assertThat(set(Map.of()).body()).doesNotContain("alcohol", "fresh");
+        update(owner, Map.of("licence", "alcohol", "capability", "fresh"));
+
+        set(Map.of("licence", "alcohol"));
+        set(Map.of("licence", "food"));
+        pos.post(path + "/imports", "sku,licence,capability\ncan,,\n", "text/csv");
+
+        assertThat(set(Map.of()).body()).contains("\"licence\":\"alcohol\"", "fresh", "ageRestricted");
+        assertThat(update(pos, Map.of("remove", List.of("licence"))).code()).isEqualTo("restriction_protected");
+        assertThat(update(owner, Map.of("remove", List.of("licence"))).body()).doesNotContain("alcohol");
+    }
+
+    @Test
+    void aTillLiftsNoAgeLimitThroughACategory() {
+        owner.put(path + "/categories", Map.of("items", List.of(Map.of("name", "Shelf 1", "ageRestricted", true))));
+
+        pos.put(path + "/categories", Map.of("items", List.of(Map.of("name", "Shelf 1", "picture", "goods/can/red"))));
+
+        assertThat(set(Map.of("category", "Offers")).body()).contains("Shelf 1", "ageRestricted", "goods/can/red");
+        assertThat(update(owner, Map.of("category", "Offers")).body()).doesNotContain("ageRestricted");
+    }
+
+    @Test
+    void theTillReadsEachChangeThatItDidNotMake() {
+        UUID sold = sell(2);
+        adjust(Map.of("delta", -1));
+        UUID returned = city.place("can", 4);
+        String offer = pack(returned);
+        city.leaveUncollected(returned, store);
+        pos.post(offer + "/restock", Map.of("lines", List.of(Map.of("line", 1, "sku", "can"))));
+        update(owner, Map.of("onHand", 20));
+
+        ApiResponse first = pos.get(path + "/stock-changes?limit=1");
+        ApiResponse rest = changesAfter(first);
+
+        assertThat(first.text("/items/0/orderId")).isEqualTo(sold.toString());
+        assertThat(changes(rest)).containsExactly("sold -4", "returned 4", "counted -1");
+        assertThat(rest.text("/items/1/orderId")).isEqualTo(returned.toString());
+        assertThat(changes(changesAfter(rest))).isEmpty();
+        assertThat(changes(owner.get(path + "/items/can/stock-history")))
+                .containsExactly("counted -1", "returned 4", "sold -4", "sold_at_till -1", "sold -2");
+        assertThat(owner.get(path + "/goods-sold").body())
+                .contains("6901234567892", "\"sold\":6", "\"returned\":4", "\"amount\":1000");
+    }
+
+    @Test
+    void theFeedMissesNoChangeThatCommitsLate() throws SQLException {
+        try (var slow = database.getConnection()) {
+            slow.setAutoCommit(false);
+            JdbcClient.create(new SingleConnectionDataSource(slow, true))
+                    .sql(
+                            "INSERT INTO stock_movement (store_id, sku, at, delta, kind) VALUES (?, 'can', now(), -1, 'damaged')")
+                    .param(store)
+                    .update();
+            update(owner, Map.of("onHand", 20));
+            ApiResponse first = pos.get(path + "/stock-changes");
+            slow.commit();
+
+            assertThat(changes(first)).containsExactly("counted -4");
+            assertThat(changes(changesAfter(first))).containsExactly("damaged -1");
+        }
+    }
+
+    private ApiResponse changesAfter(ApiResponse page) {
+        return pos.get(path + "/stock-changes?cursor=" + page.text("/nextCursor"));
+    }
+
+    private static List<String> changes(ApiResponse page) {
+        return page.json()
+                .path("items")
+                .valueStream()
+                .map(each -> each.path("reason").asString() + " "
+                        + each.path("delta").asInt())
+                .toList();
+    }
+
+    private ApiResponse set(Map<String, Object> fields) {
+        Map<String, Object> item = new HashMap<>(Map.of("name", "Can", "price", money(500)));
+        item.putAll(fields);
+        return pos.put(path + "/items/can", item);
+    }
+
+    private ApiResponse update(ApiClient caller, Map<String, Object> fields) {
+        return caller.post(path + "/items/can/updates", fields);
+    }
+
+    private ApiResponse adjust(Map<String, Object> fields) {
+        Map<String, Object> adjustment = new HashMap<>(fields);
+        adjustment.putIfAbsent("reason", "sold_at_till");
+        return pos.post(path + "/items/can/adjustments", adjustment);
+    }
+
+    /// Reports a figure, and returns what is available afterwards.
+    private int figure(int quantity, String source) {
+        Map<String, Object> count =
+                Map.of("quantity", quantity, "countedAt", clock.instant().toString(), "stockSource", source);
+        return pos.post(path + "/items/can/counts", count)
+                .json()
+                .path("available")
+                .asInt(-1);
+    }
+
+    private String pack(UUID order) {
+        String offer = "/v1/offers/" + city.awaitOffer(order, store);
+        pos.post(offer + "/accept");
+        pos.post(offer + "/ready");
+        return offer;
+    }
+
+    private UUID sell(int pieces) {
+        UUID order = city.place("can", pieces);
+        pack(order);
+        city.complete(order, store);
+        city.awaitRouting(order, "completed");
+        return order;
+    }
+}
