@@ -106,7 +106,7 @@ dispatch-service:
     any: {operator: corrects a payment after the carrier's time for it}
   getBagCode:
     own: {store: is the pickup store}
-    any: {operator: acts for a store whose POS is down}
+    any: {operator: acts for a store whose POS is down, service: prints the store's ticket}
   reissueBagCode:
     own: {store: is the pickup store}
     any: {operator: helps when a code is locked}

@@ -79,7 +79,7 @@ order-service:
     any: {operator: oversees all orders}
   getInvoiceRequest:
     own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter or accepted by it, agent: has a mandate from the resident, chain: one of its stores may}
-    any: {operator: oversees all orders}
+    any: {operator: oversees all orders, service: prints the store's ticket}
   requestInvoice:
     own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter, agent: has a mandate from the resident}
   markInvoiceIssued:

@@ -1164,7 +1164,7 @@ paths:
       tags: [Codes]
       operationId: getBagCode
       summary: Get the bag code
-      description: For the store of the delivery, and operators.
+      description: For the store of the delivery, operators, and the service that prints the store's tickets.
       responses:
         '200':
           description: The code.

@@ -1296,7 +1296,7 @@ paths:
       operationId: getInvoiceRequest
       summary: Get the invoice request of an order
       description: >-
-        Allowed for the buyer, an agent with a mandate, the accepting store and operators.
+        Allowed for the buyer, an agent with a mandate, the accepting store, operators and the service that prints tickets.
       responses:
         '200':
           description: The request.

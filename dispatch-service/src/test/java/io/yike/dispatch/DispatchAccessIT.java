@@ -420,6 +420,8 @@ class DispatchAccessIT extends Journey {
 
     private void codes(AccessWalk walk) {
         allowStore(walk, "getBagCode", (call, one) -> call.get(one.path("/bag-code")));
+        walk.on("getBagCode")
+                .as(Role.SERVICE, () -> by(Tokens.service()).get(assigned().path("/bag-code")));
         allowStore(walk, "reissueBagCode", (call, one) -> call.post(one.path("/bag-code/reissue")));
         allowStore(walk, "reissueRecipientCode", (call, one) -> call.post(one.path("/recipient-code/reissue")));
         walk.on("getRecipientCode")

@@ -672,6 +672,7 @@ class OrderAccessIT extends CouponJourney {
         String list = "/v1/invoice-requests?storeId=" + STORE;
         readableByBuyersAndAgents(walk, "getInvoiceRequest", OrderAccessIT::invoice)
                 .as(Role.STORE, () -> by(store).get(invoice(accepted(delivery()))))
+                .as(Role.SERVICE, () -> by(Tokens.service()).get(invoice(accepted(delivery()))))
                 .on("requestInvoice")
                 .as(Role.PLATFORM, () -> by(platform).put(invoice(place(delivery())), details))
                 .as(Role.RESIDENT, () -> by(resident).put(invoice(placedBy(resident, delivery())), details))

@@ -133,6 +133,11 @@ public class DeliveryAccess {
                 .orElseThrow(Access::notFound);
     }
 
+    /// Like [#requireStoreAccess], but also admits a service, which prints the bag code on the store's ticket.
+    public Delivery requireBagCodeAccess(UUID deliveryId) {
+        return currentCaller.get().has(Role.SERVICE) ? visible(deliveryId) : requireStoreAccess(deliveryId);
+    }
+
     /// Returns the delivery if the caller is its order's platform or resident, an operator or a service; otherwise
     /// responds with 404. The store acts for an anonymous customer of a counter order.
     public Delivery requireBuyerAccess(UUID deliveryId) {

@@ -57,7 +57,7 @@ class CodesController implements CodesApi {
     public ResponseEntity<HandOverCodeJson> getBagCode(UUID deliveryId) {
         return ResponseEntity.ok()
                 .cacheControl(CacheControl.noStore())
-                .body(toJson(access.requireStoreAccess(deliveryId).bagCode()));
+                .body(toJson(access.requireBagCodeAccess(deliveryId).bagCode()));
     }
 
     @Override

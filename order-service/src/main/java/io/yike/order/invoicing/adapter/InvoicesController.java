@@ -68,9 +68,11 @@ class InvoicesController implements InvoicesApi {
 
     @Override
     public ResponseEntity<InvoiceRequestJson> getInvoiceRequest(UUID orderId) {
-        Caller caller = caller(Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.AGENT, Role.CHAIN, Role.OPERATOR);
-        Order order =
-                access.findAccepted(orderId, caller).orElseGet(() -> access.getAsBuyerOrOperator(orderId, caller));
+        Caller caller =
+                caller(Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.AGENT, Role.CHAIN, Role.OPERATOR, Role.SERVICE);
+        Order order = caller.has(Role.SERVICE)
+                ? access.getAny(orderId)
+                : access.findAccepted(orderId, caller).orElseGet(() -> access.getAsBuyerOrOperator(orderId, caller));
         return requests.find(orderId)
                 .map(request -> ResponseEntity.ok(view(request, order)))
                 .orElseGet(() -> ResponseEntity.noContent().build());
