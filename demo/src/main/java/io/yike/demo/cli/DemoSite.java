@@ -70,13 +70,15 @@ public final class DemoSite implements AutoCloseable {
         players.forEach(player -> add("/" + player.name(), new OneClickLogin(stack.gateway(), city, player)));
         add(DeviceRoutes.PATH, new DeviceRoutes(city));
         city.tours().forEach((name, tour) -> add("/tour/" + name + "/", new TourRoutes(tour, bus)));
-        add("/inbox", exchange -> {
-            try (exchange) {
-                var inbox = stack.paymentProvider().resolve("/inbox?lang=" + language(exchange));
-                exchange.getResponseHeaders().set("Location", inbox.toString());
-                exchange.sendResponseHeaders(303, -1);
-            }
-        });
+        for (String page : List.of("/inbox", "/printer")) {
+            add(page, exchange -> {
+                try (exchange) {
+                    var simulator = stack.paymentProvider().resolve(page + "?lang=" + language(exchange));
+                    exchange.getResponseHeaders().set("Location", simulator.toString());
+                    exchange.sendResponseHeaders(303, -1);
+                }
+            });
+        }
         add("/demo.json", exchange -> {
             try (exchange) {
                 respond(exchange, 200, "application/json", facts);

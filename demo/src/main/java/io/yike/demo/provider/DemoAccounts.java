@@ -39,6 +39,11 @@ public final class DemoAccounts {
     /// A second approved signature, for a test that text outside ASCII reaches the provider unchanged.
     public static final String ALIYUN_CHINESE_SIGN_NAME = "青芦社区";
 
+    public static final String YILIANYUN_CLIENT_ID = "1000000001";
+
+    /// The key of every simulated printer.
+    public static final String PRINTER_KEY = "123456";
+
     private static final String MERCHANT = "merchant";
     private static final String WALLET = "wallet";
     private static final String ALGORITHM = "SHA256withRSA";
@@ -71,6 +76,10 @@ public final class DemoAccounts {
 
     public String wechatSecret() {
         return derive("wechat");
+    }
+
+    public String yilianyunSecret() {
+        return derive("yilianyun");
     }
 
     public String aliyunSecret() {

@@ -27,6 +27,7 @@ record DemoPage(Request request, boolean isChinese) {
             .note{padding:.75rem 1rem;background:var(--wash);border-radius:.5rem}
             ul,.card{padding:0 1rem;background:var(--paper);border:1px solid var(--line);border-radius:1rem;list-style:none}
             .card,form{display:grid;gap:.75rem}.card{padding:1rem}li{padding:.75rem 0}li+li{border-top:1px solid var(--line)}
+            pre{margin:0;font:.875rem/1.4 monospace;white-space:pre-wrap}pre b{font-size:1.75rem}
             .amount{font-size:2.75rem;font-weight:700}.code{font-size:2rem;letter-spacing:.1em}
             button,.button{padding:.8rem;color:var(--ink);background:var(--paper);border:1.5px solid var(--edge);
             border-radius:.5rem;font:inherit;font-weight:700;text-align:center;cursor:pointer}
@@ -73,7 +74,7 @@ record DemoPage(Request request, boolean isChinese) {
                         <meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
                         <title>%s</title><style>%s</style>
                         <header><p>%s<b>%s</b><a href="?%s" lang="%s">%s</a></p>
-                        <nav>%s<a href="/cashier">%s</a><a href="/inbox">%s</a></nav></header>
+                        <nav>%s<a href="/cashier">%s</a><a href="/inbox">%s</a><a href="/printer">%s</a></nav></header>
                         <main><h1>%s</h1>%s<p class="note">%s</p></main></html>
                         """.formatted(
                                 text("en", "zh"),
@@ -87,6 +88,7 @@ record DemoPage(Request request, boolean isChinese) {
                                 frontPageLink(""),
                                 text("Cashier", "收银台"),
                                 text("Inbox", "收件箱"),
+                                text("Printer", "打印机"),
                                 escape(title),
                                 content,
                                 text("DEMO: no real money moves, and no message is sent.", "演示：不涉及真实资金，也不会发出任何消息。")))

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Simulators of WeChat Pay, Alipay, Aliyun SMS and WeChat. They share a port, because their paths differ.
+/// Simulators of WeChat Pay, Alipay, Aliyun SMS, WeChat and Yilianyun. They share a port, because their paths differ.
 ///
 /// They are written from the providers' documents and share no code with the adapters that they test.
 final class Simulators implements AutoCloseable {
@@ -30,6 +30,8 @@ final class Simulators implements AutoCloseable {
     private final AliyunSimulator aliyun;
     private final WeChatSimulator weChat;
     private final CashierPage cashier;
+    private final SimulatedPrinters printers;
+    private final YilianyunSimulator yilianyun;
     private final Clock clock;
 
     /// @param address the URL at which browsers reach this process
@@ -46,6 +48,8 @@ final class Simulators implements AutoCloseable {
         this.alipay = new AlipaySimulator(alipayWire, accounts, trades, faults, address, clock);
         this.aliyun = new AliyunSimulator(accounts, inbox, codes, clock);
         this.weChat = new WeChatSimulator(accounts, inbox, clock);
+        this.printers = new SimulatedPrinters(folder);
+        this.yilianyun = new YilianyunSimulator(accounts, printers, clock);
         this.cashier = new CashierPage(trades);
         trades.all().stream()
                 .filter(trade -> trade.state() == State.PAID && !trade.noticeAccepted())
@@ -87,6 +91,7 @@ final class Simulators implements AutoCloseable {
         sharing.close();
         trades.close();
         inbox.close();
+        printers.close();
     }
 
     private Optional<Function<Request, Response>> handlerOf(String path) {
@@ -95,6 +100,8 @@ final class Simulators implements AutoCloseable {
             case AlipaySimulator.GATEWAY, AlipaySimulator.DOWNLOAD -> Optional.of(alipay::handle);
             case "/connect", "/sns", "/cgi-bin" -> Optional.of(weChat::handle);
             case CashierPage.PATH -> Optional.of(cashier::handle);
+            case YilianyunSimulator.PATH -> Optional.of(yilianyun::handle);
+            case PrinterPage.PATH -> Optional.of(new PrinterPage(printers)::handle);
             case Inbox.PATH -> Optional.of(inbox::page);
             case "/", "" ->
                 Optional.of(request -> request.header("Authorization").isEmpty()

@@ -27,8 +27,14 @@ final class JsonCalls implements AutoCloseable {
 
     private final HttpClient client;
     private final Duration timeout;
+    private final int maxResponseBytes;
 
     JsonCalls(Duration timeout) {
+        this(timeout, MAX_RESPONSE_BYTES);
+    }
+
+    JsonCalls(Duration timeout, int maxResponseBytes) {
+        this.maxResponseBytes = maxResponseBytes;
         this.timeout = timeout;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
@@ -47,8 +53,7 @@ final class JsonCalls implements AutoCloseable {
 
     Outcome call(HttpRequest request) {
         var pending = client.sendAsync(
-                request,
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+                request, HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), maxResponseBytes));
         try {
             return parse(pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException failed) {

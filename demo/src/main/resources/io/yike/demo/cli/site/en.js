@@ -23,6 +23,7 @@ export default {
   coverage: 'Neighbourhood coverage',
   join: 'Join as a store or courier',
   cashier: 'Demo cashier',
+  printer: 'Printed tickets',
   inbox: 'Demo inbox',
   machine: 'Vending machine',
   yike: 'Yike',

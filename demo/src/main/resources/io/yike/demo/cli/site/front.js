@@ -105,6 +105,7 @@ const page = () =>
         <a href="${demo.gateway}/join/">${texts.join}</a>
         <a href="${demo.provider}/cashier?lang=${language}">${texts.cashier}</a>
         <a href="/inbox?lang=${language}">${texts.inbox}</a>
+        <a href="/printer?lang=${language}">${texts.printer}</a>
         <a href="/bin">${texts.bin}</a>
         <a href="/keypad">${texts.machine}</a>
         <a href="${demo.gateway}/docs">${texts.apiDocs}</a>

@@ -24,6 +24,7 @@ export default {
   coverage: 'Cobertura do bairro',
   join: 'Aderir como loja ou estafeta',
   cashier: 'Caixa de demonstração',
+  printer: 'Talões impressos',
   inbox: 'Mensagens de demonstração',
   machine: 'Máquina de venda',
   yike: 'Yike',

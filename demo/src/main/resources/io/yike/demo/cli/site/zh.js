@@ -22,6 +22,7 @@ export default {
   coverage: '生活圈覆盖情况',
   join: '门店或骑手入驻',
   cashier: '演示收银台',
+  printer: '云打印小票',
   inbox: '演示收件箱',
   machine: '自动售货机',
   yike: '一刻',
