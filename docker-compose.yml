@@ -316,6 +316,9 @@ services:
       YIKE_CITY_SERVICE_URIS: http://city-service:8080
       YIKE_PUSH_PRIVATE_KEY: ${YIKE_PUSH_PRIVATE_KEY:-}
       YIKE_PUSH_CONTACT: ${YIKE_PUSH_CONTACT:-}
+      YIKE_YILIANYUN_CLIENT_ID: ${YIKE_YILIANYUN_CLIENT_ID:-}
+      YIKE_YILIANYUN_SECRET: ${YIKE_YILIANYUN_SECRET:-}
+      YIKE_YILIANYUN_URL: ${YIKE_YILIANYUN_URL:-}
     env_file: ${YIKE_TEMPLATES:-/dev/null}
     volumes:
       - ${YIKE_CITY_LANGUAGES:-./deploy/languages}:/var/lib/yike/languages:ro

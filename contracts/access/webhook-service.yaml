@@ -70,5 +70,25 @@ webhook-service:
     own: {resident: is the user, store: is the user, courier: is the user, keeper: is the user}
   deletePushSubscription:
     own: {resident: is the user, store: is the user, courier: is the user, keeper: is the user}
+  getAlertChannels:
+    own: {store: is the store, keeper: acts for the facility, courier: is the courier}
+    any: {operator: helps a party set up its alerts}
+  sendTestAlert:
+    own: {store: is the store, keeper: acts for the facility, courier: is the courier}
+    any: {operator: helps a party set up its alerts}
+  listUnreachableParties:
+    any: {operator: helps a party set up its alerts}
+  getPrinter:
+    own: {store: is the store}
+    any: {operator: helps a store set up its printer}
+  setPrinter:
+    own: {store: is the store}
+    any: {operator: helps a store set up its printer}
+  removePrinter:
+    own: {store: is the store}
+    any: {operator: helps a store set up its printer}
+  printTicket:
+    own: {store: is the store}
+    any: {operator: helps a store set up its printer}
   getResidentRecord:
     any: {service: builds the personal data export}

@@ -2923,6 +2923,10 @@ components:
           type: array
           description: In `listRoleReach`, those of the requested roles that the person has.
           items: {type: string}
+        parties:
+          type: array
+          description: In `listRoleReach`, the parties for which the person has those roles.
+          items: {type: string}
         resident: {type: string, description: "In `listRoleReach`, the person's party as a resident, if they are one."}
         loggedOutAt: {type: string, format: date-time, description: 'When the person was last logged out on all devices, for example by a new password. A device that subscribed earlier must get no message. Absent if this never happened.'}
     NewTestMessage:

@@ -52,6 +52,10 @@ tags:
     description: Delivery state and attempts per event and endpoint, and resending.
   - name: Notifications
     description: The push subscriptions and notification channels of the user who is logged in.
+  - name: Alerts
+    description: Whether a store, facility or courier can be reached while its pages are closed.
+  - name: Printers
+    description: The cloud printers of stores.
   - name: Announcements
     description: The operator's messages to all residents or staff.
   - name: Residents
@@ -712,6 +716,8 @@ paths:
       tags: [Notifications]
       operationId: getNotificationPreferences
       summary: Get the user's notification channels
+      parameters:
+        - {name: app, in: query, description: 'Limits `available` to the channels that notify the users of this web app: `resident`, `store`, `courier` or `keeper`. Default: all channels.', schema: {type: string, maxLength: 8, pattern: '^(resident|store|courier|keeper)$'}}
       responses:
         '200':
           description: The city's channels, and those that the user has turned off.
@@ -747,6 +753,181 @@ paths:
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/alert-channels:
+    get:
+      tags: [Alerts]
+      operationId: getAlertChannels
+      summary: Get the channels that reach a party
+      description: >-
+        Returns how a store is notified of a new order, a facility of a booking request, or a courier of an offer, while
+        no page is open.
+      parameters:
+        - {name: party, in: query, required: true, description: 'A store, facility or courier that the caller acts for.', example: 'store:01937f3c-0000-7000-8000-000000000002', schema: {$ref: '#/components/schemas/AlertedParty'}}
+      responses:
+        '200':
+          description: The state of each channel that the city has for this party.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertChannelList'}
+              example: {reachable: true, items: [{channel: push, state: not_set_up}, {channel: email, state: ready}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/test-alerts:
+    post:
+      tags: [Alerts]
+      operationId: sendTestAlert
+      summary: Send a test alert
+      description: >-
+        Sends a test to each member of the party on every channel that is set up and turned on, with the templates of real
+        alerts, and prints a test page. Webhooks are tested with `testEndpoint`. Each request sends again. A party can
+        send 20 tests a day, of which three include the SMS.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewTestAlert'}
+            example: {party: 'store:01937f3c-0000-7000-8000-000000000002'}
+      responses:
+        '200':
+          description: The result for each recipient.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TestAlert'}
+              example: {items: [{channel: email, recipient: a•••@example.org, outcome: sent}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/TooManyTestAlerts'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/unreachable-parties:
+    get:
+      tags: [Alerts]
+      operationId: listUnreachableParties
+      summary: List stores or facilities that get no alerts
+      description: >-
+        Omits vending machines, and stores and facilities that are unconfirmed, suspended or retired. It reads all of
+        them, so do not poll it often.
+      parameters:
+        - {name: kind, in: query, required: true, description: '`store` or `facility`.', example: store, schema: {type: string, maxLength: 8, pattern: '^(store|facility)$'}}
+      responses:
+        '200':
+          description: Their number, and the first 200.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UnreachablePartyList'}
+              example: {total: 1, items: [{id: 01937f3c-0000-7000-8000-000000000002, name: Daybreak 05, phone: '+8613800000005'}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/printer:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+    get:
+      tags: [Printers]
+      operationId: getPrinter
+      summary: Get a store's cloud printer
+      description: >-
+        A store without a printer gets a response without `machineCode`.
+      responses:
+        '200':
+          description: The printer and its latest tickets.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StorePrinter'}
+              example: {available: true, machineCode: '4004500001', paperWidth: 58, language: zh, problem: out_of_paper, lastPrintedAt: '2026-11-23T09:40:00Z', tickets: [{ticketId: 01937f3d-0000-7000-8000-000000000003, kind: accepted, state: late, orderId: 01937f3c-0000-7000-8000-000000000001, number: 12}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [Printers]
+      operationId: setPrinter
+      summary: Connect or change a store's cloud printer
+      description: >-
+        Adds a Yilianyun printer to the city's account. It replaces the store's previous printer, and prints that printer's
+        waiting tickets. Repeating the request returns the same response.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StorePrinterEdit'}
+            example: {machineCode: '4004500001', key: '123456789012', paperWidth: 58}
+      responses:
+        '200':
+          description: The connected printer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StorePrinter'}
+              example: {available: true, machineCode: '4004500001', paperWidth: 58, language: zh, tickets: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/PrinterConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/PrinterRefused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    delete:
+      tags: [Printers]
+      operationId: removePrinter
+      summary: Remove a store's cloud printer
+      description: >-
+        Drops its waiting tickets. Repeating the request returns the same response.
+      responses:
+        '204':
+          description: The store has no printer.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stores/{storeId}/printer/tickets:
+    parameters:
+      - {$ref: '#/components/parameters/StoreId'}
+    post:
+      tags: [Printers]
+      operationId: printTicket
+      summary: Print a copy of an order, or a test page
+      description: >-
+        The ticket is dropped if it has not printed within ten minutes. While the same ticket is still waiting, the request
+        returns that ticket and adds none. An order that the store has not accepted returns 404.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewPrinterTicket'}
+            example: {orderId: 01937f3c-0000-7000-8000-000000000001}
+      responses:
+        '202':
+          description: The ticket. `getPrinter` returns its progress.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PrinterTicket'}
+              example: {ticketId: 01937f3d-0000-7000-8000-000000000003, kind: copy, state: waiting, orderId: 01937f3c-0000-7000-8000-000000000001}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/NoPrinter'}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
@@ -846,6 +1027,7 @@ components:
       example: '"7"'
   parameters:
     ResidentId: {name: residentId, in: path, required: true, description: The resident., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2701}
+    StoreId: {name: storeId, in: path, required: true, description: The store., schema: {type: string, format: uuid}, example: 01937f3c-0000-7000-8000-000000000002}
     EndpointId:
       name: endpointId
       in: path
@@ -914,6 +1096,45 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:announcement_ends_too_early', title: The end must be after the start and in the future, status: 422, code: announcement_ends_too_early}
+    TooManyTestAlerts:
+      description: >-
+        `too_many_test_alerts`: the party has sent 20 test alerts today.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          examples:
+            too_many_test_alerts:
+              value: {type: 'urn:yike:problem:too_many_test_alerts', title: The daily limit of test alerts is reached, status: 409, code: too_many_test_alerts}
+    PrinterConflict:
+      description: >-
+        `printer_taken`: another store must remove the printer first.
+        `printers_not_configured`: the operator has not set up Yilianyun.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          examples:
+            printer_taken:
+              value: {type: 'urn:yike:problem:printer_taken', title: Another store uses this printer, status: 409, code: printer_taken}
+            printers_not_configured:
+              value: {type: 'urn:yike:problem:printers_not_configured', title: The city has no account for cloud printers, status: 409, code: printers_not_configured}
+    PrinterRefused:
+      description: >-
+        `printer_refused`: the key is missing, or the provider refused the printer. `detail` has the provider's reason.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          examples:
+            printer_refused:
+              value: {type: 'urn:yike:problem:printer_refused', title: The printer was refused, status: 422, code: printer_refused}
+    NoPrinter:
+      description: >-
+        `no_printer`: the store has no cloud printer.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          examples:
+            no_printer:
+              value: {type: 'urn:yike:problem:no_printer', title: The store has no cloud printer, status: 409, code: no_printer}
     PushNotConfigured:
       description: '`push_not_configured`: the operator has not set a key for Web Push.'
       content:
@@ -1345,6 +1566,111 @@ components:
           description: The deliveries on this page.
           items: {$ref: '#/components/schemas/DeliveryRecord'}
         nextCursor: {type: string, description: Cursor for the next page. Absent on the last page.}
+    AlertedParty:
+      type: string
+      maxLength: 45
+      pattern: '^(store|facility|courier):[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$'
+      description: A store, facility or courier, written as its kind and ID.
+      example: 'store:01937f3c-0000-7000-8000-000000000002'
+    AlertChannelName:
+      type: string
+      description: >-
+        `sms` goes to a store's own phone number, and only for an order that is about to be lost. `webhook` is an
+        endpoint that subscribes to the party's new orders, requests or offers.
+      enum: [push, wechat, sms, email, printer, webhook]
+    AlertChannelList:
+      type: object
+      required: [reachable, items]
+      properties:
+        reachable: {type: boolean, description: Whether a channel other than `sms` is `ready`.}
+        items:
+          type: array
+          description: One entry for each channel.
+          items: {$ref: '#/components/schemas/AlertChannel'}
+    AlertChannel:
+      type: object
+      required: [channel, state]
+      properties:
+        channel: {$ref: '#/components/schemas/AlertChannelName'}
+        state: {type: string, enum: [ready, failing, turned_off, not_set_up], description: "The best state among the party's members. `failing`: the last alert or test failed. `not_set_up`: there is no address, mobile number or device."}
+    NewTestAlert:
+      type: object
+      additionalProperties: false
+      required: [party]
+      properties:
+        party: {$ref: '#/components/schemas/AlertedParty'}
+    TestAlert:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          description: One entry for each address or device. Empty if there is none.
+          items: {$ref: '#/components/schemas/TestAlertResult'}
+        ticketId: {type: string, format: uuid, description: 'The test page, whose progress `getPrinter` returns. Absent without a printer.'}
+    TestAlertResult:
+      type: object
+      required: [channel, outcome]
+      properties:
+        channel: {$ref: '#/components/schemas/AlertChannelName'}
+        recipient: {type: string, description: The masked email address or phone number. Absent for other channels.}
+        outcome: {type: string, enum: [sent, failed, limit_reached], description: "`sent`: the provider accepted the message. `limit_reached`: today's test SMS are used up."}
+        error: {type: string, description: "The provider's error, without addresses. Present only for `failed`."}
+    UnreachablePartyList:
+      type: object
+      required: [total, items]
+      properties:
+        total: {type: integer, format: int32, description: The number of stores or facilities that no channel reaches.}
+        items:
+          type: array
+          description: The first 200 of them.
+          items: {$ref: '#/components/schemas/UnreachableParty'}
+    UnreachableParty:
+      type: object
+      required: [id, name]
+      properties:
+        id: {type: string, format: uuid, description: The ID of the store or facility.}
+        name: {type: string, description: Its name.}
+        secondName: {type: string, description: The name in a second language.}
+        phone: {type: string, description: Its public phone number in E.164.}
+    StorePrinterEdit:
+      type: object
+      additionalProperties: false
+      required: [machineCode, paperWidth]
+      properties:
+        machineCode: {type: string, minLength: 1, maxLength: 32, pattern: '^[A-Za-z0-9]+$', description: "The number on the printer's label (终端号)."}
+        key: {type: string, minLength: 1, maxLength: 64, format: password, description: "The key on the printer's label (密钥). It is not stored. Required unless the store already has this printer."}
+        paperWidth: {type: integer, format: int32, minimum: 58, maximum: 80, description: 'The width of the paper in millimetres: 58 or 80. Any width below 80 is laid out as 58.'}
+        language: {type: string, maxLength: 3, pattern: '^[a-z]{2,3}$', description: "The language of the tickets, in ISO 639. Default: the city's first language."}
+    StorePrinter:
+      type: object
+      required: [available, tickets]
+      properties:
+        available: {type: boolean, description: Whether the city has an account for cloud printers.}
+        machineCode: {type: string, description: The printer's number. Absent if the store has no printer.}
+        paperWidth: {type: integer, format: int32, description: The width of the paper in millimetres.}
+        language: {type: string, description: The language of the tickets.}
+        problem: {type: string, enum: [offline, out_of_paper, refused, unknown], description: 'Why the last ticket did not print in time. `refused`: the provider returned an error. Absent once a ticket has printed.'}
+        problemDetail: {type: string, description: "The provider's own description of a `refused` problem."}
+        lastPrintedAt: {type: string, format: date-time, description: When the provider last confirmed a ticket. Absent until then.}
+        tickets:
+          type: array
+          description: The 20 latest tickets of the last two days, newest first.
+          items: {$ref: '#/components/schemas/PrinterTicket'}
+    NewPrinterTicket:
+      type: object
+      additionalProperties: false
+      properties:
+        orderId: {type: string, format: uuid, description: 'The order to print. Default: a test page.'}
+    PrinterTicket:
+      type: object
+      required: [ticketId, kind, state]
+      properties:
+        ticketId: {type: string, format: uuid, description: The ID of the ticket.}
+        kind: {type: string, enum: [offered, accepted, changed_to_pickup, cancelled, copy, test], description: What the ticket reports.}
+        state: {type: string, enum: [waiting, late, printed, dropped], description: '`late`: still waiting after 60 seconds, or a test page after 10. `dropped`: it was not needed, or became outdated before it printed.'}
+        orderId: {type: string, format: uuid, description: The order. Absent for a test page.}
+        number: {type: integer, format: int32, description: "The order's short number, once it is known."}
     NotificationChannel:
       type: string
       description: >-

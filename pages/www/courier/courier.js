@@ -35,10 +35,12 @@ const bar = () =>
  * @type {typeof import('./settings.js') | null | undefined}
  */
 let settingsModule;
+let ownParty = '';
 
 const moreSettings = () =>
   html`${settingsModule && trip.courier ? settingsModule.equipmentCard(trip.courier) : nothing}
     <button @click=${chooseMapApp}>${icon('way')}${commonTexts.chooseMap}</button>
+    ${settingsModule?.alertsCard(ownParty)}
     ${
       settingsModule
         ? settingsModule.deviceCard()
@@ -71,6 +73,7 @@ const settingsPage = () =>
     ${settingsModule === undefined ? nothing : moreSettings()}
   </main>`;
 
+const alerts = lazyView(() => import('../shared/alerts/page.js'));
 const earnings = lazyView(() => import('./earnings/earnings.js'));
 
 const changes = lazyView(
@@ -87,6 +90,7 @@ function page() {
 function view() {
   if (location.hash === '#/waiting') return html`${bar()}${outboxPage()}`;
   if (location.hash.startsWith('#/earnings')) return earnings(({ earningsPage }) => earningsPage());
+  if (location.hash === '#/alerts') return html`${bar()}${alerts(({ alertsPage }) => alertsPage('courier', ownParty))}`;
   if (location.hash === '#/me') {
     if (!settingsModule)
       queueImport(() => import('./settings.js'))
@@ -122,6 +126,7 @@ async function startCourierApp(person) {
     showNoAccess('scooter', courierTexts.noCourier);
     return;
   }
+  ownParty = `courier:${id}`;
   await openOutbox(id);
   await loadTrip(id);
   showPage(page);

@@ -1,4 +1,5 @@
 /// The facility's weekly and special opening hours, and this device's settings.
+import { alertsCard } from '../shared/alerts/card.js';
 import { deviceCard } from '../shared/device.js';
 import { dialogView } from '../shared/forms.js';
 import { redraw, html, nothing, showToast } from '../shared/render.js';
@@ -60,7 +61,9 @@ export function hoursPage() {
   });
   return html`<main class="split">
       ${week}
-      <section class="stack">${today}${special}${facilityRulesCard()}${deviceCard()}</section>
+      <section class="stack">
+        ${today}${special}${facilityRulesCard()}${alertsCard(`facility:${facilityState.id}`)}${deviceCard()}
+      </section>
       ${
         draft
           ? html`<div class="end card across">

@@ -107,6 +107,11 @@ const changes = lazyView(
   () => import('./changes/changes.js'),
   () => /** @type {unknown} */ (nothing),
 );
+const alerts = lazyView(() => import('../shared/alerts/page.js'));
+const alertStatus = lazyView(
+  () => import('../shared/alerts/status.js'),
+  () => /** @type {unknown} */ (nothing),
+);
 const remedies = lazyView(() => import('./remedies.js'));
 const visits = lazyView(() => import('./visits/card.js'));
 const series = lazyView(() => import('./series/series.js'));
@@ -135,6 +140,8 @@ function view(name, id) {
       return resources(({ resourcesPage }) => resourcesPage(id));
     case 'hours':
       return hours(({ hoursPage }) => hoursPage());
+    case 'alerts':
+      return alerts(({ alertsPage }) => alertsPage('keeper', `facility:${facilityState.id}`));
     case 'market':
       return withPolling(() => market(({ marketPage }) => marketPage()));
     case 'care':
@@ -179,7 +186,8 @@ function view(name, id) {
 function page() {
   const [, name = '', id = ''] = currentHash().split('/');
   if (!name || name === 'day' || name === 'paper' || (TAB_OF[name] && name !== 'week')) facilityState.week = '';
-  return html`${bar(name)}${offlineNote(connection, commonTexts.lineLost)}${facilityState.isOperator ? nothing : changes(module => module.noticesView())}${view(name, id)}`;
+  const warning = name ? nothing : alertStatus(module => module.unreachableNote(`facility:${facilityState.id}`));
+  return html`${bar(name)}${offlineNote(connection, commonTexts.lineLost)}${facilityState.isOperator ? nothing : changes(module => module.noticesView())}${warning}${view(name, id)}`;
 }
 
 /** @param {import('./facility.js').Facility[]} facilities */

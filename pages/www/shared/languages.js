@@ -7,7 +7,7 @@ import { setLanguage, language } from './i18n.js';
  * Returns a language's name in that language.
  * @param {string} code
  */
-function nameOf(code) {
+export function languageName(code) {
   const name = new Intl.DisplayNames(code, { type: 'language' }).of(code) ?? code;
   return name.charAt(0).toUpperCase() + name.slice(1);
 }
@@ -27,6 +27,6 @@ export const languageSwitch = (classes = 'plain') =>
     code === textLanguage(language)
       ? nothing
       : html`<button class=${classes} lang=${code} @click=${() => setLanguage(choiceFor(code))}>
-          ${nameOf(code)}
+          ${languageName(code)}
         </button>`,
   )}`;

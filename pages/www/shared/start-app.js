@@ -47,6 +47,8 @@ export const showNoAccess = (iconName, text) =>
  * @param {Options} [options]
  */
 export function startApp(roles, onReady, options = {}) {
+  // An accepted invitation leads here through a login, which cannot carry a fragment.
+  if (location.search === '?welcome') history.replaceState(null, '', `${location.pathname}#/alerts`);
   if (!options.loadOfflineUser) watchConnection(options.isAlwaysOn ? 2000 : undefined);
   onConnectionChange(redraw);
   const loadingTimer = setTimeout(() => showPage(loadingPage), 300);

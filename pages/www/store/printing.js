@@ -1,13 +1,16 @@
 /// This device's printer settings, and when it prints. The ticket's layout is loaded with the first print.
 import { runAction } from '../shared/forms.js';
 import { queueImport } from '../shared/lazy.js';
-import { secondsTo, storeState } from './store-state.js';
+import { secondsTo, seesDeliveries, storeState } from './store-state.js';
 
 /** How long after its acceptance an order is still printed automatically, in seconds. */
 const RECENT = 600;
 const REMEMBERED = 200;
 
-/** @typedef {{width: 58 | 80, onAccept: boolean, printed: string[]}} Printer */
+/**
+ * @typedef {{width: 58 | 80, onAccept: boolean, printed: string[], cloudStoreId?: string}} Printer `cloudStoreId` is
+ *   the store that had a cloud printer at the last check, so that a reload prints no second ticket
+ */
 
 /** @returns {Printer} */
 export const printer = () => ({
@@ -19,11 +22,24 @@ export const printer = () => ({
 /** @param {Partial<Printer>} change */
 export const setPrinter = change => localStorage.setItem('printer', JSON.stringify({ ...printer(), ...change }));
 
+export const hasCloudPrinter = () => printer().cloudStoreId === storeState.id;
+
+/** Whether the user may manage the store's alerts and its cloud printer. A vending machine needs neither. */
+export const managesAlerts = () => seesDeliveries() && !storeState.profile?.unattended;
+
 export const tickets = () => queueImport(() => import('./ticket/ticket.js'));
 
-/** @param {import('../types.js').Offer} offer */
+/**
+ * Prints on the cloud printer while it works, and otherwise through the browser.
+ * @param {import('../types.js').Offer} offer
+ */
 export const printTicket = offer =>
-  runAction(`print ${offer.id}`, async () => (await tickets()).printOrder(offer, printer().width));
+  runAction(`print ${offer.id}`, async () => {
+    const cloud = hasCloudPrinter() ? await queueImport(() => import('./cloud-printer/status.js')) : undefined;
+    await (cloud?.isWorking()
+      ? cloud.printInCloud(offer.orderId)
+      : (await tickets()).printOrder(offer, printer().width));
+  });
 
 /**
  * Prints each accepted order once, also one that a colleague or the store's settings accepted. A round has its sheet
@@ -41,5 +57,5 @@ export function printAccepted() {
   if (!fresh.length) return;
   // Marks the orders as printed even while the setting is off, so that turning it on prints no earlier order.
   setPrinter({ printed: [...fresh.map(offer => offer.id), ...printed].slice(0, REMEMBERED) });
-  if (onAccept) fresh.reverse().forEach(printTicket);
+  if (onAccept && !hasCloudPrinter()) fresh.reverse().forEach(printTicket);
 }

@@ -9,7 +9,7 @@ import { keepDeviceReady } from '../shared/sound.js';
 import { startApp } from '../shared/start-app.js';
 import { commonTexts } from '../shared/i18n.js';
 import { ringIfNeeded, ringingOffers, openTaskCount, strandedOffers } from './offers.js';
-import { printAccepted } from './printing.js';
+import { managesAlerts, printAccepted } from './printing.js';
 import { loadStore, storeState } from './store-state.js';
 import { isOpen, statePage, stateName } from './availability.js';
 import { texts } from './texts.js';
@@ -45,6 +45,10 @@ const holidays = lazyView(
   () => import('./holiday-note.js'),
   () => html``,
 );
+const alerts = lazyView(
+  () => import('./cloud-printer/status.js'),
+  () => html``,
+);
 const settings = lazyView(() => import('./settings.js'));
 const changes = lazyView(
   () => import('./changes/changes.js'),
@@ -66,6 +70,7 @@ const VIEWS = {
   coupons: () => coupons(module => module.campaignsPage()),
   ratings: () => ratings(module => module.ratingsPage()),
   settings: () => settings(module => module.settingsPage()),
+  alerts: () => settings(module => module.storeAlertsPage()),
   hours: () => hours(module => module.hoursPage()),
   store: () => terms(module => module.termsPage()),
   handling: () => terms(module => module.handlingPage()),
@@ -155,9 +160,10 @@ function page() {
   const delivers = storeState.isStaff && [...storeState.deliveries.values()].some(each => each.handledBy);
   const ownHours = storeState.profile?.hours;
   const closure = !name && ownHours?.holidays?.length ? holidays(module => module.holidayNote(ownHours)) : nothing;
+  const warnings = managesAlerts() ? alerts(module => module.alertNotes(!name)) : nothing;
   return html`${bar(
     name,
-    html`${statusNotes}${newOrderLink}${notices}${delivers ? deliver(module => module.tripLink()) : nothing}${reviewNote(name)}${closure}${
+    html`${statusNotes}${newOrderLink}${notices}${delivers ? deliver(module => module.tripLink()) : nothing}${reviewNote(name)}${closure}${warnings}${
       storeState.profile?.unattended ? html`<p class="note">${texts.machine}</p>` : nothing
     }`,
   )}${(VIEWS[name] ?? orders)()}`;

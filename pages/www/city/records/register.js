@@ -16,6 +16,7 @@ import {
   stores,
 } from '../lists.js';
 import { activeChip, courierChip, fillOf, pointChip } from './states.js';
+import { unreachableCard } from '../unreachable/card.js';
 import { texts } from './texts.js';
 
 /**
@@ -199,6 +200,7 @@ export function registerPage(view) {
     <div class="page-actions">
       <a class="button go" href=${recordLink(view, 'new')}>${icon('plus')}${texts.add[name]}</a>
     </div>
+    ${view === 'facilities' ? unreachableCard('facility') : nothing}
     ${dataTable({ ...table, label: texts.pages[name], sort: 'name', href: row => recordLink(view, table.key(row)) })}
     ${(table.rows?.length ?? 0) >= MAX_RECORDS ? html`<p class="soft">${texts.onlyNewest(MAX_RECORDS)}</p>` : nothing}
   </main>`;

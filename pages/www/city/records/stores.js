@@ -10,6 +10,7 @@ import { dataTable, formatCount, listedRows, noValue } from '../../shared/table/
 import { viewLink } from '../../shared/url-state.js';
 import { averageTime, punctuality, today } from '../figures.js';
 import { organisationOptions, overviewOf, recordLink, stores } from '../lists.js';
+import { unreachableCard } from '../unreachable/card.js';
 import { STORE_STATES, storeChip, storeState } from './states.js';
 import { texts } from './texts.js';
 
@@ -202,6 +203,6 @@ export function storesPage() {
       <a class="button" href=${viewLink({ view: 'stores', id: 'new', machine: 1 }, {})}>${texts.newMachine}</a>
       <a class="button go" href=${recordLink('stores', 'new')}>${icon('plus')}${texts.add.stores}</a>
     </div>
-    ${dataTable(shown)}
+    ${unreachableCard('store')}${dataTable(shown)}
   </main>`;
 }

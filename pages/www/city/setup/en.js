@@ -84,6 +84,8 @@ export default {
   storeUnconfirmed: name => `${name} is waiting for your confirmation`,
   storeHasNoItems: name => `${name} has no items on sale yet`,
   storeSells: name => `${name} has items on sale`,
+  testAlertMeans:
+    'Before a store opens, ask it to tap “Send a test alert” under its Settings. The list of stores names those that get no alerts.',
   licencesMean:
     'By default, a store needs a licence to sell medicine, alcohol or tobacco. Turn off the licences that your law does not require.',
   chooseLicences: 'Choose the licences',

@@ -85,6 +85,8 @@ export default {
   storeUnconfirmed: name => `${name} aguarda a sua confirmação`,
   storeHasNoItems: name => `${name} ainda não tem artigos à venda`,
   storeSells: name => `${name} tem artigos à venda`,
+  testAlertMeans:
+    'Antes de a loja abrir, peça-lhe que toque em “Enviar um alerta de teste” nas Definições. A lista de lojas indica as que não recebem alertas.',
   licencesMean:
     'Por predefinição, uma loja precisa de licença para vender medicamentos, álcool ou tabaco. Desative as licenças que a lei não exige.',
   chooseLicences: 'Escolher as licenças',

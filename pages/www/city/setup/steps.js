@@ -278,6 +278,7 @@ export const steps = () => [
     ({ store }) => storeSummary(store),
     state =>
       html`${waysToJoin('store', storeAction(state?.store))}
+        <p>${texts.testAlertMeans}</p>
         <p>${texts.licencesMean}</p>
         <div class="row"><a class="button" href="?view=categories">${texts.chooseLicences}</a></div>`,
   ),

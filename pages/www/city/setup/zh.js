@@ -79,6 +79,7 @@ export default {
   storeUnconfirmed: (/** @type {string} */ name) => `${name}正在等待您确认`,
   storeHasNoItems: (/** @type {string} */ name) => `${name}还没有在售商品`,
   storeSells: (/** @type {string} */ name) => `${name}已有商品在售`,
+  testAlertMeans: '开店前，请门店在“设置”里点“发送测试提醒”。收不到提醒的门店会显示在门店列表上方。',
   licencesMean: '默认情况下，门店销售药品、酒类或烟草需要证照。当地法规不要求的证照，请关闭。',
   chooseLicences: '选择所需证照',
   reviewStore: '审核门店',

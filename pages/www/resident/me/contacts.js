@@ -3,6 +3,7 @@ import { requestJson, logIn } from '../../shared/api.js';
 import { changeContact } from '../../shared/contact/change.js';
 import { texts } from '../../shared/contact/texts.js';
 import { dialogView } from '../../shared/forms.js';
+import { reportAddress } from '../../shared/notifications/own-addresses.js';
 import { html, nothing } from '../../shared/render.js';
 import { lazyView } from '../../shared/lazy.js';
 import { language } from '../../shared/i18n.js';
@@ -56,6 +57,8 @@ export function contactsPart() {
   const channels = cachedGet('/v1/message-channels');
   if (!user || !channels) return nothing;
   updateLanguage(user.language);
+  reportAddress('sms', user.phone);
+  reportAddress('email', user.email);
   // Changing a contact requires the password.
   const hasPassword = user.hasPassword !== false;
   return html`${

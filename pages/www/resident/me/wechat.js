@@ -1,5 +1,6 @@
 // The link between the resident's account and their WeChat account.
 import { isRunning, runAction } from '../../shared/forms.js';
+import { reportAddress } from '../../shared/notifications/own-addresses.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { isInWeChat, startLink, unlink } from '../../shared/wechat.js';
 import { texts } from '../../wechat/texts.js';
@@ -21,6 +22,7 @@ const notLinked = () =>
 export function wechatPart() {
   const link = cachedGet('/v1/me/wechat');
   if (!link?.available) return nothing;
+  reportAddress('wechat', link.openid);
   return html`<section class="card" aria-labelledby="wechat">
     <h2 id="wechat">${texts.title}<small>${texts.why}</small></h2>
     ${link.openid ? linked() : notLinked()}

@@ -3,6 +3,7 @@ import { requestJson, UnavailableError, ApiError } from '../api.js';
 import { redraw, html, icon, nothing } from '../render.js';
 import { findLink, isInWeChat, startLink } from '../wechat.js';
 import { errorMessage } from '../i18n.js';
+import { channelChanges, hasAddress } from './own-addresses.js';
 import { isOn, isSupported, subscribe, unsubscribe } from './push.js';
 import { texts } from './texts.js';
 
@@ -17,7 +18,7 @@ const CHANNELS = {
   resident: ['wechat', 'sms', 'email'],
   store: ['wechat', 'email'],
   keeper: ['wechat', 'email'],
-  courier: ['email'],
+  courier: ['wechat', 'email'],
   crew: ['email'],
   operator: ['email'],
 };
@@ -28,17 +29,26 @@ const SUBSCRIBE_TIMEOUT = 20_000;
 
 /** @type {Preferences | undefined} */
 let preferences;
-let needsWeChatLink = false;
+/** @type {Preferences['available']} the channels that have templates for this app's notifications */
+let appChannels = [];
 let isRequested = false;
 let isBusy = false;
 let error = '';
 
-async function load() {
+/** @param {string} app */
+async function load(app) {
   isRequested = true;
   try {
-    preferences = await requestJson('GET', '/v1/me/notification-preferences');
+    const [all, ofApp = all] = await Promise.all([
+      requestJson('GET', '/v1/me/notification-preferences'),
+      app === 'operator' || app === 'crew'
+        ? undefined
+        : requestJson('GET', `/v1/me/notification-preferences?app=${app}`),
+    ]);
+    preferences = all;
+    appChannels = ofApp.available;
     redraw();
-    needsWeChatLink = Boolean(preferences?.available.includes('wechat')) && !(await findLink()).openid;
+    if (all.available.includes('wechat')) hasAddress.wechat = Boolean((await findLink()).openid);
     redraw();
   } catch (failure) {
     // A refusal means that this user gets no notifications, so the card stays hidden.
@@ -58,6 +68,7 @@ async function run(change) {
   redraw();
   try {
     await change();
+    channelChanges.count++;
   } catch (failure) {
     error =
       failure instanceof UnavailableError || failure instanceof ApiError ? errorMessage(failure) : texts.noPushService;
@@ -118,10 +129,11 @@ function pushPart(app, { pushKey, disabled }) {
  * @param {string} name
  * @param {boolean} isEnabled
  * @param {() => Promise<unknown>} toggle
+ * @param {string} [onText]
  */
-const switchRow = (name, isEnabled, toggle) =>
+const switchRow = (name, isEnabled, toggle, onText = texts.on) =>
   html`<li>
-    <span class="grow"><b>${name}</b><small class="line">${isEnabled ? texts.on : texts.off}</small></span>
+    <span class="grow"><b>${name}</b><small class="line">${isEnabled ? onText : texts.off}</small></span>
     <button
       ?disabled=${isBusy}
       aria-label="${isEnabled ? texts.disable : texts.enable}: ${name}"
@@ -135,8 +147,15 @@ const switchRow = (name, isEnabled, toggle) =>
  * @param {Channel} channel
  * @param {boolean} isEnabled
  */
-const channelRow = (channel, isEnabled) =>
-  switchRow(texts.channels[channel], isEnabled, () => setChannel(channel, !isEnabled));
+function channelRow(channel, isEnabled) {
+  const name = texts.channels[channel];
+  if (hasAddress[channel] === false)
+    return html`<li>
+      <span class="grow"><b>${name}</b><small class="line">${texts.noAddress[channel]}</small></span>
+    </li>`;
+  const onText = appChannels.includes(channel) ? texts.on : texts.otherMessagesOnly;
+  return switchRow(name, isEnabled, () => setChannel(channel, !isEnabled), hasAddress[channel] ? onText : '');
+}
 
 /** @param {Preferences} current */
 function announcementsRow({ disabled, announcementsOff }) {
@@ -159,9 +178,10 @@ const linkPart = () =>
  * @returns {import('../render.js').Template}
  */
 export function notificationsCard(app) {
-  if (!isRequested) load();
+  if (!isRequested) load(app);
   const current = preferences;
-  const channels = CHANNELS[app]?.filter(channel => current?.available.includes(channel)) ?? [];
+  const channels =
+    CHANNELS[app]?.filter(channel => (channel === 'sms' ? appChannels : current?.available)?.includes(channel)) ?? [];
   const hasPush = app !== 'operator' && app !== 'crew';
   if (!current || !((hasPush && current.pushKey) || channels.length)) return nothing;
   return html`<section class="card" aria-labelledby="notifications">
@@ -174,7 +194,7 @@ export function notificationsCard(app) {
           </ul>`
         : nothing
     }
-    ${needsWeChatLink && app !== 'resident' && channels.includes('wechat') ? linkPart() : nothing}
+    ${hasAddress.wechat === false && app !== 'resident' && channels.includes('wechat') ? linkPart() : nothing}
     ${channels.length > 1 ? html`<p class="soft">${texts.firstThatWorks}</p>` : nothing}
     ${
       app === 'operator'

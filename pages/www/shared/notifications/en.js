@@ -18,6 +18,8 @@ export default {
   addToHomeScreen: 'To get notifications, tap Share and then Add to Home Screen. Then open the app from there.',
   noPushService: 'This browser could not reach its notification service. Try again, or use another browser.',
   channels: { wechat: 'WeChat', sms: 'SMS', email: 'Email' },
+  noAddress: { wechat: 'Not linked', sms: 'No phone number added', email: 'No address added' },
+  otherMessagesOnly: 'Only for other messages, such as announcements',
   announcements: 'Send me announcements',
   linkWeChat: 'Link WeChat',
   openInWeChat: 'To get WeChat messages, open this page in WeChat and link your account.',

@@ -21,6 +21,8 @@ export default {
     'Para receber notificações, toque em Partilhar e em Adicionar ao ecrã principal. Depois abra a aplicação a partir daí.',
   noPushService: 'O navegador não conseguiu contactar o serviço de notificações. Tente de novo ou use outro navegador.',
   channels: { wechat: 'WeChat', sms: 'SMS', email: 'Email' },
+  noAddress: { wechat: 'Sem conta associada', sms: 'Sem número de telemóvel', email: 'Sem endereço' },
+  otherMessagesOnly: 'Só para outras mensagens, como avisos',
   announcements: 'Enviar-me avisos',
   linkWeChat: 'Associar o WeChat',
   openInWeChat: 'Para receber mensagens no WeChat, abra esta página no WeChat e associe a sua conta.',

@@ -17,6 +17,8 @@ export default {
   addToHomeScreen: '如需接收通知，请点“分享”，选择“添加到主屏幕”，再从主屏幕打开。',
   noPushService: '浏览器无法连接推送服务，请重试或换一个浏览器。',
   channels: { wechat: '微信', sms: '短信', email: '邮件' },
+  noAddress: { wechat: '未绑定，收不到通知', sms: '未添加手机号，收不到通知', email: '未添加邮箱，收不到通知' },
+  otherMessagesOnly: '仅用于公告等其他消息',
   announcements: '向我发送公告',
   linkWeChat: '绑定微信',
   openInWeChat: '如需接收微信通知，请在微信中打开本页并绑定账号。',

@@ -2,6 +2,7 @@
 import { ApiError, UnavailableError, requestJson } from '../api.js';
 import { formField } from '../forms.js';
 import { commonTexts, errorMessage, language, UserError } from '../i18n.js';
+import { channelChanges, hasAddress } from '../notifications/own-addresses.js';
 import { html, icon, nothing, redraw } from '../render.js';
 import { texts } from './texts.js';
 
@@ -23,6 +24,7 @@ async function load() {
   isRequested = true;
   try {
     saved = await requestJson('GET', '/v1/me/staff-email');
+    hasAddress.email = Boolean(saved?.address);
   } catch (failure) {
     if (failure instanceof UnavailableError) setTimeout(load, RETRY_AFTER);
   }
@@ -69,12 +71,14 @@ async function confirmAddress(form) {
   await requestJson('PUT', '/v1/me/staff-email', {
     body: { codeId: change?.codeId, code, currentPassword: form.get('currentPassword') },
   });
+  channelChanges.count++;
   await load();
   change = null;
 }
 
 async function remove() {
   await requestJson('DELETE', '/v1/me/staff-email');
+  channelChanges.count++;
   await load();
 }
 
@@ -94,11 +98,12 @@ const form = (submit, button, fields) =>
     ${fields}
     <div class="row wrap">
       <button class="go" ?disabled=${isBusy}>${button}</button>
-      <button class="plain" type="button" @click=${() => run(() => (change = null))}>${commonTexts.back}</button>
+      ${change ? html`<button class="plain" type="button" @click=${() => run(() => (change = null))}>${commonTexts.back}</button>` : nothing}
     </div>
   </form>`;
 
-function content() {
+/** @param {boolean} asksAtOnce */
+function content(asksAtOnce) {
   if (change?.codeId)
     return form(
       confirmAddress,
@@ -109,7 +114,8 @@ function content() {
           >${texts.password}<input name="currentPassword" type="password" autocomplete="current-password" required
         /></label>`,
     );
-  if (change) return form(sendCode, texts.sendCode, formField({ name: 'address', label: texts.address, max: 254 }));
+  if (change || (asksAtOnce && !saved?.address))
+    return form(sendCode, texts.sendCode, formField({ name: 'address', label: texts.address, max: 254 }));
   return html`${saved?.address ? html`<p class="note">${icon('check')}<span>${saved.address}</span></p>` : nothing}
     <div class="row wrap">
       <button @click=${() => run(() => (change = {}))}>${saved?.address ? texts.change : texts.add}</button>
@@ -117,12 +123,16 @@ function content() {
     </div>`;
 }
 
-/** @returns {import('../render.js').Template} nothing in a city that cannot send email */
-export function staffEmailCard() {
+/**
+ * @param {boolean} [asksAtOnce] opens the form for a user without an address
+ * @returns {import('../render.js').Template} nothing in a city that cannot send email
+ */
+export function staffEmailCard(asksAtOnce = false) {
   if (!isRequested) load();
   if (!saved?.available) return nothing;
   return html`<section class="card" aria-labelledby="staff-email">
     <h2 id="staff-email">${texts.title}<small>${texts.about}</small></h2>
-    ${content()} ${error ? html`<p class="note hot" role="alert">${icon('warn')}<span>${error}</span></p>` : nothing}
+    ${content(asksAtOnce)}
+    ${error ? html`<p class="note hot" role="alert">${icon('warn')}<span>${error}</span></p>` : nothing}
   </section>`;
 }

@@ -60,9 +60,10 @@ const row = (name, value) =>
  * @param {Order['lines'][number]} line
  * @param {boolean} hasDiscount whether the order has a discount, which gets its own row although the line totals
  *     include it
+ * @param {Offer} offer has the store's own name for goods that the buyer chose at another store
  */
-function lineRows(line, hasDiscount) {
-  const ordered = lineNameOf(line);
+function lineRows(line, hasDiscount, offer) {
+  const ordered = lineNameOf(offer.lines.find(each => each.line === line.line) ?? line);
   const parts = [line.filled ?? line, ...(line.substitute ? [line.substitute] : [])].filter(part => part.quantity > 0);
   const missing = line.quantity - parts.reduce((sum, part) => sum + part.quantity, 0);
   return [
@@ -76,6 +77,13 @@ function lineRows(line, hasDiscount) {
     missing > 0 ? row(html`<s>${missing} × ${ordered}</s>`, texts.missing) : nothing,
   ];
 }
+
+/**
+ * A store does not learn whether the courier of a routed order collects money.
+ * @param {Order} order
+ * @param {Offer} offer
+ */
+const seesPayment = (order, offer) => order.payment || offer.kind === 'counter' || offer.fulfilment === 'pickup';
 
 /** @param {Order} order */
 const payment = ({ payment: paid, total }) =>
@@ -131,7 +139,7 @@ export async function printOrder(offer, width) {
             </div>`
           : nothing
       }
-      <dl class="bill">${order.lines.map(line => lineRows(line, Boolean(order.discount?.amount)))}</dl>
+      <dl class="bill">${order.lines.map(line => lineRows(line, Boolean(order.discount?.amount), offer))}</dl>
       ${
         offer.kind !== 'counter' && offer.acceptedLines?.some(line => line.weightGrams && !line.weighed)
           ? html`<p>${texts.byWeight}</p>`
@@ -143,7 +151,7 @@ export async function printOrder(offer, width) {
         }${row(html`<b>${texts.total}</b>`, html`<b>${formatMoney(order.total)}</b>`)}
       </dl>
       <div>
-        <h2>${payment(order)}</h2>
+        ${seesPayment(order, offer) ? html`<h2>${payment(order)}</h2>` : nothing}
         ${offer.ageRestricted ? html`<h2>${storeTexts.ageRestricted}</h2>` : nothing}
       </div>
       ${recipientPart(order)}

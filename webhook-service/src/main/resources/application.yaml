@@ -154,6 +154,7 @@ yike:
     keep-subscriptions-for: 365d
     sms-per-person-and-day: 10
     sms-per-client-and-day: 1000
+    sms-per-store-and-day: 10
     digest-every: 1h
     announcements-per-minute: 600
     # Half of the daily quota of a service account, so that order notifications keep the rest.
@@ -166,6 +167,10 @@ yike:
       password: ${YIKE_SMTP_PASSWORD:}
       from: ${YIKE_SMTP_FROM:}
       security: ${YIKE_SMTP_SECURITY:}
+    yilianyun:
+      url: ${YIKE_YILIANYUN_URL:}
+      client-id: ${YIKE_YILIANYUN_CLIENT_ID:}
+      secret: ${YIKE_YILIANYUN_SECRET:}
   messages:
     aliyun:
       url: ${YIKE_ALIYUN_URL:}

@@ -24,6 +24,7 @@ export const AUDIENCES = {
   stores: [
     'web/store',
     'web/shared/account',
+    'web/shared/alerts',
     'web/shared/campaigns',
     'web/shared/hours',
     'web/shared/import',
@@ -33,6 +34,7 @@ export const AUDIENCES = {
     'web/shared/table',
     'web/shared/second-name',
     'web/shared/staff-email',
+    'notification.ticket.',
   ],
   couriers: ['web/courier', 'web/fleet'],
   facilities: ['web/keeper', 'web/shared/desk', 'web/crew', 'web/shared/stop-report'],
@@ -65,6 +67,7 @@ export const keysFor = (keys, audience) =>
 const OTHER_PLACES = [
   ['login.', '/login'],
   ['mail.', 'Email'],
+  ['notification.ticket.', 'Ticket of a cloud printer'],
   ['notification.', 'Notification'],
   ['web/shared/problems.', 'Error message on any page'],
   ['web/shared/texts.', 'Every page'],

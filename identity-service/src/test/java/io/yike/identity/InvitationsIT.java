@@ -48,7 +48,7 @@ class InvitationsIT {
         var loggedIn = browser.submit(OAuthClient.location(accepted), form(username, IdentityFixtures.PASSWORD));
 
         assertThat(accepted.statusCode()).isEqualTo(307);
-        assertThat(OAuthClient.location(loggedIn)).endsWith("/session/start?to=/store/");
+        assertThat(OAuthClient.location(loggedIn)).endsWith("/session/start?to=/store/?welcome");
         assertThat(token(username).claim("parties")).isEqualTo(List.of(store));
         assertThat(browser().page(page).statusCode()).isEqualTo(410);
     }
@@ -117,7 +117,7 @@ class InvitationsIT {
         var accepted = browser.submit(page, Map.of("asUser", "yes"));
 
         assertThat(OAuthClient.location(loggedIn)).endsWith(page);
-        assertThat(OAuthClient.location(accepted)).isEqualTo("/session/start?to=/keeper/");
+        assertThat(OAuthClient.location(accepted)).isEqualTo("/session/start?to=/keeper/?welcome");
         assertThat(token(user.username()).claim("roles")).isEqualTo(List.of("keeper"));
     }
 

@@ -139,8 +139,7 @@ final class FakeStore {
         });
     }
 
-    private static Map<String, Object> line(
-            int number, String sku, String name, int quantity, String substitution, int fen) {
+    static Map<String, Object> line(int number, String sku, String name, int quantity, String substitution, int fen) {
         return Map.of(
                 "line",
                 number,

@@ -39,7 +39,7 @@ class TicketPageTest extends PageTest {
         assertThat(printed(page, paper, printable))
                 .contains("#12", "Deliver by", "Milk", "Soy milk", "Replaces Milk", "Out of stock")
                 .contains("Delivery fee", "Cash due: ¥26.30", "No onions", "phone ending 0026", "Acme Ltd", "481 936")
-                .doesNotContain("13800000026", "Lin Xia", "Packing");
+                .doesNotContain("13800000026", "Lin Xia", "Packing", "Their dairy");
         press(page, "Ready");
         assertThat(page.getByText("Waiting for pickup · 1")).isVisible();
         assertThat(page.evaluate("prints")).isEqualTo(1);
@@ -89,10 +89,19 @@ class TicketPageTest extends PageTest {
     /// One of two bottles of milk is replaced, and the eggs are missing.
     private String offerWithOrder() {
         String offer = platform.store.offer(A_MINUTE);
-        Map<String, Object> milk = part("milk", "Milk", 2, 1250);
-        milk.put("filled", part("milk", "Milk", 1, 1250));
+        Map<String, Object> milk = part("milk", "Their dairy", 2, 1250);
+        milk.put("line", 1);
+        milk.put("filled", part("milk", "Their dairy", 1, 1250));
         milk.put("substitute", part("soy", "Soy milk", 1, 980));
         Map<String, Object> eggs = part("eggs", "Free-range-eggs-with-a-name-that-is-far-too-long", 1, 1380);
+        eggs.put("line", 2);
+        platform.store
+                .find(offer)
+                .put(
+                        "lines",
+                        List.of(
+                                FakeStore.line(1, "own-1", "Milk", 2, "allowed", 1250),
+                                FakeStore.line(2, "eggs", String.valueOf(eggs.get("name")), 1, "allowed", 1380)));
         eggs.put("filled", part("eggs", "Eggs", 0, 1380));
         Map<String, Object> order = Map.of(
                 "state", "accepted",

@@ -1,5 +1,6 @@
 package io.yike.webhook;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.test.context.DynamicPropertyRegistry;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Simulates the other services, Alibaba Cloud, WeChat and a push service, and runs a mail server. By default a
 /// party has no members, and every provider accepts every message.
@@ -59,6 +61,13 @@ final class MessageProviders {
         HTTP.stubFor(get(urlPathEqualTo(path)).willReturn(okJson(json)));
     }
 
+    /// Makes identity-service return these people for the party.
+    static void hasMembers(String party, List<Map<String, String>> people) {
+        HTTP.stubFor(get(urlPathEqualTo(REACH))
+                .withQueryParam("party", equalTo(party))
+                .willReturn(okJson(JsonMapper.shared().writeValueAsString(Map.of("people", people)))));
+    }
+
     static void configure(DynamicPropertyRegistry properties) {
         Map<String, String> values = new HashMap<>();
         for (String service : List.of("IDENTITY", "ORDER", "STORE", "DISPATCH", "BOOKING", "RECYCLING", "CITY")) {
@@ -71,6 +80,9 @@ final class MessageProviders {
         values.put("YIKE_WECHAT_URL", url());
         values.put("YIKE_WECHAT_APP", "wx1");
         values.put("YIKE_WECHAT_SECRET", "secret");
+        values.put("YIKE_YILIANYUN_URL", FakePrinter.url());
+        values.put("YIKE_YILIANYUN_CLIENT_ID", "1");
+        values.put("YIKE_YILIANYUN_SECRET", "secret");
         values.put("YIKE_SMTP_HOST", "127.0.0.1");
         values.put("YIKE_SMTP_PORT", Integer.toString(MAIL.getSmtp().getPort()));
         values.put("YIKE_SMTP_SECURITY", "none");
@@ -78,6 +90,7 @@ final class MessageProviders {
         values.put("YIKE_PUSH_PRIVATE_KEY", PUSH_KEY);
         values.put("YIKE_PUSH_CONTACT", "mailto:city@example.org");
         // Providers must not time out while other modules' tests load the machine.
+        values.put("yike.notifications.yilianyun.timeout", "30s");
         values.put("yike.messages.timeout", "30s");
         values.put("yike.notifications.smtp.timeout", "30s");
         for (Moment moment : Moment.values()) {

@@ -136,7 +136,11 @@ class NotificationsIT extends WebhookTestBase {
         assertThat(paths(desk))
                 .containsExactly("/keeper/?house=" + scenario.facilityId() + "#/ask/" + scenario.orderId());
         assertThat(formerCounter.requests()).isEmpty();
-        assertThat(weChatRequests()).isEmpty();
+        assertThat(weChatRequests())
+                .extracting(LoggedRequest::getBodyAsString)
+                .singleElement()
+                .asString()
+                .contains("WX_DELIVERY_OFFERED");
     }
 
     @Test
@@ -657,13 +661,6 @@ class NotificationsIT extends WebhookTestBase {
 
     private UUID remind() {
         return publishEdited(REMINDED, data -> data.put("start", in(Duration.ofHours(2))));
-    }
-
-    private UUID publishEdited(String type, Consumer<ObjectNode> edit) {
-        ObjectNode data = scenario.data(type);
-        edit.accept(data);
-        String source = Scenario.source(type);
-        return sender.send(source, type, scenario.subject(type), next(source + scenario.subject(type)), data);
     }
 
     private UUID publishTest(Scenario order, String type, int sequence, ObjectNode data) {

@@ -41,10 +41,72 @@ class WebhookAccessIT extends WebhookTestBase {
         endpoints(walk, own, foreign);
         notifications(walk, own);
         announcements(walk);
+        alerts(walk, own, foreign);
+        printers(walk, own(own, Role.STORE).owner());
         return deliveries(walk, own, foreign)
                 .on("getResidentRecord")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/residents/" + scenario.residentId() + "/record"))
                 .tests();
+    }
+
+    private void alerts(AccessWalk walk, Map<Role, Owned> own, Map<Role, Owned> foreign) {
+        String channels = "/v1/alert-channels?party=";
+        String tests = "/v1/test-alerts";
+        for (Role role : List.of(Role.STORE, Role.KEEPER, Role.COURIER)) {
+            Owned mine = own(own, role);
+            String another = own(foreign, role).party();
+            walk.on("getAlertChannels")
+                    .as(
+                            role,
+                            () -> by(mine.owner()).get(channels + mine.party()).naming("party", another))
+                    .on("sendTestAlert")
+                    .as(
+                            role,
+                            () -> by(mine.owner())
+                                    .post(tests, Map.of("party", mine.party()))
+                                    .naming("party", another));
+        }
+        String store = own(own, Role.STORE).party();
+        MessageProviders.respond(
+                "/v1/facilities",
+                "{\"items\": [{\"facilityId\": \"%s\", \"name\": \"Hall\"}]}".formatted(UUID.randomUUID()));
+        walk.on("getAlertChannels")
+                .as(Role.OPERATOR, () -> by(operator).get(channels + store))
+                .on("sendTestAlert")
+                .as(Role.OPERATOR, () -> by(operator).post(tests, Map.of("party", store)))
+                .on("listUnreachableParties")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(operator)
+                                .get("/v1/unreachable-parties?kind=facility")
+                                .shows("Hall"));
+    }
+
+    private void printers(AccessWalk walk, Caller clerk) {
+        String store = "/v1/stores/" + scenario.storeId();
+        Map<String, Object> settings = new FakePrinter().settings();
+        MessageProviders.respond(store, "{\"name\": \"Daybreak\"}");
+        MessageProviders.respond(store + "/offers", """
+                {"items": [{"storeId": "%s", "offeredAt": "2026-11-23T10:00:00Z", "acceptedLines": []}]}""".formatted(scenario.storeId()));
+        for (Scenario order : List.of(scenario, others)) {
+            MessageProviders.respond("/v1/orders/" + order.orderId(), "{\"storeId\": \"" + order.storeId() + "\"}");
+        }
+        Supplier<String> connected = () -> {
+            api.as(clerk).put(store + "/printer", settings);
+            return store + "/printer";
+        };
+        Map.of(Role.STORE, clerk, Role.OPERATOR, operator)
+                .forEach((role, user) -> walk.on("getPrinter")
+                        .as(role, () -> by(user).get(connected.get()))
+                        .on("setPrinter")
+                        .as(role, () -> by(user).put(store + "/printer", settings))
+                        .on("removePrinter")
+                        .as(role, () -> by(user).delete(connected.get()))
+                        .on("printTicket")
+                        .as(
+                                role,
+                                () -> by(user).post(connected.get() + "/tickets", Map.of("orderId", scenario.orderId()))
+                                        .naming("orderId", others.orderId())));
     }
 
     private void announcements(AccessWalk walk) {

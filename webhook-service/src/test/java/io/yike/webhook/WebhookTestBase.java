@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -36,6 +37,7 @@ import org.wiremock.spring.EnableWireMock;
 import org.wiremock.spring.InjectWireMock;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Base class of tests that run the whole service. A test publishes the other services' events on the broker, and
 /// WireMock simulates the receivers.
@@ -110,6 +112,13 @@ abstract class WebhookTestBase {
 
     protected void publish(Scenario scenario, String type, UUID id, long sequence) {
         sender.send(id, Scenario.source(type), type, scenario.subject(type), sequence, scenario.data(type));
+    }
+
+    protected UUID publishEdited(String type, Consumer<ObjectNode> edit) {
+        ObjectNode data = scenario.data(type);
+        edit.accept(data);
+        String source = Scenario.source(type);
+        return sender.send(source, type, scenario.subject(type), next(source + scenario.subject(type)), data);
     }
 
     protected static long next(String subject) {

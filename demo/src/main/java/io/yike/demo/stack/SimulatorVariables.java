@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 record SimulatorVariables(PaymentProviderPart simulators, Secrets secrets, URI gateway) {
 
     private static final List<String> SMS_NOTIFICATION_TYPES = List.of(
+            "store-offer-reminded",
             "cell-opened",
             "booking-offered",
             "booking-reminded",
@@ -33,6 +34,10 @@ record SimulatorVariables(PaymentProviderPart simulators, Secrets secrets, URI g
             "recycling-pickup-cancelled");
     private static final List<String> WECHAT_ONLY_NOTIFICATION_TYPES = List.of(
             "store-offer-made",
+            "delivery-offered",
+            "delivery-unassigned",
+            "delivery-cancelled",
+            "delivery-returning",
             "order-passed-on",
             "round-closed",
             "booking-requested",
@@ -41,7 +46,6 @@ record SimulatorVariables(PaymentProviderPart simulators, Secrets secrets, URI g
             "order-refunded",
             "refund-due",
             "order-cancelled",
-            "store-offer-reminded",
             "store-courier-wanted",
             "store-pickup-chosen",
             "store-order-cancelled",
@@ -73,6 +77,9 @@ record SimulatorVariables(PaymentProviderPart simulators, Secrets secrets, URI g
         }
         if (service == Service.WEBHOOK) {
             addNotifications(variables);
+            variables.put("YIKE_YILIANYUN_URL", toProvider.apply(URI.create(simulators.address())) + "/v2");
+            variables.put("YIKE_YILIANYUN_CLIENT_ID", DemoAccounts.YILIANYUN_CLIENT_ID);
+            variables.put("YIKE_YILIANYUN_SECRET", simulators.accounts().yilianyunSecret());
         }
         return variables;
     }

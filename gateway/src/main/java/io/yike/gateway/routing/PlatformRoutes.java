@@ -119,6 +119,8 @@ final class PlatformRoutes {
             route("catalogue", STORES, "/v1/products", "/v1/product-photos/*", "/v1/sellers", "/v1/sellers/*")
                     .only(GET, HEAD),
             route("cart-plans", STORES, "/v1/cart-plans"),
+            // These wait for providers, or read every store. The printer's paths must precede those of store-service.
+            route("alerts", WEBHOOKS, "/v1/test-alerts", "/v1/unreachable-parties", "/v1/stores/*/printer/**").slow(),
             route("item-import", STORES, "/v1/stores/*/imports").upload(Limits::bulk),
             route("item-import-trial", STORES, "/v1/stores/*/import-trials").upload(Limits::bulk),
             route("store-offer-stream", STORES, "/v1/stores/*/offers/**").eventStream(),
@@ -202,6 +204,7 @@ final class PlatformRoutes {
                     WEBHOOKS,
                     "/v1/events/**",
                     "/v1/event-types/**",
+                    "/v1/alert-channels",
                     "/v1/announcements/**",
                     "/v1/public-announcements",
                     "/v1/announcement-opt-outs",

@@ -171,14 +171,15 @@ final class InvitationPage extends OncePerRequestFilter {
     }
 
     /// Returns the gateway URL that starts a new session, whose token has the new role, and opens the role's web
-    /// app.
+    /// app. With `?welcome`, the app first asks how to reach the person.
     private static String landingUrl(Role role) {
         return "/session/start?to="
                 + switch (role) {
                     case OPERATOR -> "/city/";
-                    case STORE, CHAIN -> "/store/";
-                    case COURIER -> "/courier/";
-                    case KEEPER -> "/keeper/";
+                    case STORE -> "/store/?welcome";
+                    case CHAIN -> "/store/";
+                    case COURIER -> "/courier/?welcome";
+                    case KEEPER -> "/keeper/?welcome";
                     case CREW -> "/crew/";
                     case RESIDENT, AGENT -> "/resident/";
                     case PLATFORM -> "/developer/";

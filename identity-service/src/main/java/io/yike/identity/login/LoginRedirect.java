@@ -25,7 +25,7 @@ final class LoginRedirect {
     /// The allowed values of the `next` parameter: an invitation page, or the gateway's login URL for one of its
     /// web apps.
     private static final Pattern TARGET =
-            Pattern.compile("/login/invitation\\?token=[\\w-]{1,100}|/session/start\\?to=/([a-z]+/)?");
+            Pattern.compile("/login/invitation\\?token=[\\w-]{1,100}|/session/start\\?to=/([a-z]+/(\\?welcome)?)?");
 
     private LoginRedirect() {}
 

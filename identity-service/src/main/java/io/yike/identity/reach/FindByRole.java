@@ -26,10 +26,12 @@ public class FindByRole {
     /// A user with some of the wanted roles.
     ///
     /// @param roles those of the wanted roles that the user has
+    /// @param parties the parties for which the user has those roles
     /// @param resident the user's party as a resident, if they are one
     public record RoleHolder(
             FindPeople.Person person,
             List<String> roles,
+            List<String> parties,
             @Nullable String resident) {}
 
     /// Returns a page in the order of the user ids. A user who is wanted as staff gets mail at their staff address.
@@ -38,7 +40,7 @@ public class FindByRole {
     public List<RoleHolder> list(List<String> roles, String after, int limit) {
         String defaultLanguage = languages.offered().getFirst();
         return jdbc.sql("""
-                SELECT u.id, u.language, u.logged_out_at, held.roles, held.resident,
+                SELECT u.id, u.language, u.logged_out_at, held.roles, held.parties, held.resident,
                     (SELECT openid FROM wechat_link WHERE user_id = u.id AND app = :app) AS openid,
                     coalesce(
                         (SELECT address FROM staff_email WHERE user_id = u.id AND held.roles <> 'resident'),
@@ -51,6 +53,7 @@ public class FindByRole {
                     ORDER BY id LIMIT :limit) u,
                 LATERAL (
                     SELECT string_agg(DISTINCT role, ',') FILTER (WHERE role = ANY (:roles)) AS roles,
+                        array_remove(array_agg(DISTINCT party) FILTER (WHERE role = ANY (:roles)), NULL) AS parties,
                         min(party) FILTER (WHERE party LIKE 'resident:%') AS resident
                     FROM membership WHERE subject_id = u.id) held
                 ORDER BY u.id
@@ -68,6 +71,7 @@ public class FindByRole {
                                 row.findText("openid").orElse(null),
                                 row.findInstant("logged_out_at").orElse(null)),
                         List.of(row.text("roles").split(",", -1)),
+                        row.texts("parties"),
                         row.findText("resident").orElse(null))))
                 .list();
     }

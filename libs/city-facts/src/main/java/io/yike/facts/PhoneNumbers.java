@@ -66,6 +66,15 @@ public record PhoneNumbers(String country) {
         }
     }
 
+    /// Whether the number may be that of a mobile phone. In some countries, a landline looks the same.
+    public boolean mayBeMobile(String text) {
+        return parse(text)
+                .map(LIBRARY::getNumberType)
+                .filter(type -> type == PhoneNumberUtil.PhoneNumberType.MOBILE
+                        || type == PhoneNumberUtil.PhoneNumberType.FIXED_LINE_OR_MOBILE)
+                .isPresent();
+    }
+
     /// Returns the text with an ellipsis in place of each phone number.
     public String hideIn(String text) {
         // The library does not find a number that touches a letter, as in `tel13800138000`.

@@ -217,6 +217,18 @@ public enum Setting {
             Check.matching("an email address or an https URL", "\\S+@\\S+|https://\\S+"),
             "",
             "Where browsers' push services can reach you: an email address or an https URL. Default: the public URL."),
+    YILIANYUN_CLIENT(
+            "yilianyun.client-id",
+            "YIKE_YILIANYUN_CLIENT_ID",
+            Check.WORD,
+            "",
+            "Lets stores connect Yilianyun cloud printers. The application's secret is yilianyun in secrets.properties."),
+    YILIANYUN_URL(
+            "yilianyun.url",
+            "YIKE_YILIANYUN_URL",
+            Check.HTTP_URL,
+            "",
+            "Replaces the address of Yilianyun's API, for a proxy or a test."),
     CODE_TEMPLATE(
             "templates.sms.code",
             "YIKE_ALIYUN_CODE_TEMPLATE",

@@ -51,6 +51,7 @@ record CityVariables(Settings settings, Secrets secrets, Map<String, String> env
             addWeChatSecret(variables);
         }
         if (service == Service.WEBHOOK) {
+            addSecret(variables, Setting.YILIANYUN_CLIENT, "yilianyun", "YIKE_YILIANYUN_SECRET");
             variables.put(PUSH_KEY, secret("push", PUSH_KEY).orElseGet(secrets::pushKey));
             // The contact must be an https URL, also where a loopback public URL is plain http.
             variables.putIfAbsent(
@@ -140,7 +141,7 @@ record CityVariables(Settings settings, Secrets secrets, Map<String, String> env
         } else if (variable.startsWith("YIKE_TTLOCK_")) {
             return service == Service.BOOKING;
         }
-        return !variable.startsWith("YIKE_PUSH_") || service == Service.WEBHOOK;
+        return !variable.matches("YIKE_(PUSH|YILIANYUN)_.*") || service == Service.WEBHOOK;
     }
 
     /// Adds the WeChat secret if it is needed to link accounts or send messages. Payments by QR code or H5 need

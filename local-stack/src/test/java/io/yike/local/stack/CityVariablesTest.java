@@ -120,6 +120,19 @@ class CityVariablesTest {
     }
 
     @Test
+    void givesThePrinterAccountToWebhookServiceOnly() throws IOException {
+        String printers = SETTINGS + "yilianyun.client-id: 1000000001\n";
+        String secrets = SECRETS + "yilianyun=application-secret\n";
+
+        assertThat(of(city(printers, secrets), Service.WEBHOOK))
+                .containsEntry("YIKE_YILIANYUN_CLIENT_ID", "1000000001")
+                .containsEntry("YIKE_YILIANYUN_SECRET", "application-secret");
+        assertThat(of(city(printers, secrets), Service.STORE).keySet()).noneMatch(name -> name.contains("YILIANYUN"));
+        assertThatThrownBy(() -> of(city(printers, SECRETS), Service.WEBHOOK))
+                .hasMessageContaining("needs the key yilianyun");
+    }
+
+    @Test
     void givesTheTtLockAccountToBookingServiceOnly() throws IOException {
         String ttlock = SETTINGS + "ttlock: {client-id: abc, username: +8619900000000}\n";
         String secrets = SECRETS + "ttlock=client-secret\nttlock-password=app-password\n";

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// A user with a browser, who finds each control by its label.
 record Person(Page page) {
 
-    private static final String PASSWORD = "a bridge of iron 1886";
+    static final String PASSWORD = "a bridge of iron 1886";
 
     Person open(String path) {
         page.navigate(URI.create(page.url()).resolve(path).toString());

@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 /// `notifications/LANGUAGE.properties` and in the operator's language files. Any other language gets English, as on
 /// the pages.
 @Component
-class MessageTexts implements BuiltInTexts {
+public class MessageTexts implements BuiltInTexts {
 
     static final List<String> LANGUAGES = List.of("en", "zh", "pt");
 
@@ -120,7 +120,7 @@ class MessageTexts implements BuiltInTexts {
         return new Text(language, title, body, find(language, "footer"), Map.copyOf(values));
     }
 
-    String firstLanguage() {
+    public String firstLanguage() {
         return city.languages().getFirst();
     }
 
@@ -134,12 +134,12 @@ class MessageTexts implements BuiltInTexts {
     }
 
     /// Returns one text with its values filled in.
-    String line(String language, String key, Map<String, String> values) {
+    public String line(String language, String key, Map<String, String> values) {
         return LanguageFiles.fill(find(supportedOrEnglish(language), key), values);
     }
 
     /// Returns a date and time as a sentence names it.
-    String time(Instant time, String requestedLanguage) {
+    public String time(Instant time, String requestedLanguage) {
         String language = supportedOrEnglish(requestedLanguage);
         String pattern = builtIn(language, TIME).replace("HH:mm", clockPattern(language));
         if (city.country().equals("US") && language.equals("en")) {
@@ -149,7 +149,7 @@ class MessageTexts implements BuiltInTexts {
     }
 
     /// Returns the locale for a person's numbers and amounts.
-    Locale localeOf(String language) {
+    public Locale localeOf(String language) {
         return Locale.of(supportedOrEnglish(language), city.country());
     }
 
@@ -170,7 +170,7 @@ class MessageTexts implements BuiltInTexts {
         return Objects.requireNonNull(Objects.requireNonNull(ofLanguage).getProperty(key), key);
     }
 
-    static String money(Notification.Amount amount, Locale locale) {
+    public static String money(Notification.Amount amount, Locale locale) {
         Currency currency = Currency.getInstance(amount.currency());
         int digits = Math.max(0, currency.getDefaultFractionDigits());
         NumberFormat format = NumberFormat.getCurrencyInstance(locale);

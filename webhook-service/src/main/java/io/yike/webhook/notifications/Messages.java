@@ -142,6 +142,21 @@ class Messages {
                 .single();
     }
 
+    /// Whether the party may have got an SMS for another message about the same subject.
+    boolean hasOtherSms(Message message) {
+        return jdbc.sql("""
+                        select exists (
+                            select from message join message_attempt on message_id = message.id
+                            where party = :party and subject = :subject and message.id <> :id
+                                and channel = 'sms' and outcome in ('sent', 'unknown'))
+                        """)
+                .param("party", message.party().toString())
+                .param("subject", message.notification().subject())
+                .param("id", message.id())
+                .query(Boolean.class)
+                .single();
+    }
+
     /// Stores an attempt with an unknown outcome. That outcome remains if the process dies during the call.
     ///
     /// @return false if an earlier attempt forbids another, or if the message has ended or was erased

@@ -32,6 +32,14 @@ class NotificationsConfiguration {
                 now -> announcements.deleteEndedBefore(now.minus(settings.keepFor())));
     }
 
+    @Bean
+    Recurring deleteOldFailedAlerts(FailedAlerts failedAlerts, WebhookSettings settings) {
+        return Deadlines.every(
+                Duration.ofDays(1),
+                "delete-old-failed-alerts",
+                now -> failedAlerts.deleteBefore(now.minus(settings.keepFor())));
+    }
+
     /// Deletes push subscriptions after their retention period. It also runs after an operator has turned push
     /// off.
     @Bean

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
@@ -66,8 +67,10 @@ class NotificationsController implements NotificationsApi {
     }
 
     @Override
-    public ResponseEntity<NotificationPreferencesJson> getNotificationPreferences() {
-        return response(reader().subject());
+    public ResponseEntity<NotificationPreferencesJson> getNotificationPreferences(@Nullable String app) {
+        return response(
+                reader().subject(),
+                app == null ? senders.channels() : senders.channels(WireValues.constant(App.class, app)));
     }
 
     @Override
@@ -81,7 +84,7 @@ class NotificationsController implements NotificationsApi {
             if (edit.getAnnouncementsOff() != null) {
                 preferences.setAnnouncementsOff(subscriber, edit.getAnnouncementsOff());
             }
-            return response(subscriber.userId());
+            return response(subscriber.userId(), senders.channels());
         });
     }
 
@@ -159,11 +162,10 @@ class NotificationsController implements NotificationsApi {
                 new FieldProblem(field, reason, null)));
     }
 
-    private ResponseEntity<NotificationPreferencesJson> response(String userId) {
-        return ResponseEntity.ok(
-                new NotificationPreferencesJson(wire(senders.channels()), wire(preferences.disabledBy(userId)))
-                        .announcementsOff(preferences.hasAnnouncementsOff(userId) ? Boolean.TRUE : null)
-                        .pushKey(senders.pushKey().orElse(null)));
+    private ResponseEntity<NotificationPreferencesJson> response(String userId, List<Channel> available) {
+        return ResponseEntity.ok(new NotificationPreferencesJson(wire(available), wire(preferences.disabledBy(userId)))
+                .announcementsOff(preferences.hasAnnouncementsOff(userId) ? Boolean.TRUE : null)
+                .pushKey(senders.pushKey().orElse(null)));
     }
 
     private static List<NotificationChannelJson> wire(Collection<Channel> channels) {

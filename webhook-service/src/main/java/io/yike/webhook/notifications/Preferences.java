@@ -3,7 +3,10 @@ package io.yike.webhook.notifications;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.WireValues;
 import io.yike.webhook.notifications.domain.Channel;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -22,6 +25,17 @@ class Preferences {
                 .param("userId", userId)
                 .query(Row.to(row -> WireValues.constant(Channel.class, row.text("channel"))))
                 .set();
+    }
+
+    /// Returns the wire values of the channels that each of these users has turned off.
+    Map<String, List<String>> disabledBy(List<String> userIds) {
+        return jdbc
+                .sql("select user_id, disabled from notification_preference where user_id = any(:userIds)")
+                .param("userIds", userIds.toArray(String[]::new))
+                .query(Row.to(row -> Map.entry(row.text("user_id"), row.texts("disabled"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     boolean hasAnnouncementsOff(String userId) {

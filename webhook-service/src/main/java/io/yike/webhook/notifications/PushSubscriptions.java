@@ -19,7 +19,7 @@ class PushSubscriptions {
     /// A subscribed browser.
     ///
     /// @param language the language in which the browser shows the app
-    record Device(UUID id, PushSubscription subscription, String language) {}
+    record Device(UUID id, PushSubscription subscription, String language, String userId, Instant renewedAt) {}
 
     private final JdbcClient jdbc;
     private final NotificationSettings settings;
@@ -68,13 +68,19 @@ class PushSubscriptions {
     }
 
     List<Device> of(String userId, App app) {
-        return jdbc.sql("select * from push_subscription where user_id = :userId and app = :app")
-                .param("userId", userId)
+        return of(List.of(userId), app);
+    }
+
+    List<Device> of(List<String> userIds, App app) {
+        return jdbc.sql("select * from push_subscription where user_id = any(:userIds) and app = :app")
+                .param("userIds", userIds.toArray(String[]::new))
                 .param("app", WireValues.wireValue(app))
                 .query(Row.to(row -> new Device(
                         row.uuid("id"),
                         new PushSubscription(URI.create(row.text("endpoint")), row.text("p256dh"), row.text("auth")),
-                        row.text("language"))))
+                        row.text("language"),
+                        row.text("user_id"),
+                        row.instant("renewed_at"))))
                 .list();
     }
 

@@ -12,6 +12,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -19,7 +20,7 @@ import org.springframework.stereotype.Component;
 /// Stores a message for each party that an event should notify, in the transaction that publishes the event. It runs
 /// no SQL for a notification type that no configured channel supports.
 @Component
-class QueueMessages implements SequenceEvents.Listener {
+public class QueueMessages implements SequenceEvents.Listener {
 
     private static final Logger log = LoggerFactory.getLogger(QueueMessages.class);
 
@@ -43,6 +44,16 @@ class QueueMessages implements SequenceEvents.Listener {
                     .forEach(moment -> event.parties().stream()
                             .filter(party -> party.kind().equals(moment.app().partyKind()))
                             .forEach(party -> queue(moment, event, party, now)));
+        }
+    }
+
+    /// Warns a store that the ticket of an event has not printed, unless that event has a message of its own.
+    public void warnOfUnprintedTicket(UUID eventId, UUID storeId, UUID orderId, Instant now) {
+        Party store = Party.store(storeId);
+        Notification warning = Notification.unprinted(orderId, store, now);
+        if (senders.canSend(warning.moment())) {
+            messages.add(new Message(ids.next(), eventId, store, warning, 0), now);
+            steps.wakeAfterCommit();
         }
     }
 

@@ -31,6 +31,7 @@ interface ReachClient {
     /// @param loggedOutAt the last logout on all devices, or null if there was none
     /// @param legalVersion the version of the terms that applies to a resident, if any are published
     /// @param roles in a list by role, the wanted roles that the person has
+    /// @param parties in a list by role, the parties for which the person has them
     /// @param resident in a list by role, the person's party as a resident
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Person(
@@ -42,7 +43,13 @@ interface ReachClient {
             @Nullable Instant loggedOutAt,
             @Nullable Integer legalVersion,
             @Nullable List<String> roles,
+            @Nullable List<String> parties,
             @Nullable String resident) {
+
+        /// Returns a recipient that is only a phone number, such as a store's.
+        static Person ofPhone(String phone, String language) {
+            return new Person(null, language, phone, null, null, null, null, null, null, null);
+        }
 
         @Nullable String address(Channel channel) {
             return switch (channel) {

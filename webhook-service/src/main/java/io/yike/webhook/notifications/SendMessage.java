@@ -11,6 +11,7 @@ import io.yike.webhook.notifications.ReachClient.Person;
 import io.yike.webhook.notifications.domain.Channel;
 import io.yike.webhook.notifications.domain.Message;
 import io.yike.webhook.notifications.domain.Message.FinalState;
+import io.yike.webhook.notifications.domain.Moment;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +55,8 @@ class SendMessage {
     private final Preferences preferences;
     private final PushSubscriptions subscriptions;
     private final Senders senders;
+    private final AlertedParties parties;
+    private final FailedAlerts failedAlerts;
     private final NotificationMetrics metrics;
     private final Clock clock;
 
@@ -64,6 +67,8 @@ class SendMessage {
             Preferences preferences,
             PushSubscriptions subscriptions,
             Senders senders,
+            AlertedParties parties,
+            FailedAlerts failedAlerts,
             NotificationMetrics metrics,
             Clock clock,
             Confirmations confirmations) {
@@ -73,6 +78,8 @@ class SendMessage {
         this.preferences = preferences;
         this.subscriptions = subscriptions;
         this.senders = senders;
+        this.parties = parties;
+        this.failedAlerts = failedAlerts;
         this.metrics = metrics;
         this.clock = clock;
         this.confirmations = confirmations;
@@ -108,6 +115,9 @@ class SendMessage {
         boolean confirms = senders.hasEmail() && confirmations.isCarriedBy(message);
         List<CompletableFuture<Progress>> calls = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            if (message.notification().moment() == Moment.STORE_OFFER_REMINDED && parties.hasStoreSms()) {
+                calls.add(CompletableFuture.supplyAsync(() -> escalate(message), threads));
+            }
             for (Person person : members.people()) {
                 String userId = person.userId();
                 Set<Channel> disabled = userId == null ? Set.of() : preferences.disabledBy(userId);
@@ -137,6 +147,22 @@ class SendMessage {
             }
         }
         return calls.stream().map(CompletableFuture::join).noneMatch(Progress.RETRY::equals);
+    }
+
+    /// Sends one SMS for each order to the store's own phone, beside whatever its staff get.
+    private Progress escalate(Message message) {
+        if (messages.hasOtherSms(message)) {
+            return Progress.GIVEN_UP;
+        }
+        try {
+            return parties.findMobileOf(message.party())
+                    .flatMap(phone -> senders.prepare(Channel.SMS, message, phone, Letterhead.NONE))
+                    .map(call -> attempt(message, message.party().toString(), Channel.SMS, call))
+                    .orElse(Progress.GIVEN_UP);
+        } catch (ServiceUnavailable unavailable) {
+            log.warn("store-service is unavailable; the SMS of message {} will be retried", message.id());
+            return Progress.RETRY;
+        }
     }
 
     private Progress push(Message message, Device device) {
@@ -203,6 +229,10 @@ class SendMessage {
         SendResult result = call.get();
         AttemptOutcome outcome = AttemptOutcome.of(result);
         messages.finishAttempt(message, recipient, channel, outcome);
+        Moment moment = message.notification().moment();
+        if (moment.isAlert() || (moment == Moment.STORE_OFFER_REMINDED && channel == Channel.SMS)) {
+            failedAlerts.record(message.party(), channel, recipient, result);
+        }
         metrics.attempts(channel, outcome).increment();
         if (result instanceof SendResult.Failure failure) {
             log.info(

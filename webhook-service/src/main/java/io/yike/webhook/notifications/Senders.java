@@ -19,6 +19,7 @@ import io.yike.messages.WeChatSender;
 import io.yike.webhook.WebhookSettings;
 import io.yike.webhook.notifications.MessageTexts.Text;
 import io.yike.webhook.notifications.ReachClient.Person;
+import io.yike.webhook.notifications.domain.App;
 import io.yike.webhook.notifications.domain.Channel;
 import io.yike.webhook.notifications.domain.Message;
 import io.yike.webhook.notifications.domain.Moment;
@@ -55,6 +56,7 @@ class Senders implements DisposableBean {
     private final Set<Moment> moments = EnumSet.noneOf(Moment.class);
     private final Set<Channel> channels = EnumSet.noneOf(Channel.class);
     private final MessageTexts texts;
+    private final List<String> languages;
     private final SmsLimits smsLimits;
     private final Predicate<String> isInSmsCountry;
     private final String publicUrl;
@@ -76,6 +78,7 @@ class Senders implements DisposableBean {
         this.email = settings.smtp().isConfigured() ? new SmtpSender(settings.smtp(), texts.senderName()) : null;
         this.templates = providers.templates();
         this.texts = texts;
+        this.languages = city.languages();
         this.smsLimits = smsLimits;
         this.isInSmsCountry = phone -> city.phoneNumbers().isIn(phone, providers.smsCountries());
         this.publicUrl = service.publicUrl().toString().replaceAll("/+$", "");
@@ -95,6 +98,30 @@ class Senders implements DisposableBean {
     /// Returns the channels that can send at least one notification type.
     List<Channel> channels() {
         return List.copyOf(channels);
+    }
+
+    /// Returns the channels that can send the app's alert or, for residents, any of their notifications.
+    List<Channel> channels(App app) {
+        return channels.stream()
+                .filter(channel -> moments.stream()
+                        .filter(moment -> moment.app() == app && (app == App.RESIDENT || moment.isAlert()))
+                        .anyMatch(moment -> findLanguage(channel, moment).isPresent()))
+                .toList();
+    }
+
+    /// Returns the first of the city's languages in which the channel can send this notification type.
+    Optional<String> findLanguage(Channel channel, Moment moment) {
+        return languages.stream()
+                .filter(language -> canSend(channel, moment, language))
+                .findFirst();
+    }
+
+    /// Whether the person has an address on the channel, to which it can send this notification type.
+    boolean reaches(Channel channel, Moment moment, Person person) {
+        String address = person.address(channel);
+        return address != null
+                && canSend(channel, moment, person.language())
+                && (channel != Channel.SMS || isInSmsCountry.test(address));
     }
 
     /// Whether any configured channel can send this notification type.
@@ -128,9 +155,7 @@ class Senders implements DisposableBean {
     Optional<Supplier<SendResult>> prepare(Channel channel, Message message, Person person, Letterhead letterhead) {
         Moment moment = message.notification().moment();
         String address = person.address(channel);
-        if (address == null
-                || !canSend(channel, moment, person.language())
-                || (channel == Channel.SMS && !isInSmsCountry.test(address))) {
+        if (address == null || !reaches(channel, moment, person)) {
             return Optional.empty();
         }
         Text text = texts.write(message.notification(), person.language());

@@ -45,9 +45,16 @@ public class EventLog {
     /// An event that has just received its feed position.
     ///
     /// @param subject the id of the order, delivery or other entity that the event is about
+    /// @param hasPrinter whether a party has a cloud printer, so that other stores' orders need no query for it
     /// @param event parses the whole event, which few listeners need
     public record SequencedEvent(
-            long position, UUID eventId, String type, UUID subject, List<Party> parties, Supplier<PublicEvent> event) {}
+            long position,
+            UUID eventId,
+            String type,
+            UUID subject,
+            List<Party> parties,
+            boolean hasPrinter,
+            Supplier<PublicEvent> event) {}
 
     /// The extent of the feed.
     ///
@@ -176,7 +183,8 @@ public class EventLog {
                             update feed set head = :head + many.events
                             from (select count(*) as events from placed) as many where many.events > 0)
                         select position, id, type, source, subject, sequence, occurred_at, data, test,
-                            array_to_string(parties, ' ') as parties
+                            array_to_string(parties, ' ') as parties,
+                            exists (select from printer where printer.party = any(placed.parties)) as has_printer
                         from placed order by position
                         """)
                 .param("head", head.get())
@@ -187,6 +195,7 @@ public class EventLog {
                         row.text("type"),
                         row.uuid("subject"),
                         parties(row.text("parties")),
+                        row.flag("has_printer"),
                         lazyEvent(row))))
                 .list();
     }

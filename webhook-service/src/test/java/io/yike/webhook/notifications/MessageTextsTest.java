@@ -283,6 +283,7 @@ class MessageTextsTest {
         assertThat(Arrays.stream(Moment.values()).filter(moment -> moment.uses(Channel.SMS)))
                 .extracting(Moment::key)
                 .containsExactlyInAnyOrder(
+                        "store.offer_reminded",
                         "cell.opened",
                         "booking.offered",
                         "booking.reminded",

@@ -22,6 +22,7 @@ import io.yike.demo.city.history.Backdating;
 import io.yike.demo.city.history.OrderHistory;
 import io.yike.demo.city.load.Workloads;
 import io.yike.demo.city.setup.OutletRegister;
+import io.yike.demo.provider.DemoAccounts;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -93,6 +94,7 @@ public final class SampleData {
         registry.once("sample packing times", this::lengthenPreparation);
         new Players(town.district(), town.operator(), registry).addSecondOperator();
         subscribeToWebhooks();
+        registry.once("sample printer", this::connectPrinter);
         var today = LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE);
         addOwnDropOffs(today);
         visitor.stops().topUp();
@@ -186,6 +188,16 @@ public final class SampleData {
                     .replace("/v1/stores/" + store.getKey(), profile)
                     .get();
         });
+    }
+
+    /// Gives the store that a visitor can run a simulated cloud printer.
+    private void connectPrinter() {
+        town.operator()
+                .put(
+                        "/v1/stores/" + town.storeId(Players.shop(town.district())) + "/printer",
+                        Map.of("machineCode", "4004500001", "key", DemoAccounts.PRINTER_KEY, "paperWidth", 58),
+                        JsonNode.class)
+                .get();
     }
 
     /// Gives the North Gate estate convenience stores, the category on which the operator's coverage map opens.

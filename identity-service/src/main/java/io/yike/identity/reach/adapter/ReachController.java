@@ -76,14 +76,17 @@ class ReachController implements PartyReachApi {
         callers.get().require(Role.SERVICE);
         return ResponseEntity.ok(reach(
                 findByRole.list(List.of(roles.split(",", -1)), Objects.requireNonNullElse(after, ""), limit).stream()
-                        .map(holder ->
-                                wire(holder.person()).roles(holder.roles()).resident(holder.resident()))
+                        .map(holder -> wire(holder.person())
+                                .roles(holder.roles())
+                                .parties(holder.parties())
+                                .resident(holder.resident()))
                         .toList()));
     }
 
     private static ReachablePersonJson wire(FindPeople.Person person) {
         return new ReachablePersonJson(person.language())
                 .roles(null)
+                .parties(null)
                 .userId(person.userId())
                 .phone(person.phone())
                 .email(person.email())

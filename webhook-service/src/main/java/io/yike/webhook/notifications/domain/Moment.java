@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A notification type: an event type, and the app whose users it notifies. [Triggers] decides which events of the
@@ -92,6 +93,17 @@ public enum Moment {
         return BY_EVENT_TYPE.getOrDefault(type, List.of());
     }
 
+    /// Returns the alert of a kind of party: the notification of new work, which its staff must not miss.
+    public static Optional<Moment> findAlertOf(String partyKind) {
+        return Arrays.stream(values())
+                .filter(moment -> moment.isAlert() && moment.app.partyKind().equals(partyKind))
+                .findAny();
+    }
+
+    public boolean isAlert() {
+        return this == STORE_OFFER_MADE || this == BOOKING_REQUESTED || this == DELIVERY_OFFERED;
+    }
+
     public App app() {
         return app;
     }
@@ -106,11 +118,10 @@ public enum Moment {
     }
 
     /// Whether this notification type may be sent on the channel. A courier's messages are outdated too soon for
-    /// anything but push, and staff have no stored phone number.
+    /// email.
     public boolean uses(Channel channel) {
         return switch (channel) {
-            case PUSH -> !isEmailOnly();
-            case WECHAT -> app != App.COURIER && !isEmailOnly();
+            case PUSH, WECHAT -> !isEmailOnly();
             case EMAIL -> app != App.COURIER;
             case SMS -> isUrgent();
         };
@@ -129,10 +140,12 @@ public enum Moment {
         return this == ORDER_COMPLETED || this == BOOKING_COMPLETED || this == RECYCLING_PICKUP_COMPLETED;
     }
 
-    /// Whether a resident must act, or would wait or travel in vain. Only that justifies the cost of an SMS.
+    /// Whether a resident must act or would wait or travel in vain, or an order is about to be lost. Only that
+    /// justifies the cost of an SMS.
     private boolean isUrgent() {
         return switch (this) {
-            case ORDER_READY,
+            case STORE_OFFER_REMINDED,
+                    ORDER_READY,
                     ORDER_POSTPONED,
                     ORDER_UNFULFILLED,
                     DELIVERY_COURIER_WANTED,

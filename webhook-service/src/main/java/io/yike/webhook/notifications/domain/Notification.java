@@ -36,6 +36,8 @@ public record Notification(
     /// The lifetime of a message about a delivery that is still under way.
     private static final Duration DELIVERY_LIFETIME = Duration.ofMinutes(20);
 
+    private static final String TEST = "test";
+
     /// Money in minor units.
     public record Amount(long minorUnits, String currency) {}
 
@@ -46,6 +48,33 @@ public record Notification(
         return !event.test() && Triggers.needsMessage(moment, event, isPickup)
                 ? Optional.of(read(moment, event, party))
                 : Optional.empty();
+    }
+
+    /// Builds a test that uses the channels and templates of the notification type.
+    public static Notification test(Moment moment, Party party, Instant now) {
+        UUID id = UUID.fromString(party.id());
+        String path = moment.app() == App.KEEPER ? "/keeper/?house=" + id + "#/" : path(moment, id, party, Map.of());
+        return new Notification(moment, id, path, TEST, null, null, now, null, now.plus(DELIVERY_LIFETIME));
+    }
+
+    /// Builds the warning that an order's ticket has not printed. It uses the template of a new order, so that the
+    /// city needs no other approved.
+    public static Notification unprinted(UUID orderId, Party store, Instant now) {
+        Moment moment = Moment.STORE_OFFER_MADE;
+        return new Notification(
+                moment,
+                orderId,
+                path(moment, orderId, store, Map.of()),
+                "unprinted",
+                null,
+                null,
+                now,
+                null,
+                now.plus(DELIVERY_LIFETIME));
+    }
+
+    public boolean isTest() {
+        return TEST.equals(variant);
     }
 
     private static Notification read(Moment moment, PublicEvent event, Party party) {
@@ -108,6 +137,9 @@ public record Notification(
 
     /// Returns the key of its texts, without `.title` or `.body`.
     public String key() {
+        if (isTest()) {
+            return "test_alert";
+        }
         return variant == null ? moment.key() : moment.key() + "." + variant;
     }
 

@@ -1,0 +1,37 @@
+/// English texts. The keys match those of zh.js.
+/** @type {typeof import('./zh.js').default} */
+export default {
+  title: 'Cloud printer',
+  about: 'Prints and announces orders, also while this page is closed',
+  connect: 'Connect a printer',
+  whereToLook: 'Use a Yilianyun (易联云) printer. Its number and key are on its label.',
+  machineCode: 'Printer number',
+  key: 'Printer key',
+  keyHint: 'Needed only for another printer',
+  paper: 'Paper width',
+  language: 'Language of the tickets',
+  badNumber: 'A printer number has only letters and digits.',
+  keyNeeded: 'Enter the key of the new printer.',
+  change: 'Change printer',
+  remove: 'Remove printer',
+  removeMeans: 'Orders will no longer print on it, and its waiting tickets are dropped.',
+  test: 'Test the printer',
+  lastPrinted: time => `Last printed ${time}`,
+  neverPrinted: 'Nothing printed yet',
+  testPage: {
+    waiting: 'Printing the test page…',
+    late: 'The test page has not printed',
+    printed: 'The test page has printed',
+    dropped: 'The test page did not print',
+  },
+  problems: {
+    offline: 'the printer is offline',
+    out_of_paper: 'out of paper',
+    refused: 'the print service refused it',
+    unknown: 'the printer does not respond',
+  },
+  notPrinted: (numbers, reason) => `Ticket ${numbers} has not printed: ${reason}`,
+  lastNotPrinted: reason => `The last ticket has not printed: ${reason}`,
+  sent: 'Sent to the cloud printer',
+  replacesBrowser: 'The cloud printer prints accepted orders, so this device does not.',
+};

@@ -1,0 +1,392 @@
+package io.yike.webhook;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.status;
+import static io.yike.webhook.MessageProviders.HTTP;
+import static io.yike.webhook.MessageProviders.MAIL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.yike.kit.security.Caller;
+import io.yike.kit.security.Role;
+import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.Tokens;
+import io.yike.webhook.printing.PrintSteps;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Tests cloud printing from an order's events to the paper.
+class PrinterIT extends WebhookTestBase {
+
+    private final String party = "store:" + scenario.storeId();
+    private final Caller clerk = Tokens.caller(Role.STORE, party);
+    private final String store = "/v1/stores/" + scenario.storeId();
+    private final String path = store + "/printer";
+    private final String orderPath = "/v1/orders/" + scenario.orderId();
+    private final FakePrinter printer = new FakePrinter();
+
+    private final ObjectNode offer = json("""
+            {"state": "accepted", "automatic": true, "number": 12, "storeTotal": ¥900,
+             "offeredAt": "2026-11-23T10:00:00Z", "expiresAt": "2026-11-23T10:01:00Z", "promiseAt": "2026-11-23T10:15:00Z",
+             "lines": [{"line": 1, "sku": "OWN-7", "name": "Our <QR>cola</QR>\\n@@2", "quantity": 3}],
+             "acceptedLines": [{"line": 1, "sku": "OWN-7", "quantity": 1},
+               {"line": 1, "sku": "OWN-8", "name": "Lemonade", "quantity": 1, "substituteFor": "OWN-7"}]}""");
+    private final ObjectNode order = json("""
+            {"state": "accepted", "kind": "routed", "fulfilment": "delivery", "storeName": "Daybreak",
+             "placedAt": "2026-11-23T10:00:00Z", "goodsTotal": ¥450, "discount": ¥100, "deliveryFee": ¥400, "total": ¥850,
+             "lines": [{"line": 1, "sku": "OTHER-1", "name": "Their cola", "quantity": 3, "unitPrice": ¥300,
+               "filled": {"outcome": "reduced", "sku": "OTHER-1", "quantity": 1, "unitPrice": ¥300},
+               "substitute": {"outcome": "substituted", "sku": "OWN-8", "quantity": 1, "unitPrice": ¥250}}]}""");
+
+    @Autowired
+    private PrintSteps steps;
+
+    @BeforeEach
+    void connect() {
+        MessageProviders.respond(store, "{\"name\": \"Daybreak\"}");
+        MessageProviders.respond("/v1/deliveries/" + scenario.deliveryId() + "/bag-code", "{\"code\": \"493120\"}");
+        MessageProviders.respond(orderPath + "/recipient", """
+                {"name": "Lin Meihua", "phone": "+8613812345678", "address": "88 Ninghai Road", "note": "Ring twice"}""");
+        HTTP.stubFor(get(orderPath + "/invoice").willReturn(status(204)));
+        hasDelivery();
+        assertThat(api.as(clerk).put(path, printer.settings()).status()).isEqualTo(200);
+        publish(scenario, "order.placed.v1");
+    }
+
+    @AfterEach
+    void disconnect() {
+        assertThat(api.as(clerk).delete(path).status()).isEqualTo(204);
+    }
+
+    @Test
+    void printsAnAutomaticallyAcceptedOrderOnceWithTheStoresOwnItemsAndTheBagCode() {
+        order.remove("delivery");
+        happens("order.offered.v1");
+        happens("order.accepted.v1");
+        happens("order.accepted.v1");
+        awaitTicket("offered", "dropped");
+        awaitTicket("accepted", "waiting");
+        assertThat(printer.received()).isZero();
+
+        hasDelivery();
+
+        assertThat(awaitTicket("accepted", "printed").has("lastPrintedAt")).isTrue();
+        assertThat(onlyTicket())
+                .startsWith("<VN>1</VN><FS2>#12</FS2>")
+                .containsSubsequence(
+                        "1 x Our QR cola",
+                        "OWN-7",
+                        "3.00",
+                        "1 x Lemonade",
+                        "Instead of Our",
+                        "OWN-8",
+                        "2.50",
+                        "Out of stock: 1 x Our",
+                        "Discount",
+                        "1.00",
+                        "Total",
+                        "8.50",
+                        "<FS2>493 120</FS2>")
+                .doesNotContain("Their cola", "OTHER-1", "<QR>", "@@", "Ninghai", "5678", "Ring twice", "Paid");
+    }
+
+    @Test
+    void printsACounterOrderSilentlyWithItsMaskedRecipientItsInvoiceAndTheCashDue() {
+        order.put("kind", "counter");
+        ((ObjectNode) offer.at("/lines/0")).put("sku", "yike:unlisted");
+        MessageProviders.respond("/v1/deliveries/" + scenario.deliveryId(), "{\"collect\": {\"method\": \"cash\"}}");
+        MessageProviders.respond(orderPath + "/invoice", "{\"title\": \"Trading Co.\"}");
+
+        happens("order.accepted.v1");
+
+        awaitTicket("accepted", "printed");
+        assertThat(onlyTicket())
+                .contains("Ring twice", "88 Ninghai Road", "L* phone ending 5678", "Due: ", "Invoice to: Trading Co.")
+                .doesNotContain("<VN>", "Meihua", "1381234", "unlisted");
+    }
+
+    @Test
+    void announcesAnOpenOfferAndAChangeToPickup() {
+        isIn("open", "offered");
+        happens("order.offered.v1");
+        awaitTicket("offered", "printed");
+
+        isIn("ready", "ready");
+        order.put("fulfilment", "pickup").putObject("payment").put("status", "due");
+        happens("order.changed_to_pickup.v1");
+        awaitTicket("changed_to_pickup", "printed");
+
+        assertThat(printer.printed())
+                .satisfiesExactly(
+                        ticket ->
+                                assertThat(ticket).contains("<VN>1</VN>", "Items: 3", "Accept it in the app by 23 Nov"),
+                        ticket -> assertThat(ticket).contains("<VN>2</VN>", "#12", "Now a pickup", "Due: "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void printsNothingForARoundOrAMachine(boolean isRound) {
+        if (isRound) {
+            offer.put("roundId", UUID.randomUUID().toString());
+        } else {
+            order.put("unattended", true);
+        }
+
+        happens("order.accepted.v1");
+
+        awaitTicket("accepted", "dropped");
+        assertThat(printer.received()).isZero();
+    }
+
+    @Test
+    void printsOnceAfterALostResponseAndAfterAStepThatDiedBeforeItStoredTheResponse() {
+        printer.losesResponses = true;
+        happens("order.accepted.v1");
+        awaitTicket("accepted", "printed");
+
+        updateJobs("state = 'waiting', provider_id = null, due_at = created_at, leased_until = created_at");
+
+        awaitTicket("accepted", "printed");
+        assertThat(printer.received()).isOne();
+    }
+
+    @Test
+    void printsOnceWithTwoInstances(@Autowired AutowireCapableBeanFactory beans) {
+        PrintSteps second = beans.createBean(PrintSteps.class);
+        second.start();
+        try {
+            happens("order.accepted.v1");
+            await().until(() -> {
+                second.wakeAfterCommit();
+                return hasTicket(step(), "accepted", "printed");
+            });
+        } finally {
+            second.stop();
+        }
+
+        assertThat(printer.received()).isOne();
+    }
+
+    @Test
+    void warnsOfALateTicketByEmailAndPrintsItWhenThereIsPaper() throws Exception {
+        String email = scenario.storeId() + "@example.org";
+        MessageProviders.hasMembers(party, List.of(Map.of("userId", email, "language", "en", "email", email)));
+        waitsForPaper("order.accepted.v1");
+
+        updateJobs("created_at = created_at - interval '61 seconds'");
+
+        JsonNode late = awaitTicket("accepted", "late");
+        assertThat(late.path("problem").asString()).isEqualTo("out_of_paper");
+        assertThat(late.at("/tickets/0/number").asInt()).isEqualTo(12);
+        await().until(() -> MAIL.getReceivedMessagesForDomain(email).length == 1);
+        assertThat(MAIL.getReceivedMessagesForDomain(email)[0].getSubject()).isEqualTo("Ticket not printed");
+
+        printer.refill();
+        assertThat(awaitTicket("accepted", "printed").has("problem")).isFalse();
+        assertThat(printer.received()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newPaperPrintsOnlyTheCancellationOfACancelledOrder(boolean losesResponses) {
+        printer.losesResponses = losesResponses;
+        waitsForPaper("order.accepted.v1");
+
+        isIn("accepted", "cancelled");
+        publishEdited(
+                "order.cancelled.v1",
+                data -> data.put("from", "accepted")
+                        .put("storeId", scenario.storeId().toString()));
+        awaitTicket("accepted", "dropped");
+        printer.refill();
+
+        awaitTicket("cancelled", "printed");
+        assertThat(onlyTicket()).contains("#12", "Cancelled").doesNotContain("493");
+    }
+
+    @Test
+    void aStoreIsUnreachableOnceAnOfferHasExpiredUnprinted() {
+        assertThat(isReachable()).isTrue();
+        isIn("open", "offered");
+        waitsForPaper("order.offered.v1");
+
+        isIn("expired", "offered");
+        happens("store.offer_expired.v1");
+        awaitTicket("offered", "dropped");
+        printer.refill();
+
+        assertThat(printer.printed()).isEmpty();
+        assertThat(isReachable()).isFalse();
+
+        assertThat(api.as(clerk)
+                        .post("/v1/test-alerts", Map.of("party", party))
+                        .json()
+                        .has("ticketId"))
+                .isTrue();
+        awaitTicket("test", "printed");
+        assertThat(isReachable()).isTrue();
+    }
+
+    @Test
+    void withdrawsATicketBeforeTheProviderForgetsItsId() {
+        waitsForPaper("order.accepted.v1");
+
+        updateJobs("created_at = created_at - interval '111 minutes'");
+        awaitTicket("accepted", "dropped");
+        printer.refill();
+
+        assertThat(printer.printed()).isEmpty();
+    }
+
+    @Test
+    void aReplacementPrintsTheTicketsOfABrokenPrinter() {
+        waitsForPaper("order.accepted.v1");
+        var replacement = new FakePrinter();
+
+        api.as(clerk).put(path, replacement.settings());
+        awaitTicket("accepted", "printed");
+        printer.refill();
+
+        assertThat(replacement.printed()).hasSize(1);
+        assertThat(printer.printed()).isEmpty();
+    }
+
+    @Test
+    void printsOneCopyForADoubleTapAndNoneOfAnotherStoresOrder() {
+        printer.runOutOfPaper();
+        Supplier<ApiResponse> copy = () -> api.as(clerk).post(path + "/tickets", Map.of("orderId", scenario.orderId()));
+
+        assertThat(List.of(copy.get().text("/ticketId")))
+                .containsExactly(copy.get().text("/ticketId"));
+        printer.refill();
+        awaitTicket("copy", "printed");
+        assertThat(onlyTicket()).contains("Copy", "493 120");
+
+        order.put("storeId", UUID.randomUUID().toString());
+        isIn("released", "accepted");
+        assertThat(copy.get().status()).isEqualTo(404);
+    }
+
+    @Test
+    void refusesAWrongOrMissingKeyAndAnotherStoresPrinter() {
+        String other = "/v1/stores/" + UUID.randomUUID();
+        ApiClient operator = api.as(Tokens.operator());
+        Map<String, Object> withoutKey = Map.of("machineCode", printer.code, "paperWidth", 80);
+        assertThat(operator.put(other + "/printer", printer.settings()).status())
+                .isEqualTo(404);
+        MessageProviders.respond(other, "{}");
+
+        assertThat(connectWithWrongKey().text("/detail")).isEqualTo("密钥错误");
+        assertThat(operator.put(other + "/printer", withoutKey).status()).isEqualTo(422);
+        assertThat(operator.put(other + "/printer", printer.settings()).text("/code"))
+                .isEqualTo("printer_taken");
+        assertThat(operator.post(other + "/printer/tickets", Map.of()).text("/code"))
+                .isEqualTo("no_printer");
+        assertThat(api.as(clerk).put(path, withoutKey).text("/paperWidth")).isEqualTo("80");
+    }
+
+    @Test
+    void renewsAnExpiredTokenButOnlyOnceInTwoHours() {
+        jdbc.sql("update printer_token set requested_at = requested_at - interval '2 hours'")
+                .update();
+        int before = FakePrinter.TOKEN_REQUESTS.get();
+        FakePrinter.TOKEN.incrementAndGet();
+
+        happens("order.accepted.v1");
+        awaitTicket("accepted", "printed");
+        connectWithWrongKey();
+        connectWithWrongKey();
+
+        assertThat(FakePrinter.TOKEN_REQUESTS).hasValue(before + 1);
+    }
+
+    private ApiResponse connectWithWrongKey() {
+        return api.as(clerk).put(path, Map.of("machineCode", printer.code, "key", "wrong", "paperWidth", 58));
+    }
+
+    private boolean isReachable() {
+        return api.as(clerk)
+                .get("/v1/alert-channels?party=" + party)
+                .json()
+                .path("reachable")
+                .asBoolean();
+    }
+
+    private String onlyTicket() {
+        assertThat(printer.printed()).hasSize(1);
+        return printer.printed().getFirst();
+    }
+
+    private void waitsForPaper(String type) {
+        printer.runOutOfPaper();
+        happens(type);
+        await().until(() -> printer.received() == 1);
+    }
+
+    private void hasDelivery() {
+        order.putObject("delivery")
+                .put("deliveryId", scenario.deliveryId().toString())
+                .put("state", "pending");
+        serveOrder();
+    }
+
+    private void isIn(String offerState, String orderState) {
+        offer.put("state", offerState);
+        order.put("state", orderState);
+        serveOrder();
+    }
+
+    private void happens(String type) {
+        serveOrder();
+        publish(scenario, type);
+    }
+
+    private void serveOrder() {
+        MessageProviders.respond(store + "/offers", "{\"items\": [" + offer + "]}");
+        MessageProviders.respond(orderPath, order.toString());
+    }
+
+    /// Returns the printer once it has a ticket in this state.
+    private JsonNode awaitTicket(String kind, String state) {
+        await(kind + " " + state).until(() -> hasTicket(step(), kind, state));
+        return step();
+    }
+
+    private static boolean hasTicket(JsonNode printer, String kind, String state) {
+        return printer.path("tickets")
+                .valueStream()
+                .anyMatch(ticket -> ticket.path("kind").asString().equals(kind)
+                        && ticket.path("state").asString().equals(state));
+    }
+
+    /// Skips the jobs' pauses, and returns the printer.
+    private JsonNode step() {
+        updateJobs("due_at = case when due_at is not null then created_at end");
+        return api.as(clerk).get(path).json();
+    }
+
+    private void updateJobs(String change) {
+        jdbc.sql("update print_job set " + change + " where store_id = :id")
+                .param("id", scenario.storeId())
+                .update();
+        steps.wakeAfterCommit();
+    }
+
+    /// Parses a record of this store, in which `¥300` stands for an amount in fen.
+    private ObjectNode json(String text) {
+        return ((ObjectNode) Scenario.json(text.replaceAll("¥(\\d+)", "{\"amount\": $1, \"currency\": \"CNY\"}")))
+                .put("storeId", scenario.storeId().toString());
+    }
+}
