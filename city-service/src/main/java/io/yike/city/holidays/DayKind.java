@@ -16,7 +16,9 @@ enum DayKind {
     private static final Pattern WORKING =
             pattern("(?<![不无需用])[补補上]班|(?<!\\p{L})班(?!\\p{L})|(?<!非)工作日|(?<!non[- ]?)\\bwork(?:ing)? ?day");
     private static final Pattern OFF_IN_NAME = pattern("(?<!\\p{L})[休假](?!\\p{L})|(?<!不)(?:放假|休假|休息)|假期|\\bday off");
-    private static final Pattern HALF_DAY = pattern("半天|半日|half[- ]day|halbtägig");
+
+    /// Matches a day off for only a part of the day, or for only some people.
+    private static final Pattern PARTIAL = pattern("半天|半日|half[- ]day|halbtägig|部分(?:公民|人|地区)|周岁|\\bfor some\\b");
 
     /// Matches a whole label, so that "Public holiday in Bavaria" does not count.
     private static final Pattern OFF_LABEL = pattern("(?:public|national|federal|bank|statutory) holidays?|day off"
@@ -36,7 +38,7 @@ enum DayKind {
             return WORKING_DAY;
         }
         boolean isOff = (OFF_IN_NAME.matcher(name).find() || hasLabel(event, OFF_LABEL))
-                && !HALF_DAY.matcher(name + event.get("DESCRIPTION")).find();
+                && !PARTIAL.matcher(name + event.get("DESCRIPTION")).find();
         return isOff || apple.equalsIgnoreCase("WORK-HOLIDAY") ? DAY_OFF : UNMARKED;
     }
 

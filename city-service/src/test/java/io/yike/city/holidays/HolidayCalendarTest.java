@@ -73,6 +73,7 @@ class HolidayCalendarTest {
             DESCRIPTION;ALTREP="data:a;b":Gesetzlicher Feiertag   | 1
             DESCRIPTION:National holiday -  The "first day        | 1
             SUMMARY:小寒                                          | 0
+            SUMMARY:『儿童节 部分公民假期』                       | 0
             SUMMARY:妇女节 放假半天                               | 0
             DESCRIPTION:Observance\\nIt is not a public holiday   | 0
             DESCRIPTION:Public holiday in Bavaria                 | 0
