@@ -295,7 +295,7 @@ class CatalogueIT {
 
         assertThat(saved.has("keywords")).isFalse();
         assertThat(city.pos(store).get("/v1/stores/" + store + "/items-export").body())
-                .contains(",Coca-Cola,330 ml,,冷藏后口感更佳,,\r\n");
+                .contains(",Coca-Cola,330 ml,,冷藏后口感更佳,,,false\r\n");
     }
 
     @Test

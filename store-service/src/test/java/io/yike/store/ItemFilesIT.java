@@ -17,14 +17,17 @@ import io.yike.store.inventory.ItemImports;
 import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemSetting;
 import io.yike.store.inventory.domain.DescriptionUpdate;
+import io.yike.store.registering.Stores;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +38,9 @@ import org.springframework.beans.factory.annotation.Autowired;
 class ItemFilesIT {
 
     private static final String CSV = "text/csv";
+
+    @Autowired
+    private Stores stores;
 
     @Autowired
     private ApiClient api;
@@ -84,11 +90,13 @@ class ItemFilesIT {
                 "Lager\nNr;Ware;Betrag;Notiz\nb1;Brötchen;0,25;frisch\n".getBytes(Charset.forName("windows-1252"));
         String dryRuns = "/v1/stores/" + store + "/import-trials";
 
-        ApiResponse refused = pos.post(dryRuns, file, CSV);
+        ApiResponse detected = pos.post(dryRuns, file, CSV);
         ApiResponse columns = pos.post(dryRuns + "?columns=auto", file, CSV);
         ApiResponse imported = pos.post(imports + "?columns=sku,name,price", file, CSV);
 
-        assertThat(refused.text("/fields/0/code")).isEqualTo("no_heading");
+        assertThat(detected.text("/changes/outcome/soldOut"))
+                .as(detected.body())
+                .isEqualTo("1");
         assertThat(columns.text("/reading/columns/1/heading"))
                 .as(columns.body())
                 .isEqualTo("Ware");
@@ -101,6 +109,52 @@ class ItemFilesIT {
         assertThat(pos.post(imports + "?columns=colour", file, CSV).text("/fields/0/code"))
                 .isEqualTo("unknown_field");
         assertThat(pos.post(imports + "?decimalMark=dash", file, CSV).status()).isEqualTo(400);
+    }
+
+    @Test
+    void aDryRunCountsEachItemOnceAndAsItIsThenStored() {
+        String file = """
+                Codice;Nome;Reparto;Prezzo;Giacenza;Attivo
+                p1;Pane;Forno;2,50;;1
+                p1;Pane;Forno;2,50;;1
+                p2;Olio;Dispensa;8,00;0;1
+                p3;Sale;Dispensa;1,00;5;0
+                p4;Birra chiara;Dispensa;2,00;5;1
+                p5;Pepe;Dispensa;;5;1
+                p6;Riso;Dispensa;0;5;1
+                p7;Rosso della casa;Vini;6,00;5;1
+                """;
+        String query = "?uncounted=missing&review=true&lineLicences=6:medicine";
+
+        ApiResponse dryRun =
+                pos.post("/v1/stores/" + store + "/import-trials" + query, file.getBytes(StandardCharsets.UTF_8), CSV);
+        pos.post(imports + query, file.getBytes(StandardCharsets.UTF_8), CSV);
+
+        assertThat(Stream.of("onSale", "soldOut", "offSale", "restricted", "withoutPrice", "repeated")
+                        .map(count -> dryRun.text("/changes/outcome/" + count)))
+                .as(dryRun.body())
+                .containsExactly("2", "1", "1", "1", "2", "1");
+        assertThat(dryRun.text("/errors/0/field")).isEqualTo("price");
+        assertThat(dryRun.text("/changes/categories/2/suggestedLicence")).isEqualTo("alcohol");
+        assertThat(pos.get("/v1/stores/" + store + "/items").json().path("items"))
+                .hasSize(5);
+        assertThat(city.item(store, "p1").path("uncounted").asBoolean()).isTrue();
+        assertThat(city.item(store, "p4").path("licence").asString()).isEqualTo("medicine");
+    }
+
+    @Test
+    void anExportKeepsWhichGoodsAreNotCounted() {
+        pos.post(
+                imports + "?uncounted=missing",
+                "sku,name,price,onHand\na,Bun,150,\nb,Jam,300,4\n".getBytes(StandardCharsets.UTF_8),
+                CSV);
+        var other = city.store("Other", 300);
+
+        String export = pos.get("/v1/stores/" + store + "/items-export").body();
+        city.pos(other).post("/v1/stores/" + other + "/imports", export.getBytes(StandardCharsets.UTF_8), CSV);
+
+        assertThat(city.item(other, "a").path("uncounted").asBoolean()).isTrue();
+        assertThat(city.item(other, "b").path("onHand").asInt()).isEqualTo(4);
     }
 
     @Test
@@ -329,7 +383,12 @@ class ItemFilesIT {
             public void close() {}
         };
 
-        assertThat(importItems.read(startImport(), lines, new ImportReview(false, Set.of()), "hash"))
+        assertThat(importItems.read(
+                        stores.find(store).orElseThrow(),
+                        startImport(),
+                        lines,
+                        new ImportReview(false, Set.of(), Map.of()),
+                        "hash"))
                 .isInstanceOf(ImportItems.ReadOutcome.Superseded.class);
         assertThat(price("milk")).isEqualTo(200);
     }

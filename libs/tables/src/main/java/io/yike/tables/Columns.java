@@ -1,6 +1,8 @@
 package io.yike.tables;
 
 import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -147,6 +149,28 @@ public final class Columns {
     /// Returns a copy that reads a header row in the first of these dialects that matches it.
     public Columns withDialects(List<Dialect> known) {
         return new Columns(byName, keywordRules, fields, numbers, counts, List.copyOf(known));
+    }
+
+    /// Assigns a header's cells by their names. Of equally good ones, the first is read.
+    public Heading read(List<String> headings) {
+        return Heading.read(headings, this).heading();
+    }
+
+    /// Returns, for each known column, the positions of all headings that name it best.
+    public Map<String, List<Integer>> bestPlaces(List<String> headings) {
+        Dialect dialect = dialectOf(headings);
+        Map<Match, List<Integer>> byMatch = new HashMap<>();
+        for (int i = 0; i < headings.size(); i++) {
+            Match match = find(headings.get(i), dialect);
+            if (match != null) {
+                byMatch.computeIfAbsent(match, _ -> new ArrayList<>()).add(i);
+            }
+        }
+        Map<String, List<Integer>> best = new HashMap<>();
+        byMatch.entrySet().stream()
+                .sorted(Comparator.comparingInt(each -> each.getKey().rank()))
+                .forEach(each -> best.putIfAbsent(each.getKey().column(), each.getValue()));
+        return best;
     }
 
     @Nullable Dialect dialectOf(List<String> headings) {

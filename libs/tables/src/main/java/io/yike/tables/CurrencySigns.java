@@ -29,6 +29,15 @@ public final class CurrencySigns {
             Map.entry("kr", "SEK NOK DKK ISK"),
             Map.entry("zł", "PLN"),
             Map.entry("kč", "CZK"),
+            Map.entry("rs", "INR PKR LKR NPR"),
+            Map.entry("rp", "IDR"),
+            Map.entry("rm", "MYR"),
+            Map.entry("tl", "TRY"),
+            Map.entry("руб", "RUB BYN"),
+            Map.entry("грн", "UAH"),
+            Map.entry("원", "KRW"),
+            Map.entry("đ", "VND"),
+            Map.entry("บาท", "THB"),
             Map.entry("lei", "RON MDL"));
 
     private static final Set<String> CODES = Currency.getAvailableCurrencies().stream()

@@ -18,6 +18,11 @@ public record Figure(BigDecimal value, boolean isMoney, String sign) {
 
     private static final Pattern FIGURE =
             Pattern.compile("([-+]?)([^-+0-9 .,]{1,5})? ?([-+]?)([0-9.,][0-9.,' ]{0,60}?) ?([^-+0-9 .,']{1,5})?");
+    private static final Pattern UNIT = Pattern.compile(" ?[0-9]{0,4} ?[\\p{L}&&[^元円]]{1,10}\\.?");
+
+    /// Matches the dot of `Rs. 120`, and the dash of `12,-`.
+    private static final Pattern ORNAMENT = Pattern.compile("(?<=rs|rp|kr|руб|грн)\\.|(?<=[0-9])[.,/][-–]$");
+
     private static final Pattern WITH_POINT = number("\\.", ",");
     private static final Pattern WITH_COMMA = number(",", "\\.");
     private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
@@ -42,7 +47,7 @@ public record Figure(BigDecimal value, boolean isMoney, String sign) {
         if (isPlain(cell)) {
             return Optional.of(of(new BigDecimal(cell), ""));
         }
-        Matcher parts = FIGURE.matcher(normal(cell));
+        Matcher parts = FIGURE.matcher(ORNAMENT.matcher(normal(cell)).replaceAll(""));
         if (!parts.matches() || (parts.group(2) != null && parts.group(5) != null)) {
             return Optional.empty();
         }
@@ -53,6 +58,14 @@ public record Figure(BigDecimal value, boolean isMoney, String sign) {
         }
         return value(Objects.requireNonNull(parts.group(4)), mark)
                 .map(value -> of(plusOrMinus.equals("-") ? value.negate() : value, sign));
+    }
+
+    /// Returns the amount of a cell such as `12元/斤` or `2,50 €/100 g`, and any other cell unchanged.
+    public static String withoutUnit(String cell) {
+        int slash = Math.max(cell.indexOf('/'), cell.indexOf('／'));
+        return slash > 0 && UNIT.matcher(cell.substring(slash + 1)).matches()
+                ? cell.substring(0, slash).strip()
+                : cell;
     }
 
     /// The first number in a text such as `约120㎡` or `1.200,5 m²`.

@@ -44,7 +44,7 @@ public record Heading(List<String> texts, Map<String, Integer> places) {
     }
 
     /// Returns a copy with the user's column assignments, which override the headings.
-    Heading assigning(List<String> assigned, Columns columns) throws UnreadableTable {
+    public Heading assigning(List<String> assigned, Columns columns) throws UnreadableTable {
         Map<String, Integer> result = new HashMap<>(places);
         Set<String> assignedFields = new HashSet<>();
         for (int i = 0; i < assigned.size(); i++) {

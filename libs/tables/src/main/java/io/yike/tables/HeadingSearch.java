@@ -4,6 +4,7 @@ import io.yike.tables.Records.Line;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,50 @@ final class HeadingSearch {
                     Heading.read(Collections.nCopies(width, ""), columns).heading(), 0, null, sameWidthCount);
         }
         return new Found(heading, first.number(), null, sameWidthCount);
+    }
+
+    /// Finds the header of a table whose rows have numbers, whatever its language: the line with several known names,
+    /// or else the fullest line without a number, unless an equally full one precedes it.
+    @Nullable Found byNamesOrContent() {
+        Found named = byNames();
+        Line fullest = lines.stream()
+                .filter(line -> line.flaw() == null && !hasNumber(line))
+                .max(Comparator.comparingLong(HeadingSearch::filledCellCount))
+                .filter(found -> filledCellCount(found) >= 2
+                        && lines.stream()
+                                .noneMatch(line -> line.number() < found.number()
+                                        ? filledCellCount(line) >= filledCellCount(found)
+                                        : filledCellCount(line) >= 2 * filledCellCount(found)))
+                .orElse(null);
+        // A row of goods may have cells such as "Title" and "active".
+        if (named != null
+                && named.score() >= 2
+                && (fullest == null
+                        || lines.stream()
+                                .noneMatch(line -> line.number() == named.line()
+                                        && line.number() > fullest.number()
+                                        && hasNumber(line)))) {
+            return new Found(named.heading(), named.line(), null, FIRST_LINES + named.score());
+        }
+        int width = fullest == null
+                ? lines.stream().mapToInt(line -> line.cells().size()).max().orElse(0)
+                : fullest.cells().size();
+        if (width < 2) {
+            return named;
+        }
+        return new Found(
+                columns.read(fullest == null ? Collections.nCopies(width, "") : fullest.cells()),
+                fullest == null ? 0 : fullest.number(),
+                null,
+                (int) lines.stream()
+                        .filter(line -> line.cells().size() * 2 > width)
+                        .count());
+    }
+
+    private static boolean hasNumber(Line line) {
+        return line.cells().stream()
+                .anyMatch(cell -> Figure.read(Figure.withoutUnit(Cells.clean(cell)), DecimalMark.POINT)
+                        .isPresent());
     }
 
     private static long filledCellCount(Line line) {

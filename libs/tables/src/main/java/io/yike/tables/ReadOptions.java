@@ -55,6 +55,10 @@ public record ReadOptions(
         return new ReadOptions(conventions, declared, encoding, decimalMark, columns, all);
     }
 
+    ReadOptions withoutColumns() {
+        return new ReadOptions(conventions, declared, encoding, decimalMark, List.of(), allSheets);
+    }
+
     public boolean assignsColumns() {
         return !columns.isEmpty();
     }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// Reads the rows of a workbook's sheet.
 final class SheetRecords implements Records {
 
+    /// The maximum length of a row in characters.
+    static final int MAX_ROW_LENGTH = 16_384;
+
     /// Spreadsheets keep only this many significant digits of a number.
     private static final int DIGITS = 15;
     private static final int MAX_ROWS = 1_048_576;
@@ -77,14 +80,14 @@ final class SheetRecords implements Records {
         while (true) {
             int event = xml.next();
             if (event == XMLStreamConstants.END_ELEMENT && xml.getLocalName().equals("row")) {
-                return letters > TextRecords.MAX_RECORD_LENGTH ? null : cells;
+                return letters > MAX_ROW_LENGTH ? null : cells;
             }
             if (event == XMLStreamConstants.START_ELEMENT && xml.getLocalName().equals("c")) {
                 int column = column(xml.getAttributeValue(null, "r"), next);
                 String cell = cell(column);
                 next = column + 1;
                 letters += next <= KEPT_COLUMNS ? cell.length() : 0;
-                if (next <= KEPT_COLUMNS && !cell.isEmpty() && letters <= TextRecords.MAX_RECORD_LENGTH) {
+                if (next <= KEPT_COLUMNS && !cell.isEmpty() && letters <= MAX_ROW_LENGTH) {
                     while (cells.size() < column) {
                         cells.add("");
                     }

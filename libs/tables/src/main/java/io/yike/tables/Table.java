@@ -58,7 +58,7 @@ public final class Table implements Closeable {
 
     private long lastRowNumber;
 
-    private Table(TableSource source, Columns columns, ReadOptions options) throws IOException {
+    Table(TableSource source, Columns columns, ReadOptions options) throws IOException {
         this.source = source;
         this.columns = columns;
         this.options = options;
@@ -74,7 +74,7 @@ public final class Table implements Closeable {
     ///
     /// @throws UnreadableTable if the file is not a table with any of the columns
     public static Table open(Path path, Columns columns, ReadOptions options) throws IOException {
-        TableSource source = TableSource.open(path, columns, options);
+        TableSource source = TableSource.open(path, columns, options, false);
         try {
             return new Table(source, columns, options);
         } catch (IOException | RuntimeException failure) {

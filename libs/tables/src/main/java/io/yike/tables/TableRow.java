@@ -14,4 +14,10 @@ public record TableRow(
         long line,
         List<String> cells,
         Map<String, String> fields,
-        @Nullable RowFlaw flaw) {}
+        @Nullable RowFlaw flaw) {
+
+    /// Returns the cell at a position from 0; empty if the row is shorter.
+    public String cell(int place) {
+        return place < cells.size() ? cells.get(place) : "";
+    }
+}

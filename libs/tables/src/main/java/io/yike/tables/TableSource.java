@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A file whose kind, encoding, separator, sheets and headings have been detected.
@@ -35,19 +36,23 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Closeable file)
         Records open() throws IOException;
     }
 
-    static TableSource open(Path path, Columns columns, ReadOptions options) throws IOException {
+    /// Opens the file.
+    ///
+    /// @param takesAnyTable whether every sheet with a table becomes a part, whatever its headings are
+    static TableSource open(Path path, Columns columns, ReadOptions options, boolean takesAnyTable) throws IOException {
         byte[] first = new byte[4];
         try (InputStream bytes = Files.newInputStream(path)) {
             bytes.readNBytes(first, 0, first.length);
         }
         return switch (HexFormat.of().formatHex(first)) {
-            case "504b0304" -> workbook(path, columns, options);
+            case "504b0304" -> workbook(path, columns, options, takesAnyTable);
             case "d0cf11e0" -> throw new UnreadableTable(Kind.OLD_WORKBOOK, "");
-            default -> text(path, columns, options);
+            default -> text(path, columns, options, takesAnyTable);
         };
     }
 
-    private static TableSource text(Path path, Columns columns, ReadOptions options) throws IOException {
+    private static TableSource text(Path path, Columns columns, ReadOptions options, boolean takesAnyTable)
+            throws IOException {
         Charset encoding = TextFile.encoding(path, options);
         char[] letters = new char[FIRST_LETTERS];
         int count = 0;
@@ -65,12 +70,13 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Closeable file)
         for (char separator : SEPARATORS) {
             HeadingSearch search = new HeadingSearch(new TextRecords(new StringReader(beginning), separator), columns);
             Opening rows = () -> new TextRecords(TextFile.read(path, encoding), separator);
-            Found found = search.byNames();
+            Found found = takesAnyTable ? null : search.byNames();
             if (found != null && (foundByNames == null || found.isBetterThan(foundByNames.found()))) {
                 foundByNames = new Part("", found, rows);
             }
             // In a tie, a later separator beats the comma, which may be the decimal mark.
-            Found guessed = options.assignsColumns() ? search.byShape() : null;
+            Found guessed =
+                    takesAnyTable ? search.byNamesOrContent() : options.assignsColumns() ? search.byShape() : null;
             if (guessed != null
                     && (foundByShape == null || !foundByShape.found().isBetterThan(guessed))) {
                 foundByShape = new Part("", guessed, rows);
@@ -93,7 +99,8 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Closeable file)
         return foundByNames;
     }
 
-    private static TableSource workbook(Path path, Columns columns, ReadOptions options) throws IOException {
+    private static TableSource workbook(Path path, Columns columns, ReadOptions options, boolean takesAnyTable)
+            throws IOException {
         Workbook workbook = Workbook.open(path);
         try {
             List<Part> foundByNames = new ArrayList<>();
@@ -103,6 +110,11 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Closeable file)
                 HeadingSearch search;
                 try (Records records = rows.open()) {
                     search = new HeadingSearch(records, columns);
+                }
+                if (takesAnyTable) {
+                    Optional.ofNullable(search.byNamesOrContent())
+                            .ifPresent(table -> foundByNames.add(new Part(sheet.name(), table, rows)));
+                    continue;
                 }
                 Found found = search.byNames();
                 Found best =
@@ -119,7 +131,7 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Closeable file)
                 }
             }
             List<Part> parts = choose(foundByNames, foundByShape);
-            if (parts.size() > 1 && !options.allSheets()) {
+            if (parts.size() > 1 && !options.allSheets() && !takesAnyTable) {
                 throw new UnreadableTable(
                         Kind.SEVERAL_SHEETS,
                         parts.getFirst().name() + ", " + parts.getLast().name());

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// rows of the table. Otherwise its first line is reported as flawed, and the others are parsed separately.
 final class TextRecords implements Records {
 
-    /// The maximum length of a record in characters. A longer one is reported as too long.
-    static final int MAX_RECORD_LENGTH = 16_384;
+    /// The maximum length of a record in characters. A longer one is reported as too long. Web shops export
+    /// whole pages of HTML as descriptions.
+    private static final int MAX_RECORD_LENGTH = 131_072;
 
     /// The lookahead budget per input character for finding the end of a record. It keeps parsing time linear for
     /// malicious input.
@@ -67,7 +68,8 @@ final class TextRecords implements Records {
             }
             text.append('\n').append(next.text());
             lookaheadBudget -= next.text().length() + 1;
-            if (next.text().indexOf('"') >= 0) {
+            // Doubled quotes do not end the cell.
+            if (next.text().replace("\"\"", "").indexOf('"') >= 0) {
                 lookaheadBudget -= text.length();
                 SplitResult split = split(text.toString());
                 if (split.isFlawed || (!split.isOpen && hasSwallowedLines(split.cells))) {

@@ -243,7 +243,7 @@ final class Workbook implements Closeable {
             } else if (event == XMLStreamConstants.END_ELEMENT) {
                 depth--;
                 isPronunciation &= !xml.getLocalName().equals("rPh");
-            } else if (!isPronunciation && xml.hasText() && text.length() <= TextRecords.MAX_RECORD_LENGTH) {
+            } else if (!isPronunciation && xml.hasText() && text.length() <= SheetRecords.MAX_ROW_LENGTH) {
                 text.append(xml.getText());
             }
         }

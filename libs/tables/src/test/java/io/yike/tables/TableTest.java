@@ -146,8 +146,16 @@ class TableTest {
     }
 
     @Test
+    void readsACellWithAThousandLinesOfHtml() throws IOException {
+        String html = "<p class=\"\"wide\"\" lang=\"\"en\"\">Soft</p>\n".repeat(1_200);
+
+        assertThat(read("sku,html,name\n1,\"" + html + "\",A\n2,,B\n", StandardCharsets.UTF_8))
+                .containsExactly("1|A|-|-", "2|B|-|-");
+    }
+
+    @Test
     void skipsAnOverlongLine() throws IOException {
-        assertThat(read("sku,name\n1,\"" + "x".repeat(40_000) + "\n2,B\n", StandardCharsets.UTF_8))
+        assertThat(read("sku,name\n1,\"" + "x".repeat(140_000) + "\n2,B\n", StandardCharsets.UTF_8))
                 .containsExactly("2 TOO_LONG", "2|B|-|-");
     }
 

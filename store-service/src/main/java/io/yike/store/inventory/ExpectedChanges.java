@@ -1,19 +1,25 @@
 package io.yike.store.inventory;
 
 import io.yike.payments.Money;
-import io.yike.store.inventory.ImportReport.Category;
 import io.yike.store.inventory.ImportReport.Changes;
+import io.yike.store.inventory.ImportReport.Goods;
 import io.yike.store.inventory.ImportReport.PriceMove;
+import io.yike.store.inventory.ItemImports.LineError;
+import io.yike.store.inventory.ListedItems.Availability;
+import io.yike.store.inventory.domain.Description;
 import io.yike.store.inventory.domain.Item;
-import io.yike.store.registering.domain.Restriction;
+import io.yike.store.ranking.Codes;
+import io.yike.store.registering.domain.Store;
 import io.yike.store.restrictions.StoreRules;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Collects, line by line, the changes that a dry run of an import would make.
@@ -21,42 +27,94 @@ final class ExpectedChanges {
 
     private static final int PRICES_SHOWN = 100;
     private static final int DOUBTS_SHOWN = 500;
-    private static final int CATEGORIES_SHOWN = 100;
-    private static final int CATEGORIES_KEPT = 10_000;
+    private static final int GOODS_SHOWN = 4;
+    private static final int BARCODES_KEPT = 50_000;
     private static final int BATCH_SIZE = 5_000;
 
-    private final SkuSet listedSkus = new SkuSet();
-    private final SkuSet added = new SkuSet();
+    private final Store store;
+    private final StoreRules rules;
+    private final Instant now;
+    private final ListedItems listed = new ListedItems();
+    private final NewCategories categories = new NewCategories();
     private final List<PriceMove> prices = new ArrayList<>();
-    private final Set<String> categories = new LinkedHashSet<>();
-    private final List<ImportDoubt> doubts = new ArrayList<>();
+    private final Map<String, Goods> firstGoods = new LinkedHashMap<>();
+    private final Map<String, String> skuByNewBarcode = new HashMap<>();
+    private final List<ImportDoubt> doubtfulNames = new ArrayList<>();
+    private final List<ImportDoubt> heldLines = new ArrayList<>();
+    private long added;
+    private long repeated;
+    private long withoutPrice;
     private long priceMoves;
     private long doubtCount;
     private long heldBack;
 
+    ExpectedChanges(Store store, StoreRules rules, Instant now) {
+        this.store = store;
+        this.rules = rules;
+        this.now = now;
+    }
+
     void recordDoubt(ImportDoubt doubt) {
         doubtCount++;
         heldBack += doubt.holdsBack() ? 1 : 0;
+        List<ImportDoubt> doubts = doubt.holdsBack() ? heldLines : doubtfulNames;
         if (doubts.size() < DOUBTS_SHOWN) {
             doubts.add(doubt);
         }
     }
 
+    void recordError(LineError error) {
+        if ("price".equals(error.field())
+                && Set.of("price_zero", "item_incomplete").contains(error.code())) {
+            withoutPrice++;
+        }
+    }
+
     /// Records that the file lists the item, whether or not its line is valid.
     void markListed(String sku) {
-        listedSkus.add(sku);
+        listed.put(sku, Availability.UNCHANGED);
+    }
+
+    /// Whether an earlier line gave one of the item's barcodes to another new item. A dry run stores nothing, so the
+    /// database does not show this across batches.
+    boolean isBarcodeTaken(Item item) {
+        return item.description().barcodes().stream()
+                .anyMatch(code -> !skuByNewBarcode
+                        .getOrDefault(Codes.key(code), item.sku())
+                        .equals(item.sku()));
     }
 
     void recordChange(@Nullable Item before, Item after) {
-        String category = after.description().category();
-        boolean joinsCategory =
-                before == null || !Objects.equals(category, before.description().category());
-        if (category != null && joinsCategory && categories.size() < CATEGORIES_KEPT) {
-            categories.add(category);
+        Description description = after.description();
+        String category = description.category();
+        if (category != null
+                && (before == null || !category.equals(before.description().category()))) {
+            categories.add(category, description.name());
         }
-        if (before == null) {
-            added.add(after.sku());
-        } else if (isLargeChange(before.regularPrice(), after.regularPrice())) {
+        Availability availability = availability(after);
+        if (!listed.put(after.sku(), availability)) {
+            repeated++;
+        } else if (before == null) {
+            added++;
+        }
+        if (availability != Availability.ON_SALE) {
+            firstGoods.remove(after.sku());
+        } else if (firstGoods.size() < GOODS_SHOWN || firstGoods.containsKey(after.sku())) {
+            firstGoods.put(
+                    after.sku(),
+                    new Goods(
+                            description.name(),
+                            description.presentation().size(),
+                            category,
+                            after.regularPrice(),
+                            after.isWeighed()));
+        }
+        if (before == null && skuByNewBarcode.size() < BARCODES_KEPT) {
+            description.barcodes().stream()
+                    .filter(Codes::isCode)
+                    .forEach(code -> skuByNewBarcode.put(Codes.key(code), after.sku()));
+        }
+        if (before != null && isLargeChange(before.regularPrice(), after.regularPrice())) {
             priceMoves++;
             if (prices.size() < PRICES_SHOWN) {
                 prices.add(new PriceMove(after.sku(), after.name(), before.regularPrice(), after.regularPrice()));
@@ -64,40 +122,50 @@ final class ExpectedChanges {
         }
     }
 
+    private Availability availability(Item item) {
+        String category = item.description().category();
+        if (!item.sale().on() || item.sale().kept() || rules.settingOf(category).isHidden()) {
+            return Availability.OFF_SALE;
+        }
+        if (!rules.of(item.description().licence(), category).allowsOnline(store, now)) {
+            return Availability.RESTRICTED;
+        }
+        return item.canReserve(1, store.profile().safetyStock(), now) ? Availability.ON_SALE : Availability.SOLD_OUT;
+    }
+
     private static boolean isLargeChange(Money before, Money after) {
         return Math.abs(after.amount() - before.amount()) * 2 > before.amount();
     }
 
-    Changes summarise(Items items, UUID storeId, StoreRules rules) {
+    Changes summarise(Items items) {
         long absent = 0;
         String last = "";
         List<String> batch;
         do {
-            batch = items.skusOnSale(storeId, last, BATCH_SIZE);
-            absent += batch.stream().filter(sku -> !listedSkus.has(sku)).count();
+            batch = items.skusOnSale(store.id(), last, BATCH_SIZE);
+            absent += batch.stream().filter(sku -> !listed.has(sku)).count();
             last = batch.isEmpty() ? last : batch.getLast();
         } while (batch.size() == BATCH_SIZE);
+        // A thousand rows without a price must not hide the names that look like alcohol.
+        List<ImportDoubt> doubts = Stream.concat(doubtfulNames.stream(), heldLines.stream())
+                .limit(DOUBTS_SHOWN)
+                .sorted(Comparator.comparingLong(ImportDoubt::line))
+                .toList();
         return new Changes(
-                added.count(),
+                added,
                 absent,
                 priceMoves,
                 List.copyOf(prices),
-                categories.stream()
-                        .map(name -> category(name, rules))
-                        .sorted(Comparator.comparing(
-                                category -> categories.size() > CATEGORIES_SHOWN && !category.needsAnswer()))
-                        .limit(CATEGORIES_SHOWN)
-                        .toList(),
+                categories.list(rules),
                 rules.city().waived(),
-                new ImportReport.Doubts(doubtCount, heldBack, List.copyOf(doubts)));
-    }
-
-    private static Category category(String name, StoreRules rules) {
-        Restriction ofCity = rules.city().of(null, name);
-        return new Category(
-                name,
-                ofCity.ofCategory(),
-                ofCity.isAgeRestricted() ? Boolean.TRUE : null,
-                rules.settingOf(name).isAnswered() ? Boolean.TRUE : null);
+                new ImportReport.Doubts(doubtCount, heldBack, doubts),
+                new ImportReport.Outcome(
+                        listed.count(Availability.ON_SALE),
+                        listed.count(Availability.OFF_SALE),
+                        listed.count(Availability.SOLD_OUT),
+                        listed.count(Availability.RESTRICTED),
+                        withoutPrice,
+                        repeated,
+                        List.copyOf(firstGoods.values())));
     }
 }

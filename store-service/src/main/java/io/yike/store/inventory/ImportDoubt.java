@@ -75,12 +75,13 @@ public record ImportDoubt(
     private static @Nullable Licence suggestedLicence(@Nullable Item before, Item after, StoreRules rules) {
         String name = after.description().name();
         String earlierName = before == null ? "" : before.description().name();
-        Licence kind =
-                after.description().licence() != null || name.equals(earlierName) ? null : RestrictedNames.kindOf(name);
-        if (kind == null || kind == RestrictedNames.kindOf(earlierName)) {
+        String category = after.description().category();
+        Licence kind = after.description().licence() != null || name.equals(earlierName)
+                ? null
+                : RestrictedNames.kindOf(name, category);
+        if (kind == null || kind == RestrictedNames.kindOf(earlierName, category)) {
             return null;
         }
-        String category = after.description().category();
         boolean isCovered = category != null
                 && (rules.settingOf(category).licence() == kind || rules.city().lists(category, kind));
         return isCovered ? null : kind;

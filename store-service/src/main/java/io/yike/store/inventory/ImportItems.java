@@ -8,6 +8,7 @@ import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemImports.LineError;
 import io.yike.store.inventory.ItemImports.State;
 import io.yike.store.inventory.domain.Item;
+import io.yike.store.registering.domain.Store;
 import io.yike.store.restrictions.RestrictedCategories;
 import java.io.IOException;
 import java.time.Clock;
@@ -131,10 +132,10 @@ public class ImportItems {
     /// Reads and applies all lines.
     ///
     /// @param hash the hash that was passed to [#begin]
-    public ReadOutcome read(ItemImport started, ImportLines lines, ImportReview review, String hash)
+    public ReadOutcome read(Store store, ItemImport started, ImportLines lines, ImportReview review, String hash)
             throws IOException {
         ItemImport progress = started;
-        ExpectedChanges changes = new ExpectedChanges();
+        ExpectedChanges changes = new ExpectedChanges(store, restricted.rulesOf(store.id()), clock.instant());
         boolean ended = false;
         try {
             List<Line> batch = new ArrayList<>(settings.importBatch());
@@ -180,6 +181,9 @@ public class ImportItems {
             imports.liftStatementTimeout();
             List<LineError> errors = new ArrayList<>();
             List<Line.Valid> validLines = validLines(batch, errors);
+            if (progress.isDryRun()) {
+                validLines.forEach(line -> changes.markListed(line.setting().sku()));
+            }
             if (review.isRequested()) {
                 Map<Long, ImportDoubt> doubts =
                         findDoubts(progress, validLines, setItems.evaluate(progress.storeId(), updates(validLines)));
@@ -196,10 +200,9 @@ public class ImportItems {
                     errors.add(error(validLines.get(i), refusal));
                 }
             }
+            errors.forEach(changes::recordError);
             boolean isEndOfDryRun = hash != null && progress.isDryRun();
-            ImportReport fullReport = isEndOfDryRun
-                    ? report.with(changes.summarise(items, progress.storeId(), restricted.rulesOf(progress.storeId())))
-                    : report;
+            ImportReport fullReport = isEndOfDryRun ? report.with(changes.summarise(items)) : report;
             ItemImport next = progress.read(batch.size(), errors.size(), fullReport, now);
             if (hash != null) {
                 boolean nothingImported = next.lines() == next.rejected() && !next.isDryRun();
@@ -236,15 +239,19 @@ public class ImportItems {
             findDoubts(progress, lines, evaluations).values().forEach(changes::recordDoubt);
         }
         for (SetItems.Evaluation evaluation : evaluations) {
-            if (evaluation.decision() instanceof ItemDecision.Applied(Item after)) {
-                changes.recordChange(evaluation.before(), after);
+            ItemDecision decision = evaluation.decision();
+            if (decision instanceof ItemDecision.Applied(Item after)) {
+                if (changes.isBarcodeTaken(after)) {
+                    decision = new ItemDecision.Rejected(ItemRefusal.BARCODE_TAKEN);
+                } else {
+                    changes.recordChange(evaluation.before(), after);
+                }
             }
             if (evaluation.before() != null) {
                 changes.markListed(evaluation.before().sku());
             }
-            decisions.add(evaluation.decision());
+            decisions.add(decision);
         }
-        updates.forEach(setting -> changes.markListed(setting.sku()));
         return decisions;
     }
 
@@ -261,12 +268,11 @@ public class ImportItems {
     }
 
     private static LineError error(Line.Valid line, ItemRefusal refusal) {
-        return new LineError(
-                line.number(),
-                refusal == ItemRefusal.CURRENCY_NOT_SUPPORTED ? "currency" : refusal.field(),
-                refusal.code(),
-                null,
-                line.cells());
+        String field = refusal == ItemRefusal.CURRENCY_NOT_SUPPORTED ? "currency" : refusal.field();
+        if (refusal == ItemRefusal.ITEM_INCOMPLETE) {
+            field = line.setting().statement().name() == null ? "name" : "price";
+        }
+        return new LineError(line.number(), field, refusal.code(), null, line.cells());
     }
 
     /// Returns whether the prices differ from the store's current prices by a factor of 100, which means

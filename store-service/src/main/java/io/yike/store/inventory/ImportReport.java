@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
 /// @param changes the result of a finished dry run
 /// @param reading how a table was interpreted; null for NDJSON and for imports of earlier releases
 /// @param units how the table's units were read; null like `reading`
+/// @param questions what the file leaves open; null like `reading`
 public record ImportReport(
         List<String> heading,
         List<String> ignored,
         @Nullable String priceUnit,
         @Nullable Changes changes,
         @Nullable TableReading reading,
-        @Nullable List<UnitReading> units) {
+        @Nullable List<UnitReading> units,
+        @Nullable List<ImportQuestion> questions) {
 
     /// Creates the report of a file without units.
     public ImportReport(
@@ -29,7 +31,7 @@ public record ImportReport(
             @Nullable String priceUnit,
             @Nullable Changes changes,
             @Nullable TableReading reading) {
-        this(heading, ignored, priceUnit, changes, reading, null);
+        this(heading, ignored, priceUnit, changes, reading, null, null);
     }
 
     static final ImportReport NONE = new ImportReport(List.of(), List.of(), null, null, null);
@@ -43,6 +45,7 @@ public record ImportReport(
     /// @param categories the first categories that gain items; null for dry runs of earlier releases
     /// @param waived the licences that no item needs; null for dry runs of earlier releases
     /// @param doubts null for dry runs of earlier releases
+    /// @param outcome null for dry runs of earlier releases
     public record Changes(
             long added,
             long absent,
@@ -50,7 +53,25 @@ public record ImportReport(
             List<PriceMove> prices,
             @Nullable List<Category> categories,
             @Nullable List<Licence> waived,
-            @Nullable Doubts doubts) {}
+            @Nullable Doubts doubts,
+            @Nullable Outcome outcome) {}
+
+    /// How many of the file's items buyers could order, and how many not. Each item counts once.
+    ///
+    /// @param withoutPrice the lines that are rejected because their price is missing or 0
+    /// @param repeated the valid lines whose item an earlier line has
+    public record Outcome(
+            long onSale,
+            long offSale,
+            long soldOut,
+            long restricted,
+            long withoutPrice,
+            long repeated,
+            List<Goods> first) {}
+
+    /// An item as buyers would see it.
+    public record Goods(
+            String name, @Nullable String size, @Nullable String category, Money price, boolean weighed) {}
 
     /// The valid lines that look wrong.
     ///
@@ -60,11 +81,13 @@ public record ImportReport(
     /// A category with the licence and age limit that the operator's list sets for it, if any.
     ///
     /// @param answered true if the store has said whether it is restricted, and otherwise null
+    /// @param suggested the kind that an unanswered category looks like
     public record Category(
             String name,
             @Nullable Licence licence,
             @Nullable Boolean ageRestricted,
-            @Nullable Boolean answered) {
+            @Nullable Boolean answered,
+            @Nullable Licence suggested) {
 
         boolean needsAnswer() {
             return licence == null && ageRestricted == null && answered == null;
@@ -86,6 +109,6 @@ public record ImportReport(
     public record PriceMove(String sku, String name, Money before, Money after) {}
 
     ImportReport with(Changes found) {
-        return new ImportReport(heading, ignored, priceUnit, found, reading, units);
+        return new ImportReport(heading, ignored, priceUnit, found, reading, units, questions);
     }
 }

@@ -4,6 +4,7 @@ import io.yike.kit.wire.WireValues;
 import io.yike.store.inventory.ImportLines.Line;
 import io.yike.store.inventory.ItemImports.LineError;
 import io.yike.store.registering.domain.Licence;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param isRequested false imports every valid line as it is
 /// @param confirmedLines the doubted lines that are right
-public record ImportReview(boolean isRequested, Set<Long> confirmedLines) {
+/// @param licences by line, the kind that the store chose instead of the suggested one
+public record ImportReview(boolean isRequested, Set<Long> confirmedLines, Map<Long, Licence> licences) {
 
     /// Returns the line as it is to be imported.
     Line apply(Line.Valid line, @Nullable ImportDoubt doubt) {
@@ -26,6 +28,9 @@ public record ImportReview(boolean isRequested, Set<Long> confirmedLines) {
         }
         // Confirming that a beer is free does not say that it is no beer.
         Licence licence = isConfirmed && !doubt.holdsBack() ? null : doubt.licence();
+        if (licences.containsKey(line.number())) {
+            licence = licences.get(line.number());
+        }
         return licence == null
                 ? line
                 : new Line.Valid(line.number(), line.cells(), line.setting().withLicence(licence));

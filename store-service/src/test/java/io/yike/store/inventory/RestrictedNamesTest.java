@@ -20,4 +20,19 @@ class RestrictedNamesTest {
         assertThat(names.split(", ", -1))
                 .allSatisfy(name -> assertThat(RestrictedNames.kindOf(name)).isEqualTo(kind));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ALCOHOL  | 零食     | 泡药用米酒
+            ALCOHOL  | 日用品   | 青岛啤酒500ml
+            ALCOHOL  | 礼盒     | 白酒精品52度送酒杯
+            MEDICINE | 日用品   | 布洛芬缓释胶囊
+                     | 泳装     | 酒红连体泳衣
+                     | 家具     | 酒吧高脚凳
+                     | 收纳     | 七天分药格
+                     | Apparel | Champagne scarf
+            """)
+    void theCategoryIsEvidence(@Nullable Licence kind, String category, String name) {
+        assertThat(RestrictedNames.kindOf(name, category)).isEqualTo(kind);
+    }
 }

@@ -27,7 +27,8 @@ final class CsvTable {
 
     static final String HEADER = BYTE_ORDER_MARK
             + "sku,name,price,currency,onHand,countedAt,capability,licence,category,picture,barcode,onSale,"
-            + "weightGrams,volumeMillilitres,cold,unit,secondName,size,keywords,details,secondDetails,taxRate\r\n";
+            + "weightGrams,volumeMillilitres,cold,unit,secondName,size,keywords,details,secondDetails,taxRate,"
+            + "uncounted\r\n";
 
     private static final String FORMULAS = "=+-@";
 
@@ -43,7 +44,8 @@ final class CsvTable {
     /// movements.
     static String line(Item item, Instant now) {
         Description description = item.description();
-        boolean isStockKnown = item.countedAt() != null || item.stock().onHand() > 0;
+        boolean isStockKnown =
+                !item.isUncounted() && (item.countedAt() != null || item.stock().onHand() > 0);
         Instant settled = now.minus(SETTLING_TIME);
         Instant asOf = item.updatedAt().isAfter(settled) ? item.updatedAt() : settled;
         long price = description.price().amount();
@@ -81,7 +83,8 @@ final class CsvTable {
                 description.presentation().keywords(),
                 description.presentation().details(),
                 description.presentation().secondDetails(),
-                description.taxRate() == null ? null : description.taxRate() + "%");
+                description.taxRate() == null ? null : description.taxRate() + "%",
+                Boolean.toString(item.isUncounted()));
     }
 
     /// Formats the stock in the item's unit. It avoids exactly three decimals, which an import may mistake for a

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param countedAt the time of counts that do not state one
 /// @param zone the time zone of times without an offset
 /// @param licences by category, for the lines that state no licence
+/// @param answers the answers to the questions about the file, by the name of their parameter
+/// @param asks whether open questions are returned instead of refusing the file
 record ImportOptions(
         ReadOptions options,
         @Nullable MoneyUnit priceUnit,
@@ -22,14 +24,25 @@ record ImportOptions(
         Instant countedAt,
         ZoneId zone,
         Map<String, Licence> licences,
-        UnitChoices units) {
+        UnitChoices units,
+        Map<String, String> answers,
+        boolean asks) {
 
     ImportOptions(ReadOptions options, @Nullable MoneyUnit priceUnit, String currency, Instant countedAt, ZoneId zone) {
-        this(options, priceUnit, currency, countedAt, zone, Map.of(), UnitChoices.NONE);
+        this(options, priceUnit, currency, countedAt, zone, Map.of(), UnitChoices.NONE, Map.of(), false);
     }
 
-    ImportOptions withPriceUnit(MoneyUnit unit) {
-        return new ImportOptions(options, unit, currency, countedAt, zone, licences, units);
+    ImportOptions withPriceUnit(@Nullable MoneyUnit unit) {
+        return new ImportOptions(options, unit, currency, countedAt, zone, licences, units, answers, asks);
+    }
+
+    /// Whether goods without a stock figure, and those that the till does not track, are sold without a count.
+    boolean allowsUncounted() {
+        return answers.containsKey("uncounted");
+    }
+
+    boolean ignoresStock() {
+        return "all".equals(answers.get("uncounted"));
     }
 
     /// Returns the number of decimal digits of the currency, such as 2 for yuan and 0 for yen.

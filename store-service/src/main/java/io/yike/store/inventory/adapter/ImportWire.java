@@ -7,8 +7,13 @@ import static io.yike.kit.wire.WireValues.wireValue;
 import io.yike.contracts.store.model.ImportChangesJson;
 import io.yike.contracts.store.model.ImportDoubtJson;
 import io.yike.contracts.store.model.ImportErrorJson;
+import io.yike.contracts.store.model.ImportExampleJson;
 import io.yike.contracts.store.model.ImportMainErrorJson;
+import io.yike.contracts.store.model.ImportOptionJson;
+import io.yike.contracts.store.model.ImportOutcomeJson;
+import io.yike.contracts.store.model.ImportQuestionJson;
 import io.yike.contracts.store.model.ImportedCategoryJson;
+import io.yike.contracts.store.model.ImportedGoodsJson;
 import io.yike.contracts.store.model.ItemFileColumnJson;
 import io.yike.contracts.store.model.ItemFileReadingJson;
 import io.yike.contracts.store.model.ItemFileSampleRowJson;
@@ -17,6 +22,7 @@ import io.yike.contracts.store.model.ItemFileUnitJson;
 import io.yike.contracts.store.model.ItemImportJson;
 import io.yike.contracts.store.model.PriceMoveJson;
 import io.yike.store.inventory.ImportDoubt;
+import io.yike.store.inventory.ImportQuestion;
 import io.yike.store.inventory.ImportReport;
 import io.yike.store.inventory.ItemImports;
 import io.yike.store.inventory.ItemImports.ItemImport;
@@ -90,10 +96,45 @@ final class ImportWire {
         if (report.reading() != null) {
             json.reading(reading(report.reading()));
         }
+        if (report.questions() != null) {
+            json.questions(report.questions().stream().map(ImportWire::question).toList());
+        }
         if (report.units() != null) {
             json.units(report.units().stream().map(ImportWire::unit).toList());
         }
         return report.changes() == null ? json : json.changes(changes(report.changes()));
+    }
+
+    private static ImportQuestionJson question(ImportQuestion question) {
+        return new ImportQuestionJson(
+                        question.parameter(),
+                        question.options().stream().map(ImportWire::option).toList())
+                .answer(question.answer());
+    }
+
+    private static ImportOptionJson option(ImportQuestion.Option option) {
+        return new ImportOptionJson(
+                option.value(),
+                option.label(),
+                option.examples().stream()
+                        .map(row -> new ImportExampleJson(row.name(), row.value()))
+                        .toList());
+    }
+
+    private static ImportOutcomeJson outcome(ImportReport.Outcome outcome) {
+        return new ImportOutcomeJson(
+                outcome.onSale(),
+                outcome.offSale(),
+                outcome.soldOut(),
+                outcome.restricted(),
+                outcome.withoutPrice(),
+                outcome.repeated(),
+                outcome.first().stream()
+                        .map(goods -> new ImportedGoodsJson(
+                                        goods.name(), Wire.money(goods.price()), Wire.unit(goods.weighed()))
+                                .size(goods.size())
+                                .category(goods.category()))
+                        .toList());
     }
 
     private static ItemFileUnitJson unit(ImportReport.UnitReading unit) {
@@ -137,6 +178,7 @@ final class ImportWire {
                 .categories(Objects.requireNonNullElse(changes.categories(), List.<ImportReport.Category>of()).stream()
                         .map(ImportWire::category)
                         .toList())
+                .outcome(changes.outcome() == null ? null : outcome(changes.outcome()))
                 .doubtCount(doubts.count())
                 .heldBack(doubts.heldBack())
                 .doubts(doubts.first().stream().map(ImportWire::doubt).toList())
@@ -149,6 +191,7 @@ final class ImportWire {
         return new ImportedCategoryJson(category.name())
                 .licence(category.licence() == null ? null : Wire.licence(category.licence()))
                 .ageRestricted(category.ageRestricted())
+                .suggestedLicence(category.suggested() == null ? null : Wire.licence(category.suggested()))
                 .answered(category.answered());
     }
 

@@ -40,6 +40,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -117,7 +118,8 @@ class ImportsController {
             produces = {"application/json", "application/problem+json"})
     ResponseEntity<ItemImportJson> importItems(
             @PathVariable("storeId") UUID storeId,
-            @RequestHeader("Idempotency-Key") @Pattern(regexp = "^[\\x21-\\x7E]+$") @Size(min = 8, max = 128) String key,
+            @RequestHeader("Idempotency-Key") @Pattern(regexp = "^[\\x21-\\x7E]+$") @Size(min = 8, max = 128)
+                    String key,
             @RequestHeader(value = HttpHeaders.CONTENT_TYPE, required = false) @Nullable MediaType contentType,
             @RequestHeader(value = HttpHeaders.ACCEPT_LANGUAGE, required = false) @Nullable String language,
             @RequestParam(value = "priceUnit", required = false) @Pattern(regexp = "major|minor") @Nullable String priceUnit,
@@ -125,21 +127,46 @@ class ImportsController {
                     @DateTimeFormat(iso = DateTimeFormat.ISO.DATE_TIME)
                     @Nullable OffsetDateTime countedAt,
             @RequestParam(value = "columns", required = false)
-                    @Pattern(regexp = "[A-Za-z,]+") @Size(max = 4000) @Nullable String columns,
+                    @Pattern(regexp = "[A-Za-z,]+")
+                    @Size(max = 4000)
+                    @Nullable String columns,
             @RequestParam(value = "decimalMark", required = false) @Pattern(regexp = "point|comma") @Nullable String decimalMark,
             @RequestParam(value = "encoding", required = false)
-                    @Pattern(regexp = "[A-Za-z0-9_-]+") @Size(max = 40) @Nullable String encoding,
+                    @Pattern(regexp = "[A-Za-z0-9_-]+")
+                    @Size(max = 40)
+                    @Nullable String encoding,
             @RequestParam(value = "licences", required = false) @Size(max = 2000) @Nullable String licences,
             @RequestParam(value = "units", required = false) @Size(max = 2000) @Nullable String units,
             @RequestParam(value = "review", required = false) @Nullable Boolean review,
             @RequestParam(value = "confirmedLines", required = false)
-                    @Pattern(regexp = "[0-9,]+") @Size(max = 5000) @Nullable String confirmedLines,
+                    @Pattern(regexp = "[0-9,]+")
+                    @Size(max = 5000)
+                    @Nullable String confirmedLines,
+            @RequestParam(value = "lineLicences", required = false) @Size(max = 2000) @Nullable String lineLicences,
+            @RequestParam(value = "sheet", required = false) @Size(max = 200) @Nullable String sheet,
+            @RequestParam(value = "branch", required = false) @Size(max = 200) @Nullable String branch,
+            @RequestParam(value = "priceColumn", required = false) @Pattern(regexp = "[0-9]{1,3}") @Nullable String priceColumn,
+            @RequestParam(value = "addTax", required = false)
+                    @Pattern(regexp = "rows|[0-9]{1,2}(\\.[0-9]{1,3})?")
+                    @Nullable String addTax,
+            @RequestParam(value = "uncounted", required = false) @Pattern(regexp = "missing|all") @Nullable String uncounted,
+            @RequestParam(value = "ask", required = false) @Nullable Boolean ask,
             HttpServletRequest request)
             throws IOException, HttpMediaTypeNotSupportedException {
         Store store = access.editable(storeId);
         if (contentType == null || TABLES.stream().noneMatch(contentType::equalsTypeAndSubtype)) {
             throw new HttpMediaTypeNotSupportedException(contentType, TABLES);
         }
+        boolean isDryRun = request.getRequestURI().endsWith("/import-trials");
+        Map<String, String> fileAnswers = new TreeMap<>();
+        fileAnswers.compute("sheet", (_, _) -> sheet);
+        fileAnswers.compute("branch", (_, _) -> branch);
+        fileAnswers.compute("priceColumn", (_, _) -> priceColumn);
+        fileAnswers.compute("addTax", (_, _) -> addTax);
+        fileAnswers.compute("uncounted", (_, _) -> uncounted);
+        // Empty without these parameters, so that the idempotency keys of earlier releases still match.
+        String answered = fileAnswers.isEmpty() ? "" : fileAnswers.toString();
+        fileAnswers.compute("priceUnit", (_, _) -> priceUnit);
         ImportOptions importOptions = new ImportOptions(
                 ReadOptions.in(city.country())
                         .declaring(contentType.getCharset())
@@ -151,22 +178,27 @@ class ImportsController {
                 licences == null ? Map.of() : licencesByCategory(licences),
                 UnitChoices.parse(units, city.country())
                         .orElseThrow(
-                                () -> malformed("units", "malformed", "Write each line like 100:100 g, or 0:500 g")));
-        ImportReview answers = new ImportReview(Boolean.TRUE.equals(review), lineNumbers(confirmedLines));
+                                () -> malformed("units", "malformed", "Write each line like 100:100 g, or 0:500 g")),
+                fileAnswers,
+                isDryRun && Objects.requireNonNullElse(ask, "auto".equals(columns)));
+        ImportReview answers = new ImportReview(
+                Boolean.TRUE.equals(review), lineNumbers(confirmedLines), licencesByLine(lineLicences));
         String parameters = (priceUnit == null ? "" : priceUnit)
                 + (countedAt == null ? "" : countedAt.toInstant())
                 + importOptions.options().choices()
                 + Objects.requireNonNullElse(licences, "")
                 + Objects.requireNonNullElse(units, "")
+                + Objects.requireNonNullElse(lineLicences, "")
+                + answered
                 + (answers.isRequested() ? "review" + confirmedLines : "");
-        boolean isDryRun = request.getRequestURI().endsWith("/import-trials");
         boolean isNdjson = NDJSON.equalsTypeAndSubtype(contentType);
         try (Upload upload = Upload.receive(request.getInputStream(), parameters)) {
             ItemImport ended = IMPORTS.run(() -> {
                 try (ImportLines lines = open(storeId, upload, importOptions, isNdjson)) {
                     return switch (importItems.begin(
                             storeId, isDryRun, currentCaller.get().keyScope(), key, upload.hash())) {
-                        case StartOutcome.Started(ItemImport started) -> read(started, lines, answers, upload.hash());
+                        case StartOutcome.Started(ItemImport started) ->
+                            read(store, started, lines, answers, upload.hash());
                         case StartOutcome.Repeated(ItemImport finished) -> finished;
                         case StartOutcome.InProgress _ -> throw inProgress();
                         case StartOutcome.KeyReused _ -> throw keyReused();
@@ -190,6 +222,18 @@ class ImportsController {
         } catch (NumberFormatException notANumber) {
             throw malformed("confirmedLines", "malformed", "Write the line numbers like 3,17");
         }
+    }
+
+    private static Map<Long, Licence> licencesByLine(@Nullable String pairs) {
+        Map<Long, Licence> licences = new HashMap<>();
+        for (String pair : pairs == null ? List.<String>of() : List.of(pairs.split(",", -1))) {
+            if (!pair.matches("[0-9]{1,9}:(alcohol|tobacco|medicine)")) {
+                throw malformed("lineLicences", "malformed", "Write the lines like 3:alcohol,17:medicine");
+            }
+            String[] parts = pair.split(":", 2);
+            licences.put(Long.valueOf(parts[0]), constant(Licence.class, parts[1]));
+        }
+        return licences;
     }
 
     private static Map<String, Licence> licencesByCategory(String pairs) {
@@ -221,7 +265,8 @@ class ImportsController {
                 ItemColumns.with(words.headings()),
                 importOptions,
                 sku -> items.find(storeId, sku).isPresent());
-        if (importItems.areInOtherUnit(storeId, table.firstPrices())) {
+        boolean asksForUnit = importOptions.asks() && table.hasQuestion("priceUnit");
+        if (!asksForUnit && importItems.areInOtherUnit(storeId, table.firstPrices())) {
             table.close();
             throw new ImportLines.Malformed(
                     "price",
@@ -231,9 +276,9 @@ class ImportsController {
         return table;
     }
 
-    private ItemImport read(ItemImport started, ImportLines lines, ImportReview review, String hash)
+    private ItemImport read(Store store, ItemImport started, ImportLines lines, ImportReview review, String hash)
             throws IOException {
-        return switch (importItems.read(started, lines, review, hash)) {
+        return switch (importItems.read(store, started, lines, review, hash)) {
             case ReadOutcome.Finished(ItemImport finished) -> finished;
             case ReadOutcome.Superseded _ -> throw inProgress();
         };

@@ -1,10 +1,12 @@
 package io.yike.store.inventory.adapter;
 
 import io.yike.tables.Columns;
+import io.yike.tables.Heading;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The columns of an item table, with the names that the contract, shops and POS systems use for them.
@@ -39,7 +41,8 @@ final class ItemColumns {
             "keywords",
             "details",
             "secondDetails",
-            "taxRate");
+            "taxRate",
+            "uncounted");
 
     /// The further columns of tills' exports, which [TillRows] converts to the fields of the contract.
     static final List<String> TILL_FIELDS = List.of(
@@ -51,9 +54,47 @@ final class ItemColumns {
             "productKey",
             "variant",
             "secondVariant",
-            "thirdVariant");
+            "thirdVariant",
+            "tracked",
+            "taxName");
+
+    /// The fields whose bare names, such as `Variant`, mean too little outside the export of a known till.
+    static final Set<String> OF_KNOWN_TILLS =
+            Set.of("otherPrice", "categoryPath", "variant", "secondVariant", "thirdVariant");
+
+    private static final int MANY_UNKNOWN = 6;
 
     private ItemColumns() {}
+
+    /// Returns the field that holds the price; `price` if there is none.
+    static String priceField(Heading heading) {
+        return Stream.of(PRICE_IN_MINOR, PRICE_IN_MAJOR, "price", "otherPrice")
+                .filter(heading::has)
+                .findFirst()
+                .orElse("price");
+    }
+
+    static boolean hasCode(Heading heading) {
+        return TillRows.CODES.stream().anyMatch(heading::has);
+    }
+
+    static boolean hasCodeAndPrice(Heading heading) {
+        return hasCode(heading) && heading.has(priceField(heading));
+    }
+
+    /// Whether so many headings are unknown that the file is another program's export.
+    static boolean areOfAnotherProgram(Heading heading) {
+        return heading.ignored().size() >= MANY_UNKNOWN;
+    }
+
+    /// Whether the columns have exactly the API's names. Such a file was made for Yike, and is read strictly.
+    static boolean areOfTheApi(Heading heading) {
+        return heading.has("sku")
+                && !areOfAnotherProgram(heading)
+                && FIELDS.stream()
+                        .filter(heading::has)
+                        .allMatch(field -> heading.text(field).equals(field));
+    }
 
     /// Returns the columns.
     ///

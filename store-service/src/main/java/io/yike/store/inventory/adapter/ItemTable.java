@@ -4,6 +4,7 @@ import static io.yike.kit.wire.WireValues.wireValue;
 
 import io.yike.payments.Money;
 import io.yike.store.inventory.ImportLines;
+import io.yike.store.inventory.ImportQuestion;
 import io.yike.store.inventory.ImportReport;
 import io.yike.store.inventory.ImportReport.UnitReading;
 import io.yike.store.inventory.ItemImports.LineError;
@@ -13,11 +14,11 @@ import io.yike.tables.Cells;
 import io.yike.tables.Columns;
 import io.yike.tables.CurrencySigns;
 import io.yike.tables.DecimalMark;
-import io.yike.tables.Figure;
 import io.yike.tables.Heading;
 import io.yike.tables.MoneyUnit;
 import io.yike.tables.RowFlaw;
 import io.yike.tables.Table;
+import io.yike.tables.TableFile;
 import io.yike.tables.TableReading;
 import io.yike.tables.TableReading.Column;
 import io.yike.tables.TableRow;
@@ -25,6 +26,7 @@ import io.yike.tables.UnreadableTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,11 +40,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads items from a table that a user saved. The header names the fields. The price unit (major or minor)
-/// is detected from all prices before the first line is read.
+/// Reads items from a table that a user saved. Its [ListLayout] and the unit of its prices are found before the first
+/// line is read.
 final class ItemTable implements ImportLines {
 
-    private static final int FIRST_PRICES = 1_000;
+    private static final int NAMES_KEPT = 50_000;
     private static final int MAX_UNIT_READINGS = 100;
 
     /// Matches the German headings that may stand over a tax rate, but also over an amount or a tax code.
@@ -51,13 +53,17 @@ final class ItemTable implements ImportLines {
     /// The rates of Germany, Austria and Switzerland, which under such a heading need no percent sign.
     private static final Set<String> VAT_RATES = Set.of("0", "7", "19", "10", "13", "20", "2.6", "3.8", "8.1");
 
-    private static final Pattern TOTAL = Pattern.compile("(?i)(?:[合总小]计|(?:sub|grand )?totals?(?: geral)?)[:：]?");
+    private static final Pattern TOTAL = Pattern.compile(
+            "(?i)(?:[合总小]计|(?:sub|grand )?totals?(?: geral| general)?|totale|totaal|summe|gesamt|итого|合計)[:：]?");
 
     private static final Pattern GROUPED = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
 
+    private final TableFile file;
     private final Table table;
+    private final ListLayout layout;
+    private final List<ImportQuestion> questions;
     private final ImportOptions terms;
-    private final @Nullable String priceColumn;
+    private final String priceColumn;
     private final TillRows tillRows;
     private final boolean readsStatus;
     private final Map<String, Long> firstPrices;
@@ -69,20 +75,29 @@ final class ItemTable implements ImportLines {
     /// The number of rows for each reading of a unit.
     private final Map<UnitReading, Long> units = new LinkedHashMap<>();
 
-    private ItemTable(
-            Table table,
-            Prices prices,
-            @Nullable Integer headingUnit,
-            boolean readsStatus,
-            Predicate<String> isKnownSku) {
+    /// The price of each item whose number was made from its name.
+    private final Map<String, Money> priceByMadeNumber = new HashMap<>();
+
+    private ItemTable(TableFile file, Columns columns, ImportOptions request, Predicate<String> isKnownSku)
+            throws IOException {
+        FileQuestions asked = new FileQuestions(request.answers(), request.asks());
+        this.file = file;
         this.isKnownSku = isKnownSku;
-        this.headingUnit = headingUnit;
-        this.table = table;
-        this.terms = prices.terms();
-        this.priceColumn = priceColumn(table.heading());
-        this.tillRows = new TillRows(table.heading(), table.decimalMark());
-        this.readsStatus = readsStatus;
-        this.firstPrices = prices.first();
+        this.layout = new LayoutSearch(columns, request, asked).find(file.samples(), isKnownSku);
+        try (Table scanned = file.read(layout.sheets(), layout.places())) {
+            PriceScan prices = PriceScan.of(scanned, layout, request, asked);
+            this.terms = request.withPriceUnit(prices.unit());
+            this.firstPrices = prices.first();
+            this.headingUnit = headingUnit(scanned.heading());
+            this.tillRows = new TillRows(
+                    scanned.heading(),
+                    scanned.decimalMark(),
+                    ItemColumns.areOfTheApi(layout.named()) && ItemColumns.areOfTheApi(scanned.heading()));
+        }
+        this.questions = asked.list();
+        this.readsStatus = layout.places().containsKey("saleStatus") && hasKnownStatus(file, layout, tillRows);
+        this.table = file.read(layout.sheets(), layout.places());
+        this.priceColumn = ItemColumns.priceField(table.heading());
         this.mayHoldTaxCodes = !terms.options().assignsColumns()
                 && table.heading().has("taxRate")
                 && VAT.matcher(table.heading().text("taxRate")).matches();
@@ -97,26 +112,17 @@ final class ItemTable implements ImportLines {
     /// Opens the table and detects the unit of its prices.
     ///
     /// @param isKnownSku whether the store has an item with exactly this SKU
-    /// @throws Malformed if the file is not a table of items, or the price unit is ambiguous
-    static ItemTable open(Path file, Columns columns, ImportOptions terms, Predicate<String> isKnownSku)
+    /// @throws Malformed if the file is not a table of items, or leaves a question open
+    static ItemTable open(Path path, Columns columns, ImportOptions terms, Predicate<String> isKnownSku)
             throws IOException {
         try {
-            Prices prices;
-            Integer headingUnit;
-            boolean hasStatus;
-            // The table is closed before the second pass, because an open workbook keeps all its strings
-            // in memory.
-            try (Table table = Table.open(file, columns, terms.options())) {
-                if (!terms.options().assignsColumns()) {
-                    requireColumns(table.heading());
-                }
-                prices = prices(table, terms);
-                headingUnit = headingUnit(table.heading());
-                hasStatus = table.heading().has("saleStatus");
+            TableFile file = TableFile.open(path, columns, terms.options());
+            try {
+                return new ItemTable(file, columns, terms, isKnownSku);
+            } catch (IOException | RuntimeException failure) {
+                file.close();
+                throw failure;
             }
-            boolean readsStatus = hasStatus && hasKnownStatus(file, columns, terms);
-            return new ItemTable(
-                    Table.open(file, columns, terms.options()), prices, headingUnit, readsStatus, isKnownSku);
         } catch (UnreadableTable unreadable) {
             throw new Malformed(
                     "body", unreadable.kind().name().toLowerCase(Locale.ROOT), String.valueOf(unreadable.getMessage()));
@@ -124,11 +130,10 @@ final class ItemTable implements ImportLines {
     }
 
     /// Whether the status column has any known word. Otherwise it means something else, and is ignored.
-    private static boolean hasKnownStatus(Path file, Columns columns, ImportOptions terms) throws IOException {
-        try (Table table = Table.open(file, columns, terms.options())) {
-            Till till = Till.of(table.heading());
+    private static boolean hasKnownStatus(TableFile file, ListLayout layout, TillRows tillRows) throws IOException {
+        try (Table table = file.read(layout.sheets(), layout.places())) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
-                if (till.isOnSale(row.fields().getOrDefault("saleStatus", "")) != null) {
+                if (tillRows.isOnSale(row.fields().getOrDefault("saleStatus", "")) != null) {
                     return true;
                 }
             }
@@ -136,90 +141,14 @@ final class ItemTable implements ImportLines {
         }
     }
 
-    private static void requireColumns(Heading heading) throws Malformed {
-        if (!heading.has(skuColumn(heading))) {
-            throw new Malformed("sku", "column_missing", "The column is missing");
-        }
-        if (heading.places().size() == 1) {
-            throw new Malformed("price", "column_missing", "The file has no column other than the SKU");
-        }
-    }
-
     /// Returns the grams of the measure that the price or stock heading names. It applies to rows without a unit.
     private static @Nullable Integer headingUnit(Heading heading) throws Malformed {
-        String price = priceColumn(heading);
-        Integer ofPrice = price == null ? null : Units.inHeading(heading.text(price));
+        Integer ofPrice = Units.inHeading(heading.text(ItemColumns.priceField(heading)));
         Integer ofStock = heading.has("onHand") ? Units.inHeading(heading.text("onHand")) : null;
         if (ofPrice != null && ofStock != null && !ofPrice.equals(ofStock)) {
             throw new Malformed("onHand", "units_differ", "The price and the stock must be in the same unit");
         }
         return ofPrice == null ? ofStock : ofPrice;
-    }
-
-    private static String skuColumn(Heading heading) {
-        return TillRows.CODES.stream().filter(heading::has).findFirst().orElse("sku");
-    }
-
-    private static @Nullable String priceColumn(Heading heading) {
-        for (String column : List.of(ItemColumns.PRICE_IN_MINOR, ItemColumns.PRICE_IN_MAJOR, "price", "otherPrice")) {
-            if (heading.has(column)) {
-                return column;
-            }
-        }
-        return null;
-    }
-
-    /// The result of scanning all prices.
-    ///
-    /// @param first the first prices, in minor units, by SKU
-    private record Prices(ImportOptions terms, Map<String, Long> first) {}
-
-    private static Prices prices(Table table, ImportOptions terms) throws IOException {
-        Heading heading = table.heading();
-        String price = priceColumn(heading);
-        if (price == null) {
-            return new Prices(terms, Map.of());
-        }
-        Optional<String> sign = CurrencySigns.inHeading(heading.text(price));
-        if (sign.isPresent() && !CurrencySigns.allows(sign.get(), terms.currency())) {
-            throw new Malformed(
-                    "price", "currency_not_supported", "The header names a currency other than " + terms.currency());
-        }
-        if (terms.currencyDigits() == 0) {
-            return new Prices(terms.withPriceUnit(MoneyUnit.MAJOR), Map.of());
-        }
-        if (price.equals(ItemColumns.PRICE_IN_MAJOR) || price.equals(ItemColumns.PRICE_IN_MINOR)) {
-            boolean isMajor = price.equals(ItemColumns.PRICE_IN_MAJOR);
-            return new Prices(terms.withPriceUnit(isMajor ? MoneyUnit.MAJOR : MoneyUnit.MINOR), Map.of());
-        }
-        if (terms.priceUnit() != null) {
-            return new Prices(terms, Map.of());
-        }
-        if (sign.isPresent() || Till.of(heading).isKnown()) {
-            return new Prices(terms.withPriceUnit(MoneyUnit.MAJOR), Map.of());
-        }
-        MoneyUnit.Census census = new MoneyUnit.Census();
-        Map<String, Figure> first = new HashMap<>();
-        for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
-            Optional<Figure> figure = Figure.read(row.fields().getOrDefault(price, ""), table.decimalMark());
-            figure.ifPresent(census::add);
-            String code = row.fields().getOrDefault("sku", row.fields().getOrDefault("barcode", ""));
-            if (figure.isPresent() && first.size() < FIRST_PRICES && LineFields.isSku(code)) {
-                first.put(code, figure.get());
-            }
-        }
-        // A column headed `price`, as in the API, defaults to minor units. Under any other heading, the
-        // amounts must show their unit.
-        boolean isContractColumn = price.equalsIgnoreCase(heading.text(price));
-        ImportOptions resolved = terms.withPriceUnit(census.detect(isContractColumn ? MoneyUnit.MINOR : null)
-                .orElseThrow(() -> new Malformed(
-                        "price",
-                        "price_unit_unclear",
-                        "Set priceUnit: the prices could be in major or in minor units")));
-        Map<String, Long> minor = new HashMap<>();
-        first.forEach((code, figure) -> minor.put(
-                code, figure.value().movePointRight(resolved.digitsToMinor()).longValue()));
-        return new Prices(resolved, minor);
     }
 
     /// Returns a sample of prices in minor units, by SKU; empty if the request or the header states the
@@ -228,26 +157,32 @@ final class ItemTable implements ImportLines {
         return firstPrices;
     }
 
+    boolean hasQuestion(String parameter) {
+        return questions.stream().anyMatch(question -> question.parameter().equals(parameter));
+    }
+
     @Override
     public ImportReport report() {
         Heading heading = table.heading();
         List<String> ignored = new ArrayList<>(heading.ignored());
-        if (priceColumn != null && !priceColumn.equals("price") && heading.has("price")) {
+        if (!priceColumn.equals("price") && heading.has("price")) {
             ignored.add(heading.text("price"));
         }
         ItemColumns.TILL_FIELDS.stream()
                 .filter(field -> heading.has(field) && !isRead(field))
                 .forEach(field -> ignored.add(heading.text(field)));
+        ignored.sort(Comparator.comparingInt(heading.texts()::indexOf));
         MoneyUnit unit = terms.priceUnit();
         return new ImportReport(
                 heading.texts(),
                 ignored,
-                priceColumn == null || unit == null ? null : wireValue(unit),
+                !heading.has(priceColumn) || unit == null ? null : wireValue(unit),
                 null,
                 reading(),
                 units.entrySet().stream()
                         .map(each -> each.getKey().withRows(each.getValue()))
-                        .toList());
+                        .toList(),
+                questions);
     }
 
     /// Returns how the table was interpreted. Every price column is reported as the field `price`, whichever unit
@@ -268,11 +203,17 @@ final class ItemTable implements ImportLines {
     private boolean isOffered(String field) {
         return field.equals("saleStatus")
                 || field.equals("archived")
+                || (field.equals("tracked") && terms.allowsUncounted())
                 || (table.heading().has(field) && isRead(field));
     }
 
     private boolean isRead(String field) {
-        return field.equals("saleStatus") ? readsStatus : tillRows.reads(field);
+        return switch (field) {
+            case "saleStatus" -> readsStatus;
+            case "tracked" -> terms.allowsUncounted();
+            case "taxName" -> AddedTax.OF_ROWS.equals(terms.answers().get("addTax"));
+            default -> true;
+        };
     }
 
     private @Nullable String shownField(@Nullable String field) {
@@ -306,8 +247,8 @@ final class ItemTable implements ImportLines {
     @Override
     public @Nullable Line next() throws IOException {
         TableRow row = table.next();
-        for (; row != null && (isTotal(row) || tillRows.isFurtherPicture(row.fields())); row = table.next()) {
-            table.log().skipped(row, "note");
+        while (row != null && skip(row)) {
+            row = table.next();
         }
         if (row == null) {
             return null;
@@ -324,6 +265,9 @@ final class ItemTable implements ImportLines {
             if (mayBeTaxCode(row, validLine.setting().statement().taxRate())) {
                 return new Line.Invalid(new LineError(row.line(), "taxRate", "malformed", null, row.cells()));
             }
+            if (hasNamesakeAtOtherPrice(validLine.setting(), fields)) {
+                return new Line.Invalid(new LineError(row.line(), "name", "name_twice", null, row.cells()));
+            }
             table.log().used(row, () -> sample(validLine.setting()));
             countUnit(row, validLine.setting().statement());
             if (readsStatus && tillRows.hasUnknownStatus(fields)) {
@@ -331,6 +275,30 @@ final class ItemTable implements ImportLines {
             }
         }
         return line;
+    }
+
+    /// Records the row as skipped if it is not an item, and returns whether it was.
+    private boolean skip(TableRow row) {
+        String reason = layout.skipReason(row);
+        if (reason == null && row.flaw() == null && (isTotal(row) || tillRows.isNoItem(row.fields()))) {
+            reason = "note";
+        }
+        if (reason != null) {
+            table.log().skipped(row, reason);
+        }
+        return reason != null;
+    }
+
+    /// Two rows with one name and no code would become one item, and the second price would replace the first.
+    private boolean hasNamesakeAtOtherPrice(ItemSetting setting, Map<String, String> fields) {
+        Money price = setting.statement().price();
+        if (price == null || price.amount() == 0 || !fields.containsKey(TillRows.MADE_NUMBER)) {
+            return false;
+        }
+        if (priceByMadeNumber.size() < NAMES_KEPT) {
+            priceByMadeNumber.putIfAbsent(setting.sku(), price);
+        }
+        return !priceByMadeNumber.getOrDefault(setting.sku(), price).equals(price);
     }
 
     private Line parse(TableRow row, Map<String, String> fields) {
@@ -395,9 +363,16 @@ final class ItemTable implements ImportLines {
         if (headingUnit != null) {
             fields.putIfAbsent("unit", Units.text(headingUnit));
         }
-        if (priceColumn != null) {
-            move(fields, priceColumn, "price");
+        move(fields, priceColumn, "price");
+        if (layout.sharedNumbers().contains(fields.getOrDefault("sku", ""))) {
+            fields.put("sku", ItemNumbers.substitute(fields.get("sku") + " " + fields.getOrDefault("name", "")));
         }
+        // A sign such as € says no more than the city's currency.
+        fields.computeIfPresent(
+                "currency",
+                (_, sign) -> CurrencySigns.allows(sign.toLowerCase(Locale.ROOT), terms.currency())
+                        ? terms.currency()
+                        : sign);
         tillRows.convert(fields);
         return fields;
     }
@@ -422,6 +397,8 @@ final class ItemTable implements ImportLines {
 
     @Override
     public void close() throws IOException {
-        table.close();
+        try (file) {
+            table.close();
+        }
     }
 }

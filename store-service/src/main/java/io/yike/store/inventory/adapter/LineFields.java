@@ -6,6 +6,7 @@ import io.yike.payments.Money;
 import io.yike.store.inventory.ImportLines.Line;
 import io.yike.store.inventory.ItemImports.LineError;
 import io.yike.store.inventory.ItemSetting;
+import io.yike.store.inventory.domain.Counting;
 import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.inventory.domain.DescriptionUpdate.Stated;
 import io.yike.store.inventory.domain.Presentation;
@@ -17,6 +18,7 @@ import io.yike.tables.DecimalMark;
 import io.yike.tables.Figure;
 import io.yike.tables.LocalTimes;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,8 +49,8 @@ final class LineFields {
     private static final Pattern LOST_CHARACTERS = Pattern.compile(".*(?:\uFFFD|\\?\\?|\\p{L}\\?\\p{L}).*|\\?");
 
     private static final int LONGEST_SKU = 64;
-    private static final int LONGEST_NAME = 200;
-    private static final int LONGEST_CATEGORY = 60;
+    static final int LONGEST_NAME = 200;
+    static final int LONGEST_CATEGORY = 60;
     private static final int LONGEST_SIZE = 60;
     private static final int LONGEST_DETAILS = 1_000;
     private static final int LONGEST_PICTURE = 500;
@@ -57,8 +60,27 @@ final class LineFields {
     private static final long MAX_PIECES = 1_000_000;
     private static final long LARGEST_SIZE = 1_000_000;
 
-    static final Set<String> YES = Set.of("true", "yes", "y", "1", "是", "sim", "verdadeiro");
-    static final Set<String> NO = Set.of("false", "no", "n", "0", "否", "não", "nao", "falso");
+    static final Set<String> YES = Set.of(
+            "true",
+            "yes",
+            "y",
+            "1",
+            "是",
+            "sim",
+            "verdadeiro",
+            "s",
+            "si",
+            "sí",
+            "sì",
+            "verdadero",
+            "vero",
+            "oui",
+            "vrai",
+            "ja",
+            "wahr",
+            "да");
+    static final Set<String> NO =
+            Set.of("false", "no", "n", "0", "否", "não", "nao", "falso", "non", "faux", "nein", "nee", "falsch", "нет");
     private static final Set<String> ON_SALE = Set.copyOf(Till.ANY.words("on"));
     private static final Set<String> OFF_SALE = Set.copyOf(Till.ANY.words("off"));
 
@@ -129,15 +151,33 @@ final class LineFields {
                     line,
                     cells,
                     new ItemSetting(
-                            sku,
-                            statement,
-                            flag("onSale", ON_SALE, OFF_SALE),
-                            onHand,
-                            onHand == null ? null : countedAt(),
-                            isTable || (unitGrams != null && unitGrams > Units.PIECE)));
+                                    sku,
+                                    statement,
+                                    flag("onSale", ON_SALE, OFF_SALE),
+                                    onHand,
+                                    onHand == null ? null : countedAt(),
+                                    isTable || (unitGrams != null && unitGrams > Units.PIECE))
+                            .withCounting(counting(onHand != null)));
         } catch (InvalidField invalid) {
             return new Line.Invalid(new LineError(line, invalid.field, invalid.code, null, cells));
         }
+    }
+
+    private Counting counting(boolean hasFigure) throws InvalidField {
+        Boolean isUncounted = flag("uncounted", Set.of(), Set.of());
+        if (isUntracked() || (Boolean.TRUE.equals(isUncounted) && !hasFigure)) {
+            return Counting.UNCOUNTED_IF_ALLOWED;
+        }
+        if (isUncounted != null) {
+            return Counting.COUNTED;
+        }
+        return importOptions.allowsUncounted() && !hasFigure ? Counting.UNCOUNTED_IF_NEW : Counting.UNSTATED;
+    }
+
+    private boolean isUntracked() {
+        return importOptions.ignoresStock()
+                || (importOptions.allowsUncounted()
+                        && Boolean.FALSE.equals(TillRows.yesOrNo(fields.getOrDefault("tracked", ""))));
     }
 
     private @Nullable Stated<Licence> licence() throws InvalidField {
@@ -195,6 +235,9 @@ final class LineFields {
 
     /// Whether the text is a SKU, or was one before a spreadsheet took it for a number.
     static boolean isCode(String text) {
+        if (isSku(text)) {
+            return true;
+        }
         String code = Normalizer.normalize(text, Normalizer.Form.NFKC);
         return isSku(code) || Figure.isMangledCode(code);
     }
@@ -233,7 +276,7 @@ final class LineFields {
     /// item's unit.
     private @Nullable BigDecimal onHand() throws InvalidField {
         String text = fields.get("onHand");
-        if (text == null) {
+        if (text == null || isUntracked()) {
             return null;
         }
         BigDecimal stock = figure("onHand", text).value();
@@ -336,6 +379,10 @@ final class LineFields {
     /// fraction, because a spreadsheet stores 6% as 0.06.
     private @Nullable String taxRate(boolean isTable) throws InvalidField {
         String cell = fields.get("taxRate");
+        AddedTax added = addedTax();
+        if (cell == null && added != null) {
+            cell = added.rate(tax()).map(rate -> rate.toPlainString() + "%").orElse(null);
+        }
         if (cell == null || Cells.isPlaceholder(cell)) {
             return null;
         }
@@ -381,9 +428,28 @@ final class LineFields {
         if (!CurrencySigns.allows(figure.sign(), importOptions.currency())) {
             throw new InvalidField("currency", "currency_not_supported");
         }
-        return new Money(
-                wholeNumber("price", figure.value().movePointRight(importOptions.digitsToMinor()), HIGHEST_PRICE),
-                currency);
+        BigDecimal amount = figure.value().movePointRight(importOptions.digitsToMinor());
+        AddedTax added = addedTax();
+        if (added != null) {
+            amount = added.addTo(amount, tax(), 0).orElseThrow(() -> new InvalidField("taxRate", "malformed"));
+        } else if (importOptions.digitsToMinor() > 0
+                && figure.value().stripTrailingZeros().scale() > 3
+                && amount.compareTo(BigDecimal.ONE) > 0) {
+            // A calculated price has more decimals than its till shows. Three may be a misread group of thousands.
+            amount = amount.setScale(0, RoundingMode.HALF_UP);
+        }
+        return new Money(wholeNumber("price", amount, HIGHEST_PRICE), currency);
+    }
+
+    private @Nullable AddedTax addedTax() {
+        return Optional.ofNullable(importOptions.answers().get("addTax"))
+                .map(AddedTax::new)
+                .filter(tax -> !tax.addsNothing())
+                .orElse(null);
+    }
+
+    private String tax() {
+        return fields.getOrDefault("taxRate", fields.getOrDefault("taxName", ""));
     }
 
     private Figure figure(String field, String text) throws InvalidField {

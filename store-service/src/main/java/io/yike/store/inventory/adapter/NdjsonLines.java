@@ -25,7 +25,7 @@ final class NdjsonLines implements ImportLines {
 
     private static final int LONGEST_LINE = 16_384;
 
-    private static final Set<String> FLAGS = Set.of("onSale", "cold", "weighed");
+    private static final Set<String> FLAGS = Set.of("onSale", "cold", "weighed", "uncounted");
 
     private final Reader reader;
     private final JsonMapper json;

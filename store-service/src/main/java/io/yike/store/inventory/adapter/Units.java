@@ -37,6 +37,7 @@ final class Units {
             Map.entry("jin", JIN),
             Map.entry("pfund", JIN),
             Map.entry("kg", Weight.GRAMS_PER_KG),
+            Map.entry("кг", Weight.GRAMS_PER_KG),
             Map.entry("公斤", Weight.GRAMS_PER_KG),
             Map.entry("千克", Weight.GRAMS_PER_KG),
             Map.entry("kilo", Weight.GRAMS_PER_KG),
@@ -168,6 +169,7 @@ final class Units {
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT)
                 .replace(" ", "")
+                .replace("uom.product_uom_kgm", "kg")
                 .replace('⁄', '/')
                 .replace("1/2lb", "8oz")
                 .replace("1/4lb", "4oz");

@@ -173,8 +173,8 @@ class ImportLinesTest {
     void reportsEachInvalidLineAndContinues() throws IOException {
         assertThat(lines("""
                         sku,name,price,onHand,capability,barcode,onSale
-                        ,No sku,1,,,,
-                        a b,Bad sku,1,,,,
+                        ,,1,,,,
+                        a b,Substituted sku,1,,,,
                         6901234567892.0,Pandas,1,,,,
                         6.90123E+12,Excel,1,,,,
                         d,D,-1,,,,
@@ -193,7 +193,7 @@ class ImportLinesTest {
                 .extracting(ImportLinesTest::shown)
                 .containsExactly(
                         "2 sku required",
-                        "3 sku malformed",
+                        "3 ok",
                         "4 sku was_number",
                         "5 sku was_number",
                         "6 price out_of_range",
@@ -250,7 +250,8 @@ class ImportLinesTest {
     @Test
     void refusesAFileThatNamesNoItems() {
         assertUnreadable("", "body", "no_heading");
-        assertUnreadable("name,price\nA,1", "sku", "column_missing");
+        assertUnreadable("category,price\nA,1", "name", "column_missing");
+        assertUnreadable("name,category\nTea,Drinks", "price", "column_missing");
         assertUnreadable("sku,colour\na,red", "price", "column_missing");
         assertUnreadable("sku,name,price,sku\na,A,1,a", "body", "column_twice");
     }
@@ -534,7 +535,9 @@ class ImportLinesTest {
                 COUNTED,
                 ZoneId.of("Europe/Berlin"),
                 Map.of(),
-                UnitChoices.parse(units, "DE").orElseThrow());
+                UnitChoices.parse(units, "DE").orElseThrow(),
+                Map.of(),
+                false);
     }
 
     private static List<String> described(List<Line> lines) {
