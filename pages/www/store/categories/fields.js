@@ -16,11 +16,7 @@ const COLOURS = ['sky', 'orange', 'leaf', 'gold', 'red', 'plum', 'cocoa', 'navy'
 const KINDS = /** @type {Licence[]} */ (Object.keys(termsTexts.kinds));
 
 /** @param {Licence | undefined} licence */
-const isForAdults = licence => licence === 'alcohol' || licence === 'tobacco';
-
-/** @param {Category} category */
-export const needsAnswer = ({ ageRestricted, cityLicence, cityAgeRestricted }) =>
-  ageRestricted === undefined && !cityLicence && !cityAgeRestricted;
+export const isForAdults = licence => licence === 'alcohol' || licence === 'tobacco';
 
 /**
  * The category as `setStoreCategories` takes it.
@@ -48,8 +44,9 @@ function describe(licence, needsLicence, hasAgeLimit) {
 /**
  * @param {Category} category is changed in place
  * @param {Licence[]} waived
+ * @param {string} [label]
  */
-function restrictionField(category, waived) {
+export function restrictionField(category, waived, label = texts.restriction) {
   const { name, licence, ageRestricted, cityLicence, cityAgeRestricted = false } = category;
   if (cityLicence || cityAgeRestricted)
     return html`<p class="soft">${texts.setByCity(describe(cityLicence, Boolean(cityLicence), cityAgeRestricted))}</p>`;
@@ -69,7 +66,7 @@ function restrictionField(category, waived) {
     redraw();
   };
   return html`<label class="field"
-    >${texts.restriction}<select aria-label=${texts.restrictionOf(name)} @change=${choose}>
+    >${label}<select aria-label=${texts.restrictionOf(name)} @change=${choose}>
       ${options.map(([value, text]) => html`<option value=${value} .selected=${live(value === chosen)}>${text}</option>`)}
     </select></label
   >`;

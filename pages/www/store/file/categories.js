@@ -1,14 +1,14 @@
-/// Makes a store answer for each new category of its file. The operator's list cannot know every store's words.
+/// Asks about the new categories that look restricted. Importing confirms that the others are not.
 import { requestWithRetry } from '../../shared/api.js';
 import { html, nothing } from '../../shared/render.js';
-import { categoryFields, needsAnswer, settingOf } from '../categories/fields.js';
+import { categoryFields, isForAdults, restrictionField, settingOf } from '../categories/fields.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').ItemImport} ItemImport */
-/** @typedef {import('../../types.js').StoreCategory} Category */
+/** @typedef {import('../../types.js').StoreCategory & {isDoubtful: boolean}} Category */
 
-/** A dry run lists at most this many categories. */
-const MAX_LISTED = 100;
+/** The API's limit for the parameter `licences`. */
+const MAX_QUERY_LENGTH = 2000;
 
 /**
  * The answers by category. They outlast a new dry run of the same file.
@@ -18,40 +18,69 @@ const answers = new Map();
 
 export const forgetAnswers = () => answers.clear();
 
-/** @param {string} category */
-export const answeredLicence = category => answers.get(category)?.licence;
-
-/** @param {ItemImport} dryRun */
-const newCategories = dryRun =>
+/**
+ * Returns the file's new categories. Each starts with the answer that its name and its items suggest.
+ * @param {ItemImport} dryRun
+ */
+export const newCategories = dryRun =>
   (dryRun.changes?.categories ?? [])
     .filter(({ answered }) => !answered)
-    .map(({ name, licence, ageRestricted }) => {
-      const category = answers.get(name) ?? { name, cityLicence: licence, cityAgeRestricted: ageRestricted };
+    .map(({ name, licence, ageRestricted, suggestedLicence }) => {
+      const category = answers.get(name) ?? {
+        name,
+        cityLicence: licence,
+        cityAgeRestricted: ageRestricted,
+        licence: suggestedLicence,
+        ageRestricted: licence || ageRestricted ? undefined : isForAdults(suggestedLicence),
+        isDoubtful: Boolean(suggestedLicence),
+      };
       answers.set(name, category);
       return category;
     });
 
-/** @param {ItemImport} dryRun */
-export const openQuestions = dryRun => newCategories(dryRun).filter(needsAnswer).length;
+/** Returns the unsaved answers as a part of a dry run's query, so that its counts allow for them. */
+export function categoriesQuery() {
+  const lines = [...answers.values()].map(({ name, licence }) => (licence ? `${licence}:${name}\n` : ''));
+  const licences = lines.join('').slice(0, MAX_QUERY_LENGTH).replace(/\n.*$/, '');
+  return licences && `&${new URLSearchParams({ licences })}`;
+}
 
-/** @param {ItemImport} dryRun */
-export const categoryQuestions = dryRun =>
-  newCategories(dryRun).length
-    ? html`<h3>${texts.newCategories}</h3>
-        <p class="soft">${texts.whichRestricted}</p>
-        ${categoryFields(newCategories(dryRun), dryRun.changes?.waivedLicences ?? [])}`
+/**
+ * @param {ItemImport} dryRun
+ * @param {() => unknown} onChange
+ */
+export function categoryQuestions(dryRun, onChange) {
+  const doubtful = newCategories(dryRun).filter(({ isDoubtful }) => isDoubtful);
+  return doubtful.length
+    ? html`<fieldset class="stack" @change=${onChange}>
+        <legend>${texts.doubtfulCategories}</legend>
+        ${doubtful.map(category => restrictionField(category, dryRun.changes?.waivedLicences ?? [], category.name))}
+      </fieldset>`
     : nothing;
+}
+
+/**
+ * @param {ItemImport} dryRun
+ * @param {() => unknown} onChange
+ */
+export function otherCategories(dryRun, onChange) {
+  const others = newCategories(dryRun).filter(({ isDoubtful }) => !isDoubtful);
+  return others.length
+    ? html`<details @change=${onChange}>
+        <summary>${texts.newCategories}</summary>
+        ${categoryFields(others, dryRun.changes?.waivedLicences ?? [])}
+      </details>`
+    : nothing;
+}
 
 /**
  * Saves the answers. This precedes the import, so that no item is on sale without its restriction.
  * @param {string} storeId
  * @param {ItemImport} dryRun
- * @returns {Promise<boolean>} whether the file may have further new categories, which the next dry run lists
  */
 export async function saveAnswers(storeId, dryRun) {
   const items = newCategories(dryRun)
     .filter(category => category.ageRestricted !== undefined || category.picture || category.shownAs || category.hidden)
     .map(settingOf);
   if (items.length) await requestWithRetry('PUT', `/v1/stores/${storeId}/categories`, { items });
-  return items.filter(item => item.ageRestricted !== undefined).length === MAX_LISTED;
 }

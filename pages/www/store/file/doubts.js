@@ -1,93 +1,107 @@
-/// Asks about the rows that look wrong. The safe answer is ticked, and the store unticks the rows that are right.
-import { html, live, nothing, redraw } from '../../shared/render.js';
-import { answeredLicence } from './categories.js';
+/// Asks about the rows that look wrong. The safe answer is chosen, and the store changes it where the row is right.
+import { select } from '../../shared/import/preview.js';
+import { html, live, nothing } from '../../shared/render.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').ItemImport} ItemImport */
 /** @typedef {NonNullable<NonNullable<ItemImport['changes']>['doubts']>[number]} Doubt */
-/** @typedef {keyof typeof texts.doubts} Group */
+/** @typedef {import('../../shared/import/draft.js').Draft<ItemImport>} Draft */
 
-const MAX_SHOWN = 8;
+const MAX_SHOWN = 3;
 
 /**
- * The rows that the store has unticked. They outlast a new dry run of the same file.
- * @type {Set<string>}
+ * The answers that differ from the suggestion: `none` imports the row as it is, and any other is its kind. They outlast
+ * a new dry run of the same file, and apply to all rows with one name.
+ * @type {Map<string, string>}
  */
-const confirmed = new Set();
+const answers = new Map();
 
-export const forgetDoubts = () => confirmed.clear();
+export const forgetDoubts = () => answers.clear();
 
 /** @param {Doubt} doubt */
-const holdsBack = ({ reason }) => reason !== 'restricted_name';
-/** @param {Doubt} doubt */
-const groupOf = doubt => (holdsBack(doubt) ? doubt.reason : doubt.licence);
-/** @param {Doubt} doubt */
-const keyOf = doubt => `${doubt.line} ${groupOf(doubt)}`;
-/** @param {ItemImport} dryRun */
-const confirmedOf = dryRun => (dryRun.changes?.doubts ?? []).filter(doubt => confirmed.has(keyOf(doubt)));
+const keyOf = ({ reason, name }) => `${reason} ${name}`;
 
 /**
- * Returns the answers as a part of the import's query.
+ * Returns the answers as a part of a query.
  * @param {ItemImport | null} dryRun
  */
 export function reviewQuery(dryRun) {
-  const lines = dryRun ? confirmedOf(dryRun).map(({ line }) => line) : [];
-  return dryRun?.changes?.doubtCount ? `&review=true${lines.length ? `&confirmedLines=${lines.join(',')}` : ''}` : '';
+  const answered = (dryRun?.changes?.doubts ?? []).map(doubt => ({
+    line: doubt.line,
+    answer: answers.get(keyOf(doubt)),
+  }));
+  const confirmed = answered.flatMap(({ line, answer }) => (answer === 'none' ? line : [])).join(',');
+  const kinds = answered
+    .flatMap(({ line, answer = 'none' }) => (answer === 'none' ? [] : `${line}:${answer}`))
+    .join(',');
+  return `&review=true${confirmed && `&confirmedLines=${confirmed}`}${kinds && `&lineLicences=${kinds}`}`;
 }
 
 /**
- * The number of rows that the import will take.
- * @param {ItemImport} dryRun
+ * @param {Doubt} doubt
+ * @param {Draft} draft
  */
-export const takenCount = dryRun =>
-  dryRun.accepted - (dryRun.changes?.heldBack ?? 0) + confirmedOf(dryRun).filter(holdsBack).length;
-
-/** @param {Doubt} doubt */
-function doubtField(doubt) {
-  const toggle = () => {
-    if (!confirmed.delete(keyOf(doubt))) confirmed.add(keyOf(doubt));
-    redraw();
+function doubtField(doubt, draft) {
+  const key = keyOf(doubt);
+  const answer = (/** @type {string} */ value) => {
+    if (value) answers.set(key, value);
+    else answers.delete(key);
+    return draft.choose({});
   };
-  return html`<label class="tick"
-    ><input type="checkbox" .checked=${live(!confirmed.has(keyOf(doubt)))} @change=${toggle} /><span class="grow"
-      >${doubt.name}</span
-    ></label
-  >`;
+  return doubt.reason === 'restricted_name'
+    ? select(
+        doubt.name,
+        Object.entries(texts.kinds),
+        answers.get(key) ?? doubt.licence ?? '',
+        draft,
+        answer,
+        doubt.category,
+      )
+    : html`<label class="tick"
+        ><input
+          type="checkbox"
+          ?disabled=${draft.isImporting}
+          .checked=${live(!answers.has(key))}
+          @change=${() => answer(answers.has(key) ? '' : 'none')}
+        /><span class="grow">${doubt.name}</span></label
+      >`;
 }
 
 /**
- * @param {Group} group
+ * @param {string} title
  * @param {Doubt[]} doubts
+ * @param {Draft} draft
  */
-const groupPart = (group, doubts) =>
-  doubts.length
-    ? html`<fieldset>
-        <legend class="hot">${texts.doubts[group]}</legend>
-        ${doubts.slice(0, MAX_SHOWN).map(doubtField)}
+function groupPart(title, doubts, draft) {
+  const fields = [...new Map(doubts.map(doubt => [keyOf(doubt), doubt])).values()].map(each => doubtField(each, draft));
+  return fields.length
+    ? html`<fieldset class="stack">
+        <legend>${title}</legend>
+        ${fields.slice(0, MAX_SHOWN)}
         ${
-          doubts.length > MAX_SHOWN
+          fields.length > MAX_SHOWN
             ? html`<details>
-                <summary>${texts.moreDoubts(doubts.length - MAX_SHOWN)}</summary>
-                ${doubts.slice(MAX_SHOWN).map(doubtField)}
+                <summary>${texts.moreDoubts(fields.length - MAX_SHOWN)}</summary>
+                <div class="stack">${fields.slice(MAX_SHOWN)}</div>
               </details>`
             : nothing
         }
       </fieldset>`
     : nothing;
+}
 
-/** @param {ItemImport} dryRun */
-export function doubtQuestions({ changes }) {
+/**
+ * @param {ItemImport} dryRun
+ * @param {Draft} draft
+ */
+export function doubtQuestions({ changes }, draft) {
   const { doubts = [], doubtCount = 0 } = changes ?? {};
-  const open = doubts.filter(doubt => holdsBack(doubt) || answeredLicence(doubt.category ?? '') !== doubt.licence);
-  const groups = /** @type {Group[]} */ (Object.keys(texts.doubts));
-  return open.length || doubtCount > doubts.length
-    ? html`<h3>${texts.pleaseCheck}</h3>
-        ${groups.map(group =>
-          groupPart(
-            group,
-            open.filter(doubt => groupOf(doubt) === group),
-          ),
-        )}
-        ${doubtCount > doubts.length ? html`<p class="soft">${texts.unlistedDoubts(doubtCount - doubts.length)}</p>` : nothing}`
-    : nothing;
+  return html`${Object.entries(texts.doubts).map(([reason, title]) =>
+    groupPart(
+      title,
+      doubts.filter(doubt => doubt.reason === reason),
+      draft,
+    ),
+  )}
+  ${doubtCount > doubts.length ? html`<p class="soft">${texts.unlistedDoubts(doubtCount - doubts.length)}</p>` : nothing}`;
 }

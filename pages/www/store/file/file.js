@@ -1,20 +1,33 @@
 /// Imports a file of items. A dry run shows the changes first, and rejected lines can be downloaded for fixing.
-import { requestJson, now } from '../../shared/api.js';
+import { newIdempotencyKey, requestJson, now } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { html, icon, nothing, modal, showToast } from '../../shared/render.js';
 import { Draft } from '../../shared/import/draft.js';
 import { preview, progress, rowList } from '../../shared/import/preview.js';
 import { formatTime, localDate, formatMoney } from '../../shared/i18n.js';
+import { loadStyles } from '../../shared/styles.js';
 import { readItems, storeState } from '../store-state.js';
-import { categoryQuestions, forgetAnswers, openQuestions, saveAnswers } from './categories.js';
-import { doubtQuestions, forgetDoubts, reviewQuery, takenCount } from './doubts.js';
+import {
+  categoriesQuery,
+  categoryQuestions,
+  forgetAnswers,
+  newCategories,
+  otherCategories,
+  saveAnswers,
+} from './categories.js';
+import { doubtQuestions, forgetDoubts, reviewQuery } from './doubts.js';
+import { itemCount, outcomePart } from './outcome.js';
+import { answerList, earlierAnswers, openQuestion, questionPart } from './questions.js';
 import { texts } from './texts.js';
 import { recallUnits, unitFields, unitsQuery } from './units.js';
+
+await loadStyles(new URL('file.css', import.meta.url));
 
 /** @typedef {import('../../types.js').ItemImport} ItemImport */
 
 const MAX_SHOWN = 5;
+const MAX_DRY_RUNS = 4;
 
 /** Matches the heading of a column with bottle deposits. */
 const DEPOSIT = /pfand|deposit|depósito|caução|\bcrv\b|statiegeld|consigne|押金/i;
@@ -35,7 +48,9 @@ async function readEarlierImports() {
   return imports;
 }
 
-const earlierReadings = async () => (await earlierImports).flatMap(({ reading }) => reading ?? []);
+// An import that rejected most rows probably read the wrong columns.
+const earlierReadings = async () =>
+  (await earlierImports).flatMap(({ reading, accepted, rejected }) => (reading && accepted >= rejected ? reading : []));
 
 /**
  * Whether new items were refused, and no column holds their name or their price.
@@ -45,15 +60,55 @@ const lacksColumn = dryRun =>
   dryRun.errors.some(error => error.code === 'item_incomplete') &&
   !['name', 'price'].every(field => dryRun.reading?.columns.some(column => column.field === field));
 
+/**
+ * The open file's last dry run. It stays on the screen while the next one runs.
+ * @type {ItemImport | null}
+ */
+let shown = null;
+
+/**
+ * @param {ItemImport | null} dryRun has the lines that the store's answers refer to
+ * @returns {string}
+ */
+const query = dryRun =>
+  `countedAt=${countedAt()}${reviewQuery(dryRun)}&${new URLSearchParams({ uncounted: 'missing', ...draft.choices })}${unitsQuery()}`;
+
+/**
+ * Runs dry runs until the result allows for the earlier and the suggested answers.
+ * @param {import('../../shared/import/draft.js').Upload} upload
+ * @returns {Promise<ItemImport>}
+ */
+async function tryFile(upload) {
+  const { requestNumber } = draft;
+  const earlier = await earlierImports;
+  let dryRun = shown;
+  let sent = '';
+  for (let tries = 0; !dryRun || (tries < MAX_DRY_RUNS && sent !== answersOf(dryRun)); tries++) {
+    sent = answersOf(dryRun);
+    /** @type {ItemImport} */
+    const result = await requestJson(
+      'POST',
+      `/v1/stores/${storeState.id}/import-trials?ask=true${categoriesQuery()}&${query(dryRun)}`,
+      { ...upload, key: newIdempotencyKey() },
+    );
+    if (requestNumber !== draft.requestNumber) return result;
+    if (!shown) Object.assign(draft.choices, earlierAnswers(result, earlier, draft.choices));
+    if (!openQuestion(result, draft)) newCategories(result);
+    dryRun = result;
+  }
+  return (shown = dryRun);
+}
+
+/**
+ * @param {ItemImport | null} dryRun
+ * @returns {string}
+ */
+const answersOf = dryRun => JSON.stringify([draft.choices, categoriesQuery(), reviewQuery(dryRun)]);
+
 /** @type {Draft<ItemImport>} */
 const draft = new Draft(
-  async (isDryRun, choices, upload) => {
-    await earlierImports;
-    const query = `countedAt=${countedAt()}${choices && `&${choices}`}${unitsQuery()}`;
-    return isDryRun
-      ? requestJson('POST', `/v1/stores/${storeState.id}/import-trials?${query}`, upload)
-      : requestJson('POST', `/v1/stores/${storeState.id}/imports?${query}${reviewQuery(draft.dryRun)}`, upload);
-  },
+  (isDryRun, _, upload) =>
+    isDryRun ? tryFile(upload) : requestJson('POST', `/v1/stores/${storeState.id}/imports?${query(shown)}`, upload),
   texts.problems,
   { earlier: earlierReadings, lacksColumn },
 );
@@ -76,15 +131,16 @@ const price = amount => formatMoney({ amount, currency: city.currency });
 /** @param {ItemImport} dryRun */
 const importFile = dryRun =>
   runAction('import', async () => {
-    if (await saveAnswers(storeState.id, dryRun)) return draft.choose({});
+    await saveAnswers(storeState.id, dryRun);
     return draft.commit(async result => {
       if (storeState.items) await readItems();
-      showToast(texts.readWhole(result.accepted));
+      showToast(texts.readWhole(itemCount({ ...dryRun, accepted: result.accepted })));
     });
   });
 
 /** @param {File} chosen */
 export function openFile(chosen) {
+  shown = null;
   forgetAnswers();
   forgetDoubts();
   earlierImports = readEarlierImports();
@@ -117,9 +173,8 @@ const unitPart = unit =>
     : nothing;
 
 /** @param {ItemImport} found */
-const changes = ({ changes: found, priceUnit }) =>
-  html` ${unitPart(priceUnit)}
-  ${
+const changes = ({ changes: found }) =>
+  html`${
     found?.priceMoves
       ? html`<p class="hot">${texts.pricesMove(found.priceMoves)}</p>
           <ul class="list">
@@ -137,14 +192,16 @@ const changes = ({ changes: found, priceUnit }) =>
 
 /** @param {ItemImport} found */
 const errors = ({ id, rejected, errors: found }) =>
-  html` <p class="hot">${texts.linesWrong(rejected)}</p>
+  html`<details>
+    <summary>${texts.linesWrong(rejected)}</summary>
     ${rowList(
       found.map(error => ({ line: error.line, reason: error.message ?? error.code })),
       rejected,
     )}
     <a class="button" href="/v1/stores/${storeState.id}/imports/${id}/errors-export" download
       >${icon('down')}${texts.toMend}</a
-    >`;
+    >
+  </details>`;
 
 /** @param {ItemImport} dryRun */
 function depositNote({ ignoredColumns = [] }) {
@@ -153,25 +210,11 @@ function depositNote({ ignoredColumns = [] }) {
 }
 
 /** @param {ItemImport} dryRun */
-function importButton(dryRun) {
-  const open = openQuestions(dryRun);
-  return html`${open ? html`<p class="hot" role="status">${texts.answerFirst(open)}</p>` : nothing}
-    <button
-      class="go big"
-      ?disabled=${open > 0 || !takenCount(dryRun) || isRunning('import')}
-      @click=${() => importFile(dryRun)}
-    >
-      ${texts.takeThem(takenCount(dryRun))}
+const importButton = dryRun =>
+  html`${newCategories(dryRun).length ? html`<p class="soft">${texts.confirmsRest}</p>` : nothing}
+    <button class="go big" ?disabled=${!draft.dryRun || isRunning('import')} @click=${() => importFile(dryRun)}>
+      ${texts.takeThem(itemCount(dryRun))}
     </button>`;
-}
-
-/** @param {ItemImport} dryRun */
-function summary(dryRun) {
-  const held = dryRun.accepted - takenCount(dryRun);
-  return held
-    ? texts.someHeld(takenCount(dryRun), held)
-    : texts.wouldChange(dryRun.accepted, dryRun.changes?.added ?? 0);
-}
 
 /** @param {ItemImport} dryRun */
 function mainErrorNote({ mainError, lines }) {
@@ -184,29 +227,51 @@ function mainErrorNote({ mainError, lines }) {
   </p>`;
 }
 
-export function fileSheet() {
-  const { file, dryRun } = draft;
-  return file
-    ? modal(
-        file.name,
-        html` ${dryRun?.accepted ? html`<p><b>${summary(dryRun)}</b></p>` : nothing}
-        ${dryRun ? mainErrorNote(dryRun) : nothing}
-        ${preview(draft, { price: amount => price(Number(amount)), onSale: () => texts.offSale })}
-        ${dryRun?.accepted ? changes(dryRun) : nothing} ${dryRun?.rejected ? errors(dryRun) : nothing}
-        ${dryRun ? html`${depositNote(dryRun)}${unitFields(draft)}${categoryQuestions(dryRun)}${doubtQuestions(dryRun)}` : nothing}
-        ${
-          dryRun?.accepted
-            ? html`<p class="soft">${texts.countedThen(`${localDate(countedAt())} ${formatTime(countedAt())}`)}</p>`
-            : nothing
-        }
-        ${progress(draft)}
-        ${
-          draft.problem === 'price_unit_unclear'
-            ? html`<div class="pair">${unitButton('major')}${unitButton('minor')}</div>`
-            : nothing
-        }
-        ${dryRun?.accepted ? importButton(dryRun) : nothing}`,
-        () => draft.open(null),
-      )
-    : null;
+/**
+ * An old file still has the goods and their prices.
+ * @param {ItemImport} dryRun
+ */
+const oldStockButton = ({ mainError }) =>
+  mainError?.code === 'count_too_old'
+    ? html`<button @click=${() => draft.choose({ uncounted: 'all' })}>${texts.withoutStock}</button>`
+    : nothing;
+
+const readAgain = () => draft.choose({});
+
+/**
+ * Shows how the file was read. This is folded away if the preview has goods to show.
+ * @param {ItemImport | null} dryRun
+ */
+const readingPart = dryRun =>
+  html`<details ?open=${draft.showsColumns || !dryRun?.changes?.outcome?.onSale}>
+    <summary>${texts.howRead}</summary>
+    <div class="stack">
+      ${preview(draft, { price: amount => price(Number(amount)), onSale: () => texts.offSale })}
+      ${
+        dryRun?.accepted
+          ? html`${unitPart(dryRun.priceUnit)}
+              <p class="soft">${texts.countedThen(`${localDate(countedAt())} ${formatTime(countedAt())}`)}</p>`
+          : nothing
+      }
+      ${unitFields(draft)}
+    </div>
+  </details>`;
+
+/** @param {ItemImport} dryRun */
+const resultPart = dryRun =>
+  html`${outcomePart(dryRun)}${mainErrorNote(dryRun)}${oldStockButton(dryRun)}${dryRun.accepted ? changes(dryRun) : nothing}${depositNote(dryRun)}
+  ${answerList(dryRun, draft)}${categoryQuestions(dryRun, readAgain)}${doubtQuestions(dryRun, draft)}
+  ${dryRun.rejected ? errors(dryRun) : nothing}${otherCategories(dryRun, readAgain)}`;
+
+function content() {
+  const question = shown && openQuestion(shown, draft);
+  if (shown && question && !draft.problem)
+    return html`${answerList(shown, draft)}${questionPart(question, draft)}${progress(draft)}`;
+  const dryRun = draft.dryRun || draft.isReading ? shown : null;
+  return html`${dryRun ? resultPart(dryRun) : nothing} ${shown ? readingPart(dryRun) : nothing} ${progress(draft)}
+  ${draft.problem === 'price_unit_unclear' ? html`<div class="pair">${unitButton('major')}${unitButton('minor')}</div>` : nothing}
+  ${dryRun?.accepted ? importButton(dryRun) : nothing}
+  ${draft.message && !dryRun && shown ? html`<button @click=${() => draft.file && openFile(draft.file)}>${texts.startAgain}</button>` : nothing}`;
 }
+
+export const fileSheet = () => (draft.file ? modal(draft.file.name, content(), () => draft.open(null)) : null);

@@ -163,12 +163,13 @@ class ImportPageTest extends PageTest {
     }
 
     @Test
-    void aShopAnswersForEachNewCategoryBeforeItImports() {
+    void aShopIsAskedOnlyAboutDoubtfulCategories() {
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
         respondToItemImports(_ -> """
                 {"id": "1", "accepted": 3, "rejected": 0, "errors": [], "changes": {"added": 3, "categories": [
                  {"name": "Dairy"}, {"name": "Wine", "licence": "alcohol", "ageRestricted": true},
-                 {"name": "Hard Seltzer"}, {"name": "Tea", "answered": true}], "waivedLicences": ["tobacco", "food"]}}""");
+                 {"name": "Hard Seltzer", "suggestedLicence": "alcohol"},
+                 {"name": "Tea", "answered": true}], "waivedLicences": ["tobacco", "food"]}}""");
         platform.stubs.put("PUT " + STORE + "/categories", body -> {
             uploads.add(String.valueOf(body.get("items")));
             return body;
@@ -176,20 +177,20 @@ class ImportPageTest extends PageTest {
         Locator sheet = page.getByRole(AriaRole.DIALOG);
 
         choose(page.locator("main"));
+        assertThat(sheet.getByLabel("Restriction of Hard Seltzer")).hasValue("alcohol");
+        assertThat(sheet.getByLabel("Restriction of Dairy")).isHidden();
+        assertThat(sheet.getByText("Import 3 items")).isEnabled();
+        assertThat(uploads.getLast()).contains("licences=alcohol%3AHard+Seltzer");
+        sheet.getByText("New categories").click();
         assertThat(sheet).containsText("Set by the operator. Alcohol: licence and age check");
         assertThat(sheet.getByLabel("Restriction of Dairy")).containsText("Tobacco: age check");
-        sheet.getByLabel("Restriction of Dairy").selectOption("tobacco");
-        assertThat(sheet).containsText("1 category needs an answer");
-        assertThat(sheet.getByText("Import 3 items")).isDisabled();
-        sheet.getByLabel("Restriction of Hard Seltzer").selectOption("alcohol");
-        sheet.getByLabel("Restriction of Dairy").selectOption("none");
         sheet.getByLabel("Picture of Dairy").selectOption("carton");
         assertThat(Browsers.obstacles(page)).isEmpty();
         screenshot(page, "import-categories");
         press(page, "Import 3 items");
 
         assertThat(sheet).hasCount(0);
-        assertThat(uploads.get(1))
+        assertThat(uploads.get(uploads.size() - 2))
                 .isEqualTo("[{name=Dairy, ageRestricted=false, picture=goods/carton/sky},"
                         + " {name=Hard Seltzer, licence=alcohol, ageRestricted=true}]");
         assertThat(uploads.getLast()).contains("/imports?");
@@ -198,26 +199,64 @@ class ImportPageTest extends PageTest {
     @Test
     void aShopConfirmsSomeOfTheRowsThatLookWrong() {
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
-        respondToItemImports(_ -> """
-                {"id": "1", "lines": 10, "accepted": 4, "rejected": 6, "errors": [],
+        respondToItemImports(query -> """
+                {"id": "1", "lines": 10, "accepted": %d, "rejected": 6, "errors": [],
                  "mainError": {"code": "malformed", "lines": 6, "column": "PVP", "message": "It is no amount."},
                  "changes": {"doubtCount": 4, "heldBack": 2, "doubts": [
                   {"line": 2, "name": "Test", "reason": "price_zero"}, {"line": 3, "name": "Free bag", "reason": "price_zero"},
                   {"line": 4, "name": "Lager", "reason": "restricted_name", "licence": "alcohol"},
-                  {"line": 5, "name": "Beer nuts", "reason": "restricted_name", "licence": "alcohol"}]}}""");
+                  {"line": 5, "name": "Beer nuts", "reason": "restricted_name", "licence": "alcohol"}]}}""".formatted(query.contains("confirmedLines=3") ? 3 : 2));
         Locator sheet = page.getByRole(AriaRole.DIALOG);
 
         choose(page.locator("main"));
-        assertThat(sheet).containsText("2 items will be updated, and 2 held back");
+        assertThat(sheet).containsText("2 items will be updated");
         assertThat(sheet).containsText("6 of 10 rows have the same error. It is no amount. Correct the column “PVP”");
         sheet.getByLabel("Free bag").uncheck();
-        sheet.getByLabel("Beer nuts").uncheck();
+        sheet.getByLabel("Beer nuts").selectOption("none");
+        sheet.getByLabel("Lager").selectOption("medicine");
         assertThat(Browsers.obstacles(page)).isEmpty();
         screenshot(page, "import-doubts");
         press(page, "Import 3 items");
 
         assertThat(sheet).hasCount(0);
-        assertThat(uploads.getLast()).contains("/imports?").endsWith("&review=true&confirmedLines=3,5");
+        assertThat(uploads.getLast())
+                .contains("/imports?")
+                .contains("&review=true&confirmedLines=3,5&lineLicences=4:medicine&");
+    }
+
+    @Test
+    void aShopAnswersWithRealRowsAndIsNotAskedAgain() {
+        Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
+        UnaryOperator<String> result = query -> """
+                {"id": "1", "accepted": 4, "rejected": 2, "reading": %s, "questions": [
+                 {"parameter": "priceColumn", %s "options": [
+                  {"value": "2", "label": "Cena 1", "examples": [{"name": "Coffee", "value": "2.80"}]},
+                  {"value": "3", "label": "Cena 2", "examples": [{"name": "Coffee", "value": "3.00"}]}]},
+                 {"parameter": "addTax", %s "options": [{"value": "0", "label": "Cena 2"}]}],
+                 "changes": {"outcome": {"onSale": 2, "soldOut": 1, "offSale": 0, "restricted": 0, "withoutPrice": 2,
+                  "repeated": 1, "firstGoods": [{"name": "Coffee", "price": {"amount": 369, "currency": "CNY"}}]}}}""".formatted(
+                        reading("", "{\"heading\": \"Cena 1\"}", "{}"),
+                        query.contains("priceColumn=3") ? "\"answer\": \"3\"," : "",
+                        query.contains("addTax=23") ? "\"answer\": \"23\"," : "");
+        respondToItemImports(result::apply);
+        Locator sheet = page.getByRole(AriaRole.DIALOG);
+
+        choose(page.locator("main"));
+        sheet.getByText("3.00").click();
+        sheet.getByLabel("add this rate").fill("23 %");
+        assertThat(sheet).not().containsText("Import 3");
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        press(page, "Add tax");
+        assertThat(sheet).containsText("2 items will be on sale. 3 cannot be ordered: 1 sold out, 2 without a price.");
+        assertThat(sheet).containsText("¥3.69");
+        press(page, "Import 3 items");
+        assertThat(sheet).hasCount(0);
+
+        earlierImports = result.apply(uploads.getLast());
+        choose(page.locator("main"));
+        press(page, "Import 3 items");
+        assertThat(sheet).hasCount(0);
+        assertThat(uploads.getLast()).contains("/imports?", "priceColumn=3", "addTax=23", "uncounted=missing");
     }
 
     @Test

@@ -112,7 +112,7 @@ class ChineseDistrictIT {
 
         preview(clerk, "cn-till-status.csv");
         assertThat(clerk.field("开业赠品纸巾")).isChecked();
-        assertThat(clerk.field("清爽啤酒")).isChecked();
+        assertThat(clerk.field("清爽啤酒")).hasValue("alcohol");
         clerk.button("导入 3 种").scrollIntoViewIfNeeded();
         look(clerk, "doubts").press("导入 3 种").sees("3 种商品已更新");
         look(clerk, "items").open("/store/#/handling").field("由谁配送").selectOption("optional");
@@ -123,8 +123,7 @@ class ChineseDistrictIT {
         // The page takes the time of the file for that of the stock count, which must be recent.
         var justSaved = new FilePayload(file, "text/csv", Files.readAllBytes(FILES.resolve(file)));
         clerk.follow("商品").page().getByLabel("导入表格").setInputFiles(justSaved);
-        clerk.sees("新分类").page().getByLabel("的销售限制").all().forEach(field -> field.selectOption("none"));
-        return clerk;
+        return clerk.sees("将上架销售");
     }
 
     /// The calendar marks New Year and the Spring Festival of 2027, of which only the coming days are offered.

@@ -68,9 +68,9 @@ record TwoShops(FirstDay day, CodeSender sms, Path outputs) {
                 """);
         Page page = grocer.follow("Items").page();
         page.getByLabel("Import spreadsheet").setInputFiles(items);
+        page.getByText("New categories").click();
         page.getByLabel("叶菜 in the shop").selectOption("Merged into 时令蔬菜");
         page.getByLabel("系统保留 in the shop").selectOption("hidden");
-        page.getByLabel("Restriction of").all().forEach(field -> field.selectOption("none"));
         return shoot(grocer, "categories").press("Import 4 items").sees("4 items updated");
     }
 
