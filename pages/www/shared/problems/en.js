@@ -60,6 +60,9 @@ export default {
   count_required:
     'Enter a quantity. Items in a machine, and those only for group buys and programmes, must be counted.',
   item_counted: 'This item is counted. Enter a quantity of 0 instead.',
+  adjustment_differs: 'This receipt was already reported with another quantity.',
+  restriction_protected: 'Only a person who has logged in can lift this restriction.',
+  unit_needs_price: 'Enter the price for the new unit.',
   unit_in_use: 'Open orders contain this item. Change its unit after they are picked up.',
   not_sold_by_weight: 'This item is not sold by weight.',
   way_not_offered: 'This payment method is not available.',

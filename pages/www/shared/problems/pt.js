@@ -62,6 +62,9 @@ export default {
   count_required:
     'Indique a quantidade. Os artigos de máquinas e os reservados a compras em grupo e programas têm de ser contados.',
   item_counted: 'Este artigo é contado. Indique a quantidade 0.',
+  adjustment_differs: 'Este talão já foi comunicado com outra quantidade.',
+  restriction_protected: 'Só uma pessoa com sessão iniciada pode levantar esta restrição.',
+  unit_needs_price: 'Indique o preço da nova unidade.',
   unit_in_use: 'Há encomendas com este artigo. Mude a unidade depois de saírem.',
   not_sold_by_weight: 'Este artigo não é vendido a peso.',
   way_not_offered: 'Esta forma de pagamento não está disponível.',
