@@ -15,7 +15,7 @@ export const THUMBNAIL_SIZE = { side: 480, bytes: 50_000 };
  * @param {File} file @param {Size} size
  * @returns {Promise<Blob>}
  */
-async function shrink(file, { side, bytes }) {
+export async function shrink(file, { side, bytes }) {
   const picture = await createImageBitmap(file);
   const scale = Math.min(1, side / Math.max(picture.width, picture.height));
   const canvas = document.createElement('canvas');

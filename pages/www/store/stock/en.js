@@ -20,6 +20,7 @@ export default {
   item: 'Item',
   inStock: 'In stock',
   offSale: 'Not on sale',
+  photos: 'Item photos',
   bringFile: 'Import spreadsheet',
   takeFile: 'Export spreadsheet',
   ordersNeed: count => `Orders need ${count} more`,

@@ -20,6 +20,7 @@ export default {
   item: 'Artigo',
   inStock: 'Em stock',
   offSale: 'Fora de venda',
+  photos: 'Fotos dos artigos',
   bringFile: 'Importar tabela',
   takeFile: 'Exportar tabela',
   ordersNeed: count => `${count} em falta nas encomendas`,

@@ -78,6 +78,14 @@ const editLabels = () =>
     .then(module => (labelsModule = module).openLabels())
     .catch(failure => showToast(errorMessage(failure)));
 
+/** @type {typeof import('../photos/photos.js') | null} */
+let photosModule = null;
+
+const addPhotos = () =>
+  queueImport(() => import('../photos/photos.js'))
+    .then(module => (photosModule = module).openPhotos())
+    .catch(failure => showToast(errorMessage(failure)));
+
 /**
  * The file import's module, loaded when the first file is chosen.
  * @type {typeof import('../file/file.js') | null}
@@ -114,6 +122,7 @@ function onSearchKey(event) {
  * @param {string} code
  */
 export function scanned(code) {
+  if (photosModule?.isOpen()) photosModule.find(code);
   // Ignores the scan while a new item or another dialog is open.
   if (itemModule?.isOpen() ? itemModule.isNew() : document.querySelector('dialog')) return;
   openScanned(code).catch(failure => showToast(errorMessage(failure)));
@@ -213,6 +222,7 @@ const toolbar = () =>
         <a class="button" href="/v1/stores/${storeState.id}/items-export" download="${storeState.profile?.name}.csv"
           >${texts.takeFile}</a
         >
+        <button @click=${addPhotos}>${texts.photos}</button>
         <button @click=${editLabels}>${goodsTexts.scaleLabels}</button>
       </div>
     </details>
@@ -249,7 +259,11 @@ startPolling();
 export function stock() {
   const specialSheet = specialModule?.specialSheet();
   const sheet =
-    specialSheet ?? itemModule?.itemSheet(editSpecial) ?? labelsModule?.labelsSheet() ?? fileModule?.fileSheet();
+    specialSheet ??
+    itemModule?.itemSheet(editSpecial) ??
+    labelsModule?.labelsSheet() ??
+    photosModule?.photosSheet() ??
+    fileModule?.fileSheet();
   // A changed item keeps its row. New and imported items need their places in the list.
   const isClosed = hadSheet && !sheet;
   if (isClosed && !isEditing) resetOrder();

@@ -18,6 +18,7 @@ export default {
   item: '商品',
   inStock: '库存',
   offSale: '已下架',
+  photos: '商品照片',
   bringFile: '导入表格',
   takeFile: '导出表格',
   ordersNeed: (/** @type {number | string} */ count) => `订单还缺 ${count}${typeof count === 'number' ? ' 件' : ''}`,

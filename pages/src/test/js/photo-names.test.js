@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { matchPictures } from '../../../www/store/photos/match.js';
+
+const ITEMS = [
+  { sku: 'c1', name: 'Cola', size: '1.5 l', barcodes: ['049000050103'] },
+  { sku: 'c2', name: 'Cola', size: '15 l' },
+  { sku: 'ARZ-001-0123456789ab', name: 'Arroz' },
+  { sku: '7', name: 'Pão de água', secondName: '面包' },
+];
+
+const matches = (...names) =>
+  Object.fromEntries(
+    matchPictures(
+      names.map(name => ({ name })),
+      ITEMS,
+    ).map(({ file, items }) => [file.name, items.map(({ sku }) => sku).join()]),
+  );
+
+test('a picture is named by barcode, item number or name', () => {
+  for (const [name, skus] of Object.entries({
+    '0049000050103.JPG': 'c1',
+    '049000050103_side.png': 'c1',
+    'arz_001.jpeg': 'ARZ-001-0123456789ab',
+    'pao-de-agua (2).webp': '7',
+    '面包.jpg': '7',
+    'cola 1,5L.jpg': 'c1',
+    'Cola.jpg': 'c1,c2',
+    'IMG_0007.jpg': '',
+  }))
+    assert.deepEqual(matches(name), { [name]: skus });
+});
+
+test('an item gets only the picture that names it most exactly', () => {
+  assert.deepEqual(matches('Cola.jpg', 'c1_2.jpg', 'c1.jpg'), { 'c1.jpg': 'c1', 'Cola.jpg': 'c2', 'c1_2.jpg': '' });
+});

@@ -1,0 +1,68 @@
+/// Finds the items that pictures show, by the names of their files.
+
+/** @typedef {Pick<import('../../types.js').Item, 'sku' | 'name' | 'secondName' | 'size' | 'barcode' | 'barcodes'>} Named */
+
+/** Matches the hash that an import adds to an item number such as `ARZ/001`. */
+const HASH = /-[0-9a-f]{12}$/;
+/** Matches the end of a copy's or a further picture's name: ` (2)`, `_1`, `-front`. */
+const SUFFIX = /\s*[(（]\d+[)）]$|[-_](?:\d{1,2}|front|main|主图)$/i;
+
+/**
+ * A file's name cannot have every sign, and its case and accents vary. `1.5 l` still differs from `15 l`.
+ * @param {string} text
+ */
+const keyOf = text =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[\u0300-\u036f]/g, '')
+    .replace(/[^\p{L}\p{M}\d]+/gu, (signs, at, all) => (/\d\d/.test(all[at - 1] + all[at + signs.length]) ? '.' : ''))
+    .replace(/^0+(?=\d+$)/, '');
+
+/**
+ * @template {Named} Item
+ * @param {Item[]} items
+ * @param {(item: Item) => (string | undefined)[]} textsOf
+ */
+function indexBy(items, textsOf) {
+  /** @type {Map<string, Item[]>} */
+  const index = new Map();
+  for (const item of items)
+    for (const key of new Set(textsOf(item).map(text => keyOf(text ?? ''))))
+      if (key) index.set(key, [...(index.get(key) ?? []), item]);
+  return index;
+}
+
+/**
+ * Gives each item at most one picture. A name applies to all sizes of the goods, and a code outranks a name.
+ * @template {Named} Item
+ * @template {{name: string}} Picture
+ * @param {Picture[]} files
+ * @param {Item[]} items
+ * @returns {{file: Picture, items: Item[], isSpare: boolean}[]} a spare picture's items all have a better one
+ */
+export function matchPictures(files, items) {
+  const byCode = indexBy(items, item => [item.sku, item.sku.replace(HASH, ''), item.barcode, ...(item.barcodes ?? [])]);
+  const bySize = indexBy(items, ({ name, size }) => [size && `${name} ${size}`]);
+  const byName = indexBy(items, item => [item.name, item.secondName]);
+  /** @param {string} text */
+  const withCode = text => {
+    const found = byCode.get(keyOf(text)) ?? [];
+    return found.length > 1 ? found.filter(({ sku }) => sku === text) : found;
+  };
+  /** @param {string} text */
+  const lookUp = text => [withCode(text), bySize.get(keyOf(text)) ?? [], byName.get(keyOf(text)) ?? []];
+  const ranked = files.map(file => {
+    const stem = file.name.replace(/\.\w{3,4}$/, '');
+    const tries = [...lookUp(stem), ...lookUp(stem.replace(SUFFIX, '')), withCode(/\d{12,}/.exec(stem)?.[0] ?? '')];
+    const rank = tries.findIndex(found => found.length);
+    return { file, rank, found: tries[rank] ?? [] };
+  });
+  const taken = new Set();
+  return ranked
+    .sort((a, b) => a.rank - b.rank || a.file.name.localeCompare(b.file.name, 'en', { numeric: true }))
+    .map(({ file, found }) => {
+      const free = found.filter(item => !taken.has(item) && taken.add(item));
+      return { file, items: free, isSpare: found.length > 0 && !free.length };
+    });
+}
