@@ -124,7 +124,7 @@ store-service:
     any: {operator: imports a new store's items}
   listOffers:
     own: {store: is the store, chain: the store belongs to the chain}
-    any: {operator: acts for a store whose POS is down}
+    any: {operator: acts for a store whose POS is down, service: prints the store's ticket}
   getOffer:
     own: {store: received the offer, chain: the offer went to a store of the chain}
     any: {operator: acts for a store whose POS is down}

@@ -370,6 +370,7 @@ class StoreAccessIT {
                     .naming("orderId", others.orderId(), others.offerId());
         };
         allowOfferOwners(walk, "listOffers", list);
+        walk.on("listOffers").as(Role.SERVICE, () -> list.apply(by(Tokens.service()), offered()));
         allowOfferOwners(walk, "getOffer", (call, offered) -> call.get("/v1/offers/" + offered.offerId()));
         allowOfferOwners(
                 walk, "acceptOffer", (call, offered) -> call.post("/v1/offers/" + offered.offerId() + "/accept"));

@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -88,7 +89,7 @@ class OffersController implements OffersApi {
             @Nullable String ifNoneMatch,
             @Nullable String cursor,
             Integer limit) {
-        requireOwn(storeId);
+        requireOwn(storeId, access::readable);
         State requestedState = state == null ? null : constant(State.class, state.getValue());
         Cursor after = Page.after(cursor);
         boolean isLongPoll =
@@ -128,7 +129,7 @@ class OffersController implements OffersApi {
         access.requireEditorRole();
         OfferedOrder offered =
                 routings.findOffered(offerId).orElseThrow(() -> new ProblemException(Problem.notFound()));
-        requireOwn(offered.offer().storeId());
+        requireOwn(offered.offer().storeId(), access::editable);
         return ResponseEntity.ok(wire(offered));
     }
 
@@ -157,14 +158,14 @@ class OffersController implements OffersApi {
                 offerId, report == null ? null : instantOrNull("happenedAt", report.getHappenedAt())));
     }
 
-    /// Rejects a caller who may not edit the store. It checks the index first, because POS clients poll
+    /// Rejects a caller who fails the check. It tries the index first, because POS clients poll
     /// constantly, and falls back to the database.
-    private void requireOwn(UUID storeId) {
+    private void requireOwn(UUID storeId, Consumer<UUID> check) {
         if (index.map()
                 .find(storeId)
                 .filter(indexedStore -> access.isOwn(indexedStore.store()))
                 .isEmpty()) {
-            access.editable(storeId);
+            check.accept(storeId);
         }
     }
 
