@@ -37,7 +37,7 @@ export const TABLES = {
   FailureReason: [CONSOLE, 'courier.fails', 'resident/order/money.endReasons'],
   Fault: ['city.faults', 'city/orders/record.faults'],
   HoldReason: ['city.holdReasons'],
-  'ImportDoubt.reason': ['store/file.doubts restricted_name=alcohol'],
+  'ImportDoubt.reason': ['store/file.doubts'],
   IncidentDecision: [CONSOLE],
   IncidentReason: [CONSOLE, 'city.incidents'],
   'ItemFileSkippedRow.reason': ['shared/import.reasons'],
