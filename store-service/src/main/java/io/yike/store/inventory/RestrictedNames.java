@@ -137,7 +137,12 @@ public final class RestrictedNames {
                 found = kind.licence();
             }
         }
-        return found;
+        // A drink may be named only by its brand and strength.
+        boolean isBrand = found == null
+                && category != null
+                && STRENGTH.matcher(name).find()
+                && kindOfCategory(category) == Licence.ALCOHOL;
+        return isBrand ? Licence.ALCOHOL : found;
     }
 
     static @Nullable Licence kindOfCategory(String category) {

@@ -26,6 +26,7 @@ class RestrictedNamesTest {
             ALCOHOL  | 零食     | 泡药用米酒
             ALCOHOL  | 日用品   | 青岛啤酒500ml
             ALCOHOL  | 礼盒     | 白酒精品52度送酒杯
+            ALCOHOL  | 浓香白酒 | 山间月52度125ml
             MEDICINE | 日用品   | 布洛芬缓释胶囊
                      | 泳装     | 酒红连体泳衣
                      | 家具     | 酒吧高脚凳
