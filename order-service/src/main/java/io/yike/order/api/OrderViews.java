@@ -160,6 +160,7 @@ class OrderViews {
                                     stateOf(takeBacksById.get(order.id())));
                         }
                         case AS_STORE -> {
+                            view.getLines().forEach(line -> inStoresWords(line, order));
                             // A store sees no recipient and no address, and sees the
                             // payment only if it collects the money itself.
                             view.discount(
@@ -359,6 +360,19 @@ class OrderViews {
                 .total(Wire.moneyOrNull(line.item().forAll()));
         order.state().findAcceptance().ifPresent(acceptance -> addFilled(view, acceptance));
         return view;
+    }
+
+    /// Gives a line that was seen at another store the accepting store's own SKU and name, which its till knows.
+    private static void inStoresWords(OrderLineJson view, Order order) {
+        if (view.getSeenAtStoreId() == null) {
+            return;
+        }
+        view.seenAtStoreId(null);
+        Listings.atAcceptingStore(order, view.getLine()).ifPresent(own -> {
+            String sku = Objects.requireNonNullElse(own.sku(), view.getSku());
+            view.sku(sku).name(own.name()).secondName(own.secondName());
+            Objects.requireNonNull(view.getFilled()).sku(sku).storeSku(null);
+        });
     }
 
     private static void addFilled(OrderLineJson view, Acceptance acceptance) {

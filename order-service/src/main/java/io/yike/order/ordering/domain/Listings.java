@@ -17,20 +17,25 @@ public final class Listings {
     public static Listing ofOrdered(Order order, int line) {
         BasketLine ordered = order.item(line);
         UUID seenAt = ordered.listing() == null ? null : ordered.seenAtStoreId();
-        Listing listing = order.state().findAcceptance().stream()
+        Listing listing = atAcceptingStore(order, line)
                 // The buyer keeps seeing what they chose, however another store words it.
-                .filter(acceptance -> seenAt == null || seenAt.equals(acceptance.storeId()))
-                .flatMap(acceptance -> acceptance.lines().stream())
-                .filter(filled -> filled.line() == line && filled.outcome() != FilledLine.LineOutcome.SUBSTITUTED)
-                .flatMap(filled -> Optional.ofNullable(filled.listing()).stream())
-                // A store names an item that it does not carry by its SKU.
-                .filter(named -> !ordered.sku().equals(named.name()))
-                .findFirst()
+                .filter(_ -> seenAt == null || order.state().findStoreId().equals(Optional.of(seenAt)))
                 .orElse(Objects.requireNonNullElse(ordered.listing(), Listing.NONE));
         String ownName = ordered.name();
         return ownName != null && (listing.name() == null || order.buyer().pricedBy() == PricedBy.PLATFORM)
                 ? listing.named(ownName)
                 : listing;
+    }
+
+    /// Returns how the store that accepted the order lists an ordered item.
+    public static Optional<Listing> atAcceptingStore(Order order, int line) {
+        return order.state().findAcceptance().stream()
+                .flatMap(acceptance -> acceptance.lines().stream())
+                .filter(filled -> filled.line() == line && filled.outcome() != FilledLine.LineOutcome.SUBSTITUTED)
+                .flatMap(filled -> Optional.ofNullable(filled.listing()).stream())
+                // A store names an item that it does not carry by its SKU.
+                .filter(named -> !order.item(line).sku().equals(named.name()))
+                .findFirst();
     }
 
     /// Returns the listing of the goods in the bag.
