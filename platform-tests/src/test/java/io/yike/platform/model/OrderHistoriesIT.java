@@ -15,7 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Runs `yike.histories` random histories, whose seeds count from `yike.seed`, and then [RandomCarts].
+/// Runs `yike.histories` random histories, whose seeds count from `yike.seed`, and then [RandomCarts],
+/// [RandomGoods] and [CourierOnlyOrders].
 class OrderHistoriesIT {
 
     private static final int QUICK_RUN = 4;
@@ -47,6 +48,11 @@ class OrderHistoriesIT {
             if (failures.isEmpty()) {
                 advanceToMondayMorning(services);
                 new RandomCarts(services, FIRST_SEED).run();
+                advanceToMondayMorning(services);
+                new RandomGoods(services, FIRST_SEED).run().forEach(happening -> covered.add("goods: " + happening));
+                advanceToMondayMorning(services);
+                new CourierOnlyOrders(new District(services, FIRST_SEED + HISTORIES)).run();
+                assertThat(services.violatedInvariants()).isEmpty();
             }
         }
 
@@ -58,6 +64,8 @@ class OrderHistoriesIT {
                     .containsAll(Stream.of(Kind.values())
                             .map(kind -> kind + " completed")
                             .toList())
+                    .contains("goods: another number", "goods: decline", "goods: timeout", "goods: passing on")
+                    .contains("goods: accepted for later", "goods: failed")
                     .contains("shortage", "weight", "substitute", "price change", "pause", "closed day")
                     .contains("postponement", "cancellation", "refund", "refund of an item", "erasure")
                     .contains("courier", "own delivery", "wrong tap", "nobody home", "late hand-over", "second trip")

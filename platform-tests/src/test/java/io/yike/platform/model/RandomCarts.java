@@ -4,7 +4,7 @@ import static io.yike.platform.model.District.OPERATOR;
 import static io.yike.platform.model.District.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class RandomCarts {
 
     void run() {
         List<String> stores = List.of(openStore(0), openStore(1), openStore(2));
-        letServicesWork();
+        services.pass(Duration.ofSeconds(2));
         List<Pick> shown = new ArrayList<>(shelf("&special=true&everySpecial=true"));
         assertThat(shown).hasSize(stores.size());
         shown.addAll(shelf(""));
@@ -180,7 +180,7 @@ final class RandomCarts {
             cartTotal += goods + shownFee(group.path("seller"), goods);
             orderIds.add(place(group.at("/seller/storeId").asString(), lines));
         }
-        letServicesWork();
+        services.pass(Duration.ofSeconds(2));
 
         Map<String, Long> paidPrices = new LinkedHashMap<>();
         long paid = 0;
@@ -223,12 +223,5 @@ final class RandomCarts {
                 .ok()
                 .path("orderId")
                 .asString();
-    }
-
-    private void letServicesWork() {
-        Instant until = services.now().plusSeconds(2);
-        while (services.now().isBefore(until)) {
-            services.advance(until);
-        }
     }
 }

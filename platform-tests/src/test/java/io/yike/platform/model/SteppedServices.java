@@ -27,6 +27,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -178,6 +179,14 @@ final class SteppedServices implements AutoCloseable {
             now = Instant.parse(reached);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Lets the services work for this long.
+    void pass(Duration time) {
+        Instant until = now.plus(time);
+        while (now.isBefore(until)) {
+            advance(until);
         }
     }
 

@@ -103,7 +103,7 @@ class CatalogueController implements CatalogueApi {
         List<StoreShelf> shelves =
                 inReach.find(Wire.datum(datum).toWgs84(lat, lng), fulfilment(fulfilment), onlyStoreId);
         boolean isSearch = q != null && !q.isBlank();
-        boolean showsKept = !isSearch && skus != null && Boolean.TRUE.equals(includeKept);
+        boolean showsKept = !isSearch && (skus != null || sameAs != null) && Boolean.TRUE.equals(includeKept);
         Products visible = new Products(
                 showsKept ? shelves.stream().map(StoreShelf::withKept).toList() : shelves);
         Products all = Boolean.TRUE.equals(everySpecial) ? visible.withEverySpecial() : visible;

@@ -47,12 +47,14 @@ public class ChangeLog {
              WHERE store.confirmed_by IS NOT NULL
             """;
 
+    /// A placeholder is the item that a counter order has created for an unknown SKU. Buyers do not see it.
     private static final String ITEM_COLUMNS = """
             SELECT item.store_id, item.sku, item.name, item.category, item.picture, item.price_amount, item.price_currency,
                    item.capability, item.licence, item.on_sale, item.missing_since IS NOT NULL AS missing, item.on_hand,
                    item.second_name, item.size, item.keywords, item.kept, item.special_until, item.sold_out_until,
                    CASE WHEN item.special_amount = item.price_amount AND item.lowest_amount > item.price_amount
                         THEN least(item.lowest_amount, item.regular_amount) END AS former_amount,
+                   item.name = item.sku AND item.counted_at IS NULL AND item.on_hand = item.reserved AS placeholder,
                    item.reserved, item.unit_grams, concat_ws(' ', item.barcode, item.other_barcodes) AS barcodes,
             """ + StoreCategories.COLUMNS;
 
@@ -214,7 +216,9 @@ public class ChangeLog {
                 row.uuid("store_id"),
                 row.text("sku"),
                 new ShelfItem(
-                        row.flag("on_sale") && !setting.isHidden() ? available : ShelfItem.OFF_SALE,
+                        row.flag("on_sale") && !row.flag("placeholder") && !setting.isHidden()
+                                ? available
+                                : ShelfItem.OFF_SALE,
                         new Money(row.number("price_amount"), row.text("price_currency")),
                         constantOrNull(
                                 Capability.class, row.findText("capability").orElse(null)),

@@ -69,7 +69,7 @@ public record Goods(String sku, String name, @Nullable String size, List<String>
             String candidate = store.skuOf(i < 0 ? sku : barcodes.get(i));
             ShelfItem item = store.shelf().get(candidate);
             if (item != null && isSameAs(of(candidate, item.label()))) {
-                if (item.available() > 0) {
+                if (item.spare(0) > 0) {
                     return candidate;
                 }
                 soldOut = soldOut == null ? candidate : soldOut;

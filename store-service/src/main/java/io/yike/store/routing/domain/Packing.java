@@ -204,6 +204,9 @@ public sealed interface Packing {
                 && change.quantity() > 0) {
             return AnswerRefusal.MORE_THAN_ACCEPTED;
         }
+        if (line.sku().equals(OfferedLine.NO_ITEM) && change.quantity() > line.reserved()) {
+            return AnswerRefusal.ITEM_SOLD_OUT;
+        }
         Integer grams = change.grams();
         Weight ordered = line.weight();
         if (grams != null && ordered == null) {

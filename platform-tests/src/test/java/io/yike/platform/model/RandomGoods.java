@@ -1,0 +1,272 @@
+package io.yike.platform.model;
+
+import static io.yike.platform.model.District.OPERATOR;
+import static io.yike.platform.model.District.money;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/// Orders from independent stores whose item numbers, barcodes, names and sizes collide, and of whose goods some are
+/// not
+/// counted. The stores decline, stay silent, pass orders on, pause and reopen. The buyer must get the chosen goods, and
+/// an order may fail only if no store can supply them.
+final class RandomGoods {
+
+    /// Out of reach of every [District].
+    private static final Map<String, Double> HOME = Map.of("lat", 36.0, "lng", 110.0);
+
+    private static final List<String> PRODUCTS = List.of("Cola", "Milk", "Juice", "Soup", "Broth");
+
+    /// The last two are in the range that stores assign themselves, and each store swaps them or not.
+    private static final List<String> BARCODES =
+            List.of("6928804011142", "6901234567892", "96385074", "2000000000015", "2000000000022");
+
+    private static final int PACKAGED = 3;
+    private static final int ORDERS = 30;
+
+    private final SteppedServices services;
+    private final Random random;
+    private final List<String> stores = new ArrayList<>();
+    private final List<Item> items = new ArrayList<>();
+    private final Set<String> paused = new HashSet<>();
+    private final Set<String> covered = new HashSet<>();
+
+    /// An item, and what is really in its pack.
+    private record Item(
+            String store, String sku, String name, int product, boolean sixPack, long price, boolean inStock) {
+
+        boolean isKnownToBe(Item other) {
+            return product == other.product
+                    && sixPack == other.sixPack
+                    && (product < PACKAGED || (sku.equals(other.sku) && name.equals(other.name)));
+        }
+    }
+
+    RandomGoods(SteppedServices services, long seed) {
+        this.services = services;
+        this.random = new Random(seed);
+    }
+
+    /// Returns what has happened at least once.
+    Set<String> run() {
+        IntStream.range(0, 6).forEach(this::openStore);
+        for (int order = 0; order < ORDERS; order++) {
+            List.copyOf(paused).forEach(this::pauseOrReopen);
+            pauseOrReopen(anyOf(stores));
+            services.pass(Duration.ofSeconds(2));
+            List<Item> shown = shelf();
+            for (Item item : items) {
+                assertThat(shown.stream().filter(item::isKnownToBe).count())
+                        .as("How often the shop shows %s", item)
+                        .isBetween(paused.contains(item.store()) ? 0L : 1L, 1L);
+            }
+            buy(anyOf(shown.stream().filter(Item::inStock).toList()), order % 5 == 4);
+        }
+        return covered;
+    }
+
+    private void openStore(int number) {
+        Map<String, Object> profile = new HashMap<>(Map.of("name", "Store " + number, "address", "1 Market Street"));
+        profile.put("point", Map.of("lat", 36.001 + number * 0.002, "lng", 110.0));
+        profile.putAll(Map.of("timeZone", Shop.ZONE.getId(), "hours", Shop.hours(Set.of())));
+        profile.putAll(Map.of("reach", Map.of("radiusMetres", 3000), "loadCap", 100, "ownDelivery", "always"));
+        String store = services.stores
+                .post(OPERATOR, "/v1/stores", profile)
+                .ok()
+                .path("id")
+                .asString();
+        stores.add(store);
+        // 80000006 happens to end in its check digit.
+        List<String> skus = new ArrayList<>(List.of("80000002", "80000003", "80000004", "80000005", "80000006"));
+        Collections.shuffle(skus, random);
+        List<String> barcodes = new ArrayList<>(BARCODES);
+        Collections.shuffle(barcodes.subList(PACKAGED, barcodes.size()), random);
+        for (int product = 0; product < PRODUCTS.size(); product++) {
+            boolean sixPack = product < PACKAGED && random.nextInt(3) == 0;
+            String name = anyOf(List.of("", "Fresh ")) + PRODUCTS.get(product) + " "
+                    + (product >= PACKAGED
+                            ? "500 ml"
+                            : anyOf(sixPack ? List.of("6×500 ml", "0,5L*6") : List.of("500 ml", "500毫升", "0.5 L")));
+            var item = new Item(
+                    store,
+                    skus.get(product),
+                    name,
+                    product,
+                    sixPack,
+                    anyOf(List.of(300L, 300L, 350L)),
+                    random.nextInt(6) > 0);
+            Map<String, Object> fields =
+                    new HashMap<>(Map.of("name", name, "price", money(item.price()), "barcode", barcodes.get(product)));
+            fields.putAll(
+                    item.inStock() && random.nextBoolean()
+                            ? Map.of("uncounted", true)
+                            : Map.of("onHand", item.inStock() ? ORDERS : 0));
+            services.stores
+                    .put("store:" + store, "/v1/stores/" + store + "/items/" + item.sku(), fields)
+                    .ok();
+            items.add(item);
+        }
+    }
+
+    private List<Item> shelf() {
+        return services.stores.get(OPERATOR, "/v1/products?lat=36&lng=110&limit=100").ok().findValues("sizes").stream()
+                .flatMap(JsonNode::valueStream)
+                .map(size -> item(size.path("storeId").asString(), size))
+                .toList();
+    }
+
+    private void buy(Item chosen, boolean forLater) {
+        String buyer = "resident:" + UUID.randomUUID();
+        JsonNode placed = place(buyer, chosen, forLater);
+        String path = "/v1/orders/" + placed.path("orderId").asString();
+        long agreed = placed.at("/lines/0/unitPrice/amount").asLong();
+        Set<String> refused = new HashSet<>();
+        Instant giveUpAt = services.now().plus(Duration.ofHours(2));
+        while (services.now().isBefore(giveUpAt)) {
+            services.pass(Duration.ofSeconds(2));
+            JsonNode order = services.orders.get(buyer, path).ok();
+            assertThat(order.at("/lines/0/name").asString()).isEqualTo(chosen.name());
+            switch (order.path("state").asString()) {
+                case "placed" -> services.advance(giveUpAt);
+                case "offered" -> answer(order, chosen, refused);
+                case "accepted" -> {
+                    if (!passOn(order, chosen, refused)) {
+                        covered.add(forLater ? "accepted for later" : "accepted");
+                        services.orders
+                                .post(OPERATOR, path + "/cancel", Map.of("reason", "changed_mind"))
+                                .ok();
+                        return;
+                    }
+                }
+                default -> {
+                    covered.add("failed");
+                    assertThat(items)
+                            .as("The stores that could still supply %s", order)
+                            .noneMatch(item -> item.isKnownToBe(chosen)
+                                    && item.inStock()
+                                    && item.price() <= agreed
+                                    && !paused.contains(item.store())
+                                    && !refused.contains(item.store()));
+                    return;
+                }
+            }
+        }
+        throw new AssertionError("The order of " + chosen + " did not end");
+    }
+
+    private JsonNode place(String buyer, Item chosen, boolean forLater) {
+        var line = Map.of(
+                "sku",
+                chosen.sku(),
+                "seenAtStoreId",
+                chosen.store(),
+                "quantity",
+                1,
+                "substitution",
+                anyOf(List.of("allowed", "refused")));
+        Map<String, Object> request =
+                new HashMap<>(Map.of("fulfilment", "delivery", "destination", HOME, "lines", List.of(line)));
+        if (forLater) {
+            request.put("window", District.window(services.now().plusSeconds(1800), 60));
+        }
+        request.put(
+                "quoteId",
+                services.orders.post(buyer, "/v1/quotes", request).ok().path("quoteId"));
+        request.put("destination", Map.of("point", HOME, "address", District.ADDRESS));
+        request.putAll(Map.of("recipient", District.RECIPIENT, "payment", Map.of("method", "cash")));
+        return services.orders.post(buyer, "/v1/orders", request).ok();
+    }
+
+    private void answer(JsonNode order, Item chosen, Set<String> refused) {
+        String store = order.path("storeId").asString();
+        JsonNode offer = services.stores
+                .get("store:" + store, "/v1/stores/" + store + "/offers?state=open")
+                .ok()
+                .at("/items/0");
+        if (offer.isMissingNode()) {
+            // The next store holds an order for later, and gets its offer when that is due.
+            services.pass(Duration.ofSeconds(30));
+            return;
+        }
+        assertIsOwnItemOf(store, offer, chosen);
+        pauseOrReopen(
+                anyOf(stores.stream().filter(other -> !other.equals(store)).toList()));
+        services.pass(Duration.ofSeconds(2));
+        String path = "/v1/offers/" + offer.path("id").asString();
+        int choice = random.nextInt(5);
+        if (choice < 2) {
+            services.stores.post("store:" + store, path + "/accept", Map.of()).ok();
+            return;
+        }
+        refused.add(store);
+        if (choice == 2
+                && Sale.time(offer, "/expiresAt").isBefore(services.now().plusSeconds(61))) {
+            covered.add("timeout");
+            services.pass(Duration.ofSeconds(61));
+        } else {
+            covered.add("decline");
+            services.stores
+                    .post("store:" + store, path + "/decline", Map.of("reason", "store_too_busy"))
+                    .ok();
+        }
+    }
+
+    private boolean passOn(JsonNode order, Item chosen, Set<String> refused) {
+        String store = order.path("storeId").asString();
+        String path = "/v1/orders/" + order.path("orderId").asString();
+        JsonNode atStore = services.orders.get("store:" + store, path).ok();
+        assertIsOwnItemOf(store, atStore, chosen);
+        if (!atStore.has("canPassOn") || random.nextInt(3) > 0) {
+            return false;
+        }
+        covered.add("passing on");
+        refused.add(store);
+        services.orders
+                .post("store:" + store, path + "/pass-on", Map.of("reason", "store_too_busy"))
+                .ok();
+        return true;
+    }
+
+    private void assertIsOwnItemOf(String store, JsonNode offerOrOrder, Item chosen) {
+        JsonNode line = offerOrOrder.at("/lines/0");
+        Item supplied = item(store, line);
+        assertThat(supplied.isKnownToBe(chosen))
+                .as("%s is %s", supplied, chosen)
+                .isTrue();
+        assertThat(line.path("name").asString()).isEqualTo(supplied.name());
+        covered.add(supplied.sku().equals(chosen.sku()) ? "the same number" : "another number");
+    }
+
+    private void pauseOrReopen(String store) {
+        boolean pauses = !paused.remove(store) && paused.add(store);
+        services.stores
+                .put(
+                        "store:" + store,
+                        "/v1/stores/" + store + "/availability",
+                        Map.of("state", pauses ? "paused" : "open"))
+                .ok();
+    }
+
+    private Item item(String store, JsonNode line) {
+        return items.stream()
+                .filter(item -> item.store().equals(store) && item.sku().equals(Sale.sku(line)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private <T> T anyOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

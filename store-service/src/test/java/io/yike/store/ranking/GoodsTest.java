@@ -1,0 +1,85 @@
+package io.yike.store.ranking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GoodsTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            10021         | 6928804011142 | A-77           | 6928804011142 | true
+            6928804011142 |               | A-77           | 6928804011142 | true
+            036000291452  |               | 0036000291452  |               | true
+            1             | 96385074      | 2              | 96385074      | true
+            96385074      | 96385074      | 2              | 96385074      | true
+            96385074      |               | 96385074       |               | false
+            96385074      |               | 2              | 96385074      | false
+            0000096385074 |               | 0000096385074  |               | false
+            6928804011143 |               | 6928804011143  |               | false
+            1             | 6928804011143 | 2              | 6928804011143 | false
+            1             | 2000000000015 | 2              | 2000000000015 | false
+            1             | 200000000011  | 2              | 200000000011  | false
+            1             | 400000000015  | 2              | 400000000015  | false
+            1             | 20000011      | 2              | 20000011      | false
+            1             | 00000017      | 2              | 00000017      | false
+            """)
+    void onlyAManufacturersBarcodeJoinsDifferentNames(
+            String sku, @Nullable String barcode, String otherSku, @Nullable String otherBarcode, boolean same) {
+        assertSame(goods(sku, "Cola", barcode), goods(otherSku, "可口可乐", otherBarcode), same);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            可口可乐 500ml   | 可口可乐汽水500毫升  | true
+            Cola 0,5 L       | 500ML Cola bottle    | true
+            Cola 33 cl       | Cola 330ml*1罐       | true
+            Cola 6x330ml     | 可乐330ml×6罐        | true
+            Cola 330mlx6     | Cola 330 ml, 6-pack  | true
+            Rice 1.000 g     | 大米 2斤             | true
+            Beans 16 oz      | Beans 454 g          | true
+            Pepsi Max 330 ml | Pepsi 330ml          | true
+            Cola             | Cola 330 ml          | true
+            Cola 330 ml      | Cola 500 ml          | false
+            Cola 330 ml      | Cola 6×330 ml        | false
+            Cola 330 ml      | 6罐装可乐330ml       | false
+            Cola 330 ml      | 可乐330ml*24整箱     | false
+            Cola 330 ml      | Cola, pack of 6      | false
+            鸡蛋 10枚        | 鸡蛋 30枚            | false
+            """)
+    void theSizesUnderOneBarcodeMustAgree(String name, String otherName, boolean same) {
+        assertSame(goods("1", name, "6928804011142"), goods("2", otherName, "6928804011142"), same);
+    }
+
+    @Test
+    void sizesInWordsMustBeEqual() {
+        List<String> code = List.of("6928804011142");
+        Goods large = Goods.of("1", ItemName.of("Gloves", "L"), code);
+
+        assertSame(large, Goods.of("2", ItemName.of("Rubber gloves", "l"), code), true);
+        assertSame(large, Goods.of("2", ItemName.of("Gloves", "XL"), code), false);
+    }
+
+    @Test
+    void withoutABarcodeBothTheNumberAndTheNameMustBeEqual() {
+        Goods buns = goods("1001", "Buns 4 pcs", null);
+
+        assertSame(buns, goods("1001", "BUNS 4pcs", null), true);
+        assertSame(buns, goods("1002", "Buns 4 pcs", null), false);
+        assertSame(buns, goods("1001", "Buns 8 pcs", null), false);
+        assertSame(buns, Goods.unknown("1001"), false);
+    }
+
+    private static Goods goods(String sku, String name, @Nullable String barcode) {
+        return Goods.of(sku, ItemName.of(name, null), Stream.ofNullable(barcode).toList());
+    }
+
+    private static void assertSame(Goods one, Goods other, boolean same) {
+        assertThat(List.of(one.isSameAs(other), other.isSameAs(one))).containsOnly(same);
+    }
+}
