@@ -136,6 +136,15 @@ function weighedRow(line) {
   </li>`;
 }
 
+/** @param {import('../types.js').Item} item */
+function priceAndStock(item) {
+  const isWeighed = item.unit === 'weight';
+  const price = (isWeighed ? pricePerWeight : formatMoney)(sellingPrice(item));
+  return item.uncounted && item.available
+    ? price
+    : `${price} · ${texts.left(isWeighed ? weight(item.available) : item.available)}`;
+}
+
 export const goodsView = () =>
   html`<label class="find"
       >${icon('search')}<input
@@ -159,14 +168,7 @@ export const goodsView = () =>
                 html`<li>
                   <button type="button" class="plain grow named" @click=${() => addItem(item)}>
                     ${icon('plus')}${thumbnailsFor(storeState.items ?? [])(item)}<span class="grow"
-                      ><b>${itemName(item)}</b
-                      ><small
-                        >${
-                          item.unit === 'weight'
-                            ? `${pricePerWeight(sellingPrice(item))} · ${texts.left(weight(item.available))}`
-                            : `${formatMoney(sellingPrice(item))} · ${texts.left(item.available)}`
-                        }</small
-                      ></span
+                      ><b>${itemName(item)}</b><small>${priceAndStock(item)}</small></span
                     >
                   </button>
                 </li>`,

@@ -38,7 +38,8 @@ test('adds up pieces and weighed goods', async () => {
 test("pins specials and a store's own goods, and keeps two stores' item numbers apart", async () => {
   const cart = await openCart();
   cart.setQuantity({ ...MILK, storeId: 'a' }, 1);
-  cart.setQuantity({ ...MILK, storeId: 'b', price: yuan(900), formerPrice: yuan(1250) }, 2);
+  cart.plan.supplies.set('a milk', { seller: { storeId: 'b' }, storeSku: '7' });
+  cart.setQuantity({ ...MILK, sku: '7', storeId: 'b', price: yuan(900), formerPrice: yuan(1250) }, 2);
   cart.setQuantity({ sku: '1001', name: 'Noodles', storeId: 'a' }, 1);
   cart.scope.storeId = 'b';
   cart.setQuantity({ sku: '1001', name: 'Gourd', storeId: 'b' }, 1);

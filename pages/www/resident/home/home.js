@@ -16,6 +16,7 @@ import {
   categories,
   categoryName,
   findSizes,
+  itemsOf,
   point,
   popularPath,
   promiseText,
@@ -166,26 +167,27 @@ const productRow = (title, link, path, products) =>
 function orderAgainRow() {
   const order = recentOrders()?.find(each => each.state === 'completed' && !each.sandbox);
   if (!order) return nothing;
-  const sizes = findSizes([...new Set(order.lines.map(line => line.sku))]);
+  const sizes = findSizes(itemsOf(order));
   // The row repeats the whole order, and age-restricted goods are never suggested.
   if (sizes.some(({ product }) => product.ageRestricted)) return nothing;
   return productRow(
     texts.orderAgain,
     texts.addAll,
     `/resident/shop/?again=${order.orderId}#/basket`,
-    sizes.map(({ product, size: bought }) => ({ ...product, id: bought.sku, sizes: [bought] })),
+    sizes.map(({ product, size: bought }) => ({ ...product, id: bought.storeId + bought.sku, sizes: [bought] })),
   );
 }
 
 function goods() {
   /** @type {Product[]} */
   const popular = cachedGet(popularPath())?.items ?? [];
+  const onSale = popular.filter(product => !isSoldOut(product) && !product.ageRestricted);
   const failure = !popular.length && loadErrorOf(popularPath());
   return html`${failure ? errorNote(failure, () => refresh()) : nothing}${orderAgainRow()}${categoryGrid()}${productRow(
-    shopTexts.popular,
+    onSale.slice(0, MAX_TILES).every(product => product.bestSeller) ? shopTexts.popular : shopTexts.nearbyGoods,
     texts.seeAll,
     '/resident/shop/',
-    popular.filter(product => !isSoldOut(product) && !product.ageRestricted),
+    onSale,
   )}`;
 }
 

@@ -32,6 +32,9 @@ import { canPayOnline } from '../shared/wallet.js';
  * @typedef {{
  *   seller?: import('../../types.js').Seller,
  *   onlyThisStore?: boolean,
+ *   sku?: string,
+ *   seenAtStoreId?: string,
+ *   storeSku?: string,
  *   price?: Money,
  *   formerPrice?: Money,
  *   reason?: import('../../types.js').CartPlan['unavailable'][number]['reason'],
@@ -166,12 +169,15 @@ export function emptyBasket(orderId, lines) {
 export const pendingOrderKey = () => `ordering ${me.id}${scopeId()}`;
 
 /**
- * Finds an item's line. Two stores may use one SKU for different goods, so another store's must have the same name.
+ * Finds an item's line. Another store's item has a line only if the plan supplies that line with it.
  * @param {Article} item
  */
 const lineOf = (item, lines = basket.lines) =>
   lines.find(line => lineKey(line) === lineKey(item)) ??
-  lines.find(line => line.sku === item.sku && !line.isPinned && (!line.storeId || line.name === item.name));
+  lines.find(line => {
+    const { seller, storeSku } = supplyOf(line);
+    return line.storeId ? seller?.storeId === item.storeId && storeSku === item.sku : line.sku === item.sku;
+  });
 
 /** @param {Article} item */
 export const countOf = item => lineOf(item)?.quantity ?? 0;
@@ -254,6 +260,13 @@ export function basketTotal(lines = basket.lines) {
 }
 
 /**
+ * The store whose SKU an order's line has.
+ * @param {Order} order
+ * @param {Order['lines'][number]} line
+ */
+export const storeOfLine = (order, line) => line.seenAtStoreId ?? order.storeId ?? order.onlyStoreId;
+
+/**
  * Replaces the cart with an earlier order's lines.
  * @param {Order} order
  */
@@ -266,7 +279,7 @@ export function fillFromOrder(order) {
     if (existing) existing.grams = Math.min(MAX_GRAMS, (existing.grams ?? 0) + grams);
     else
       basket.lines.push({
-        ...articleOf({ ...ordered, name, storeId: order.storeId ?? order.onlyStoreId }),
+        ...articleOf({ ...ordered, name, storeId: storeOfLine(order, ordered) }),
         isOldPrice: true,
         quantity,
         grams,

@@ -7,7 +7,7 @@ import { me } from '../shared/frame.js';
 import { cachedGet } from '../shared/cache.js';
 import { userPlace } from '../shared/place.js';
 import { texts as residentTexts } from '../shared/texts.js';
-import { basket, basketTotal, scope, supplyOf } from './basket.js';
+import { basket, basketTotal, scope, storeOfLine, supplyOf } from './basket.js';
 import { deliveryPlace } from './addresses.js';
 import { texts } from './texts.js';
 
@@ -16,14 +16,14 @@ import { texts } from './texts.js';
 /** @typedef {import('../../types.js').Seller} Seller */
 /** @typedef {import('../../types.js').ProductCategory} Category */
 
-/** The maximum number of SKUs in one request. */
-const SKUS = 50;
+/** The number of items that always fit into one request. */
+const MAX_ITEMS = 25;
 
 /** Returns the point to shop for: the delivery address, else the resident's position, else the open store's, else the city's centre. */
 export const point = () =>
   scope.machineId ? scope.point : (deliveryPlace()?.point ?? userPlace.point ?? scope.point ?? city.centre);
 
-const where = () => `lat=${point()?.lat}&lng=${point()?.lng}&fulfilment=${basket.fulfilment}`;
+export const where = () => `lat=${point()?.lat}&lng=${point()?.lng}&fulfilment=${basket.fulfilment}`;
 
 const sellersPath = () => `/v1/sellers?${where()}${scope.storeId && `&onlyStoreId=${scope.storeId}`}`;
 
@@ -66,19 +66,26 @@ export const itemOf = (product, size) => ({
 });
 
 /**
- * Returns the current data of these SKUs in their order, without those that no store sells here.
- * @param {string[]} skus
+ * Names the items of an order as `storeId:sku`.
+ * @param {import('../../types.js').Order} order
  */
-export function findSizes(skus) {
-  /** @type {Product[]} */
-  const products =
-    (skus.length &&
-      cachedGet(productsPath(`&limit=${SKUS}&skus=${[...skus].slice(0, SKUS).sort().map(encodeURIComponent)}`))
-        ?.items) ||
-    [];
-  return skus.flatMap(sku =>
-    products.flatMap(product => product.sizes.filter(size => size.sku === sku).map(size => ({ product, size }))),
+export const itemsOf = order =>
+  order.lines.flatMap(line =>
+    storeOfLine(order, line) && !line.unlisted ? `${storeOfLine(order, line)}:${line.sku}` : [],
   );
+
+/** @param {string[]} items each as `storeId:sku` */
+export const sameAsQuery = items => `&limit=${MAX_ITEMS}&sameAs=${items.slice(0, MAX_ITEMS).sort()}`;
+
+/**
+ * Returns the same goods as they are sold here now, in the items' order, without those that no store sells.
+ * @param {string[]} items each as `storeId:sku`
+ */
+export function findSizes(items, path = productsPath(sameAsQuery(items))) {
+  /** @type {Product[]} */
+  const products = (items.length && cachedGet(path)?.items) || [];
+  const all = products.flatMap(product => product.sizes.map(size => ({ product, size })));
+  return [...new Set(items.flatMap(item => all.filter(({ size }) => size.sameAs?.includes(item))))];
 }
 
 /** @returns {import('../../types.js').Order[] | undefined} the resident's latest orders, newest first */

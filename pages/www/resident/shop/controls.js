@@ -119,16 +119,14 @@ const countIn = ({ sizes }) => sizes.reduce((count, size) => count + countOf(siz
  * @param {Product} product
  */
 export function sizesOf({ sizes }) {
-  const labels = sizes
-    .flatMap(({ size }) => size ?? [])
-    .map(localizeSize)
-    .join(' / ');
+  const labels = [...new Set(sizes.flatMap(({ size }) => size ?? []))].map(localizeSize).join(' / ');
   const shown = sizes.find(each => each.availability !== 'sold_out') ?? sizes[0];
   return [
     labels,
     shown && unitPrice(shown),
     sizes[0]?.unit === 'weight' && texts.byWeight,
     sizes.every(isAheadOnly) && texts.aheadOnly,
+    sizes.some(each => each.specialElsewhere) && texts.specialElsewhere,
   ]
     .filter(Boolean)
     .join(' · ');
@@ -142,6 +140,15 @@ export const nameButton = product =>
   html`<button class="opener" aria-haspopup="dialog" @click=${() => openSheet('item', product)}>
     ${nameOf(product)}
   </button>`;
+
+/**
+ * Stores can give one name to goods of their own, such as bread.
+ * @param {Item[]} sizes
+ */
+const chooseText = sizes =>
+  sizes.every(({ size }) => size === sizes[0]?.size) && sizes[0]?.storeId !== sizes[1]?.storeId
+    ? texts.chooseStore
+    : texts.chooseSize;
 
 /** @param {Product} product */
 export function buyRow(product) {
@@ -158,7 +165,7 @@ export function buyRow(product) {
       aria-haspopup="dialog"
       @click=${() => openSheet('item', product)}
     >
-      ${texts.chooseSize}<span class="sr"> ${nameOf(product)}</span>${cartBadge(countIn(product))}
+      ${chooseText(sizes)}<span class="sr"> ${nameOf(product)}</span>${cartBadge(countIn(product))}
     </button>
   </div>`;
 }
@@ -175,7 +182,7 @@ export function compactBuyRow(product) {
   return html`<div class="buy">
     ${priceOf(size, !isOne)}<button
       class="add go"
-      aria-label=${isOne ? texts.add(nameOf(size)) : `${texts.chooseSize} ${nameOf(product)}`}
+      aria-label=${isOne ? texts.add(nameOf(size)) : `${chooseText(sizes)} ${nameOf(product)}`}
       @click=${() => (isOne ? addOne(itemOf(product, size)) : openSheet('item', product))}
     >
       ${icon('plus')}${cartBadge(countIn(product))}

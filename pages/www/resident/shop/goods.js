@@ -14,6 +14,7 @@ import {
   categories,
   categoryName,
   findSizes,
+  itemsOf,
   noDeliveryReason,
   popularPath,
   productsPath,
@@ -125,22 +126,23 @@ export const productList = products =>
 function favouriteProducts() {
   /** @type {Map<string, number>} */
   const orderCounts = new Map();
-  for (const { sku } of recentOrders()?.flatMap(order => order.lines) ?? [])
-    orderCounts.set(sku, (orderCounts.get(sku) ?? 0) + 1);
-  const skus = [...orderCounts]
+  for (const item of recentOrders()?.flatMap(itemsOf) ?? []) orderCounts.set(item, (orderCounts.get(item) ?? 0) + 1);
+  const items = [...orderCounts]
     .sort((one, other) => other[1] - one[1])
     .slice(0, MAX_FAVOURITES)
-    .map(([sku]) => sku);
-  return [...new Set(findSizes(skus).map(({ product }) => product))].filter(product => !product.ageRestricted);
+    .map(([item]) => item);
+  return [...new Set(findSizes(items).map(({ product }) => product))].filter(product => !product.ageRestricted);
 }
 
-function favouritesPart() {
-  const favourites = favouriteProducts();
-  return favourites.length
-    ? html`<h2>${texts.usual}</h2>
-        ${productList(favourites)}`
+/**
+ * @param {string} title
+ * @param {Product[]} products
+ */
+const titledList = (title, products) =>
+  products.length
+    ? html`<h2>${title}</h2>
+        ${productList(products)}`
     : nothing;
-}
 
 /**
  * Keeps the search in the URL, without a history entry for each letter.
@@ -280,6 +282,7 @@ export function goodsView(query, categoryId, store) {
   const others = items.filter(
     ({ id, ageRestricted }) => (query || categoryId || !ageRestricted) && !favourites.some(each => each.id === id),
   );
+  const bestSellers = others.filter(product => product.bestSeller);
   return {
     title: store?.name ?? texts.shop,
     header: header(query, store),
@@ -292,7 +295,7 @@ export function goodsView(query, categoryId, store) {
           () => (query || categoryId || scope.storeId ? nothing : nearby(module => module.sellersNearby())),
           () =>
             query || categoryId || !campaigns().length ? nothing : offers(module => module.shopOffers(campaigns())),
-          () => (query || categoryId ? nothing : favouritesPart()),
+          () => (query || categoryId ? nothing : titledList(texts.usual, favourites)),
           () => html`
             ${
               isApproximate && items.length
@@ -300,14 +303,17 @@ export function goodsView(query, categoryId, store) {
                     ${notFound(module => module.otherSearchLinks(query))}`
                 : nothing
             }
-            ${
-              others.length
-                ? html`<h2>
-                      ${query ? texts.results : category ? categoryName(category) : (store?.popular ?? texts.popular)}
-                    </h2>
-                    ${productList(categoryId === SPECIALS ? specialRows(others) : others)}`
-                : nothing
-            }
+            ${titledList(store?.popular ?? texts.popular, bestSellers)}
+            ${titledList(
+              query
+                ? texts.results
+                : category
+                  ? categoryName(category)
+                  : bestSellers.length
+                    ? texts.moreGoods
+                    : texts.allGoods,
+              categoryId === SPECIALS ? specialRows(others) : others.filter(product => !product.bestSeller),
+            )}
             ${
               failure
                 ? errorNote(failure, () => refresh('/v1/products'))

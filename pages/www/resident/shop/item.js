@@ -5,8 +5,8 @@ import { itemPicture } from '../../shared/goods.js';
 import { formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
 import { inLanguage, nameOf, localizeSize } from '../../shared/names.js';
 import { unitPrice } from '../../shared/unit-price.js';
-import { countOf } from './basket.js';
-import { isAheadOnly, itemOf } from './catalogue.js';
+import { countOf, lineKey } from './basket.js';
+import { isAheadOnly, itemOf, sellerName } from './catalogue.js';
 import { addOne, cartBadge, priceOf, stepper, struckOut } from './controls.js';
 import { sellerRow } from './seller/seller.js';
 import { closeSheet, sheetOf, sheetWithClose } from './sheets.js';
@@ -38,7 +38,20 @@ function descriptionParts(description) {
   };
 }
 
-/** The SKU of the selected size. */
+/**
+ * Offers the same goods at another store's special price.
+ * @param {ReturnType<typeof itemOf>} item
+ */
+function specialRow(item) {
+  if (!item.specialElsewhere) return nothing;
+  const special = { ...item, ...item.specialElsewhere };
+  return html`<div class="row wrap">
+    <span class="grow">${texts.specialElsewhere}<small>${sellerName(special.storeId)}</small></span
+    >${priceOf(special)}${stepper(special, item.unit === 'weight')}
+  </div>`;
+}
+
+/** The `lineKey` of the selected size. */
 let chosen = '';
 
 /** @param {import('../../types.js').Product} product */
@@ -46,13 +59,13 @@ export function itemSheet(product) {
   const { sizes } = product;
   const inStock = sizes.filter(each => each.availability !== 'sold_out');
   const size =
-    sizes.find(({ sku }) => sku === chosen) ??
+    sizes.find(each => lineKey(each) === chosen) ??
     inStock.find(countOf) ??
     inStock.find(each => each.matched) ??
     inStock[0] ??
     sizes[0];
   if (!size) return nothing;
-  chosen = size.sku;
+  chosen = lineKey(size);
   const item = itemOf(product, size);
   const isWeighed = item.unit === 'weight';
   const details = [
@@ -93,11 +106,11 @@ export function itemSheet(product) {
                         .checked=${each === size}
                         ?disabled=${each.availability === 'sold_out'}
                         @change=${() => {
-                          chosen = each.sku;
+                          chosen = lineKey(each);
                           redraw();
                         }}
                       /><span
-                        >${each.size ? localizeSize(each.size) : nameOf(each)}<small
+                        >${each.size ? localizeSize(each.size) : nameOf(each)}${sizes.some(other => other.size === each.size && other.storeId !== each.storeId) ? html`<small>${sellerName(each.storeId)}</small>` : nothing}<small
                           >${
                             each.availability === 'sold_out'
                               ? texts.soldOut
@@ -118,9 +131,9 @@ export function itemSheet(product) {
           ? html`<div class="row"><b class="grow">${texts.inCart}</b>${stepper(item, isWeighed)}</div>`
           : nothing
       }
-      ${description.rows}${sellerRow(item.storeId)}
+      ${specialRow(item)}${description.rows}${sellerRow(item.storeId)}
       ${
-        countOf(item)
+        countOf(item) || countOf({ ...item, ...item.specialElsewhere })
           ? html`<button class="big go end" @click=${closeSheet}>${texts.done}</button>`
           : html`<button class="big go end" ?disabled=${size.availability === 'sold_out'} @click=${add}>
               <span class="grow">${size.availability === 'sold_out' ? texts.soldOut : texts.addToCart}</span

@@ -10,7 +10,7 @@ export default {
   ageCheck: 'The courier checks the recipient’s age',
   mustBeListed: 'Alcohol, tobacco and medicine must be listed items. Use a counter order for them.',
   looksRestricted: 'This looks like alcohol, tobacco or medicine.',
-  needsNoLicence: 'It is none of these',
+  needsNoLicence: 'It is not alcohol, tobacco or medicine',
   copyLink: 'Copy the tracking link',
   linkMeans: 'Send it to the customer. It shows the courier’s progress and the delivery code.',
 };

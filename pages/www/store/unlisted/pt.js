@@ -11,7 +11,7 @@ export default {
   ageCheck: 'O estafeta verifica a idade do destinatário',
   mustBeListed: 'Álcool, tabaco e medicamentos têm de ser artigos registados. Use uma encomenda ao balcão.',
   looksRestricted: 'Isto parece álcool, tabaco ou um medicamento.',
-  needsNoLicence: 'Não é nenhum destes',
+  needsNoLicence: 'Não é álcool, tabaco nem medicamento',
   copyLink: 'Copiar a ligação de seguimento',
   linkMeans: 'Envie-a ao cliente. Mostra o percurso do estafeta e o código de entrega.',
 };

@@ -36,10 +36,11 @@ const referenceAfter = ({ orderId }) => `after-${orderId}`;
 const successors = order => `/v1/orders?reference=${referenceAfter(order)}${me.query}`;
 
 /** @param {Order} order */
-const cartOf = ({ fulfilment, lines, window }) => ({
+const cartOf = ({ fulfilment, lines, window, onlyStoreId }) => ({
   fulfilment,
-  lines: lines.map(({ sku, name, quantity, weightGrams, substitution }) => ({
+  lines: lines.map(({ sku, seenAtStoreId = onlyStoreId, name, quantity, weightGrams, substitution }) => ({
     sku,
+    seenAtStoreId,
     name,
     quantity,
     weightGrams,
@@ -48,22 +49,6 @@ const cartOf = ({ fulfilment, lines, window }) => ({
   ...(window && Date.parse(window.end) > now() ? { window } : {}),
   ...me.bodyFields,
 });
-
-/** As in store-service, which leaves out the ranges for a store's own use. */
-const MANUFACTURERS_BARCODE = /^([3-9]\d{7}|[3-9]\d{12}|0?(?!000)[016-8]\d{11})$/;
-
-/**
- * Two stores may use one item number for different goods.
- * @param {Order} order
- * @param {Quote} quote
- */
-const hasSameGoods = (order, { lines = [] }) =>
-  lines.every(
-    ({ sku, name }) =>
-      !name ||
-      MANUFACTURERS_BARCODE.test(sku) ||
-      order.lines.some(line => line.sku === sku && line.name?.toLowerCase() === name.toLowerCase()),
-  );
 
 /**
  * Requests a quote from the next store, skipping stores that cannot be paid online on this device if the order was.
@@ -79,7 +64,7 @@ async function findNext(order) {
       body: { ...cartOf(order), destination: order.destination?.point, exceptStoreIds: except },
     });
     const canPay = !order.payment?.checkout || usableWays(quote.checkoutWays).length;
-    if (!quote.serviceable || (canPay && hasSameGoods(order, quote))) return quote;
+    if (!quote.serviceable || canPay) return quote;
     if (except.push(quote.storeId) > MOST_STORES) return { ...quote, serviceable: false };
   }
 }

@@ -17,7 +17,7 @@ function describeItem(order, { itemId, quantity, amount }) {
   if (!line) return { text: /** @type {Record<string, string>} */ (texts.keptFor)[itemId], discount: 0 };
   const own = line.filled ?? line;
   const packed = ((itemId.endsWith('-substitute') || !own.quantity) && line.substitute) || own;
-  const name = lineNameOf(packed.sku === line.sku ? line : packed);
+  const name = lineNameOf(packed.name || packed.sku !== line.sku ? packed : line);
   if (!quantity) return { text: name, discount: 0 };
   const price = packed.unitPrice.amount * quantity;
   const paid = packed.total ? (packed.total.amount * quantity) / packed.quantity : price;

@@ -10,6 +10,7 @@ import { consentNote, recordConsent } from '../../shared/consent.js';
 import { agentScript } from '../../shared/frame.js';
 import { cachedGet, errorNote } from '../../shared/cache.js';
 import { basket, saveBasket, isPrepaid, pieceCount, scope } from '../basket.js';
+import { orderSku } from '../groups/prices.js';
 import { emptyCart, fulfilmentSwitch } from '../cart.js';
 import { quotedStoreName } from '../catalogue.js';
 import { currentAddress, deliveryPlace } from '../addresses.js';
@@ -174,7 +175,7 @@ function goodsCard(quote) {
   const missing =
     programmeRuleText(quote) || couponStoreLacksGoods(quote)
       ? []
-      : orderLines().filter(line => quote?.missing?.some(({ sku }) => sku === line.sku));
+      : orderLines().filter(line => quote?.missing?.some(({ sku }) => sku === orderSku(line)));
   const storeName = quotedStoreName(quote, store);
   const total = totalOf(quote);
   const pieces = commonTexts.pieces(pieceCount(orderLines()));

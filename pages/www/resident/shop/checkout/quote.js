@@ -9,13 +9,13 @@ import { cellSizeFor, isUnpaid } from '../../orders.js';
 import { onlinePayment, payingPage } from '../../shared/wallet.js';
 import { refresh } from '../../shared/cache.js';
 import { me } from '../../shared/frame.js';
-import { basket, emptyBasket, isPrepaid, openBasket, pieceCount, scope, pendingOrderKey } from '../basket.js';
+import { basket, emptyBasket, isPrepaid, openBasket, pieceCount, scope, pendingOrderKey, supplyOf } from '../basket.js';
 import { currentAddress, savedAddresses } from '../addresses.js';
 import { ensurePlan, fixedStoreId, joined, nextGroup, orderLines, orderPoint, remainingLines } from '../groups/plan.js';
-import { quotedCost, unitCost } from '../groups/prices.js';
+import { quotedCost, unitCost, orderSku } from '../groups/prices.js';
 import { appliedCoupon, chooseCoupon, couponStoreField, totalOf } from './coupon-choice.js';
 import { hasMachines, skipsMachines } from './machines.js';
-import { isLoadingProgrammes, programmeFields } from '../programmes/allowances.js';
+import { isLoadingProgrammes, programmeFields, programmeSku } from '../programmes/allowances.js';
 
 /** @typedef {import('../basket.js').Line} Line */
 /** @typedef {import('../../../types.js').Quote} Quote */
@@ -48,7 +48,8 @@ let timer;
 const cartRequest = lines => ({
   fulfilment: basket.fulfilment,
   lines: joined(lines).map(line => ({
-    sku: line.sku,
+    sku: orderSku(line),
+    seenAtStoreId: scope.roundId || programmeSku(line) ? undefined : (supplyOf(line).seenAtStoreId ?? line.storeId),
     name: nameOf(line),
     quantity: line.quantity,
     weightGrams: line.grams,

@@ -6,7 +6,7 @@ import { deliveryPlace } from '../addresses.js';
 import { basket, lineKey, plan, scope, supplyOf } from '../basket.js';
 import { point } from '../catalogue.js';
 import { programmeLines } from '../programmes/allowances.js';
-import { priceChange } from './prices.js';
+import { orderSku, priceChange } from './prices.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../basket.js').Line} Line */
@@ -81,6 +81,7 @@ export function ensurePlan() {
   const key = JSON.stringify({
     destination: point(),
     fulfilment: basket.fulfilment,
+    matchGoods: true,
     lines: lines.map(({ sku, quantity, grams, storeId, isPinned, price, isOldPrice }) => ({
       sku,
       quantity,
@@ -146,12 +147,12 @@ export function orderPoint() {
  * Joins the lines of one order that have the same SKU, as after adding an item on two shelves.
  * @param {Line[]} lines
  */
-export function joined(lines) {
+export function joined(lines, skuOf = orderSku) {
   /** @type {Map<string, Line>} */
   const bySku = new Map();
   for (const line of lines) {
-    const first = bySku.get(line.sku);
-    if (!first) bySku.set(line.sku, { ...line });
+    const first = bySku.get(skuOf(line));
+    if (!first) bySku.set(skuOf(line), { ...line });
     else if (first.grams) first.grams += line.grams ?? 0;
     else first.quantity += line.quantity;
   }
@@ -163,10 +164,11 @@ export function joined(lines) {
  * @returns {Line[]}
  */
 export function remainingLines() {
+  const storeSku = (/** @type {Line} */ line) => supplyOf(line).storeSku ?? line.sku;
   const pinned = (/** @type {Group} */ { storeId, lines }) =>
-    joined(lines).map(line => {
+    joined(lines, storeSku).map(line => {
       const { price, formerPrice } = supplyOf(line).price ? supplyOf(line) : line;
-      return { ...line, storeId, price, formerPrice, isPinned: true };
+      return { ...line, sku: storeSku(line), storeId, price, formerPrice, isPinned: true };
     });
   return [
     ...laterGroups().flatMap(group => (storeGroups().length > 1 ? pinned(group) : group.lines)),

@@ -2,10 +2,17 @@
 import { formatMoney } from '../../../shared/i18n.js';
 import { nameOf, storeNameIn } from '../../../shared/names.js';
 import { costAt, supplyOf } from '../basket.js';
+import { programmeSku } from '../programmes/allowances.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../basket.js').Line} Line */
 /** @typedef {import('../../../types.js').Quote | null} Quote */
+
+/**
+ * The SKU under which a line is quoted and ordered.
+ * @param {Line} line
+ */
+export const orderSku = line => programmeSku(line) ?? supplyOf(line).sku ?? line.sku;
 
 /**
  * The price of one piece, or of the line's whole weight, as a quote states it.
@@ -17,7 +24,7 @@ export const unitCost = (line, price = supplyOf(line).price ?? line.price) => co
  * @param {Line} line
  * @param {Quote} [quote]
  */
-export const quotedCost = (line, quote) => quote?.lines?.find(({ sku }) => sku === line.sku)?.unitPrice;
+export const quotedCost = (line, quote) => quote?.lines?.find(({ sku }) => sku === orderSku(line))?.unitPrice;
 
 /**
  * Compares the price that the buyer saw with the quote's, or else with the plan's.
@@ -32,7 +39,7 @@ export function priceChange(line, quote) {
     !now ||
     was.amount === now.amount ||
     line.isOldPrice ||
-    quote?.missing?.some(({ sku }) => sku === line.sku)
+    quote?.missing?.some(({ sku }) => sku === orderSku(line))
   )
     return undefined;
   const { seller } = supplyOf(line);

@@ -9,10 +9,11 @@ import { loadStored } from '../../offline.js';
 import { cachedGet, loadErrorOf } from '../../shared/cache.js';
 import { me } from '../../shared/frame.js';
 import { basket, costOf, scope } from '../basket.js';
-import { allowancesPath } from '../catalogue.js';
+import { allowancesPath, findSizes, point, sameAsQuery, where } from '../catalogue.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Allowance} Allowance */
+/** @typedef {import('../basket.js').Line} Line */
 
 /** @returns {Allowance[]} */
 const allowances = () => (me.id && cachedGet(allowancesPath())?.items) || [];
@@ -49,14 +50,39 @@ const storeOf = allowance =>
     allowance.storeIds.includes(id),
   );
 
-/** @param {Allowance} allowance */
-const coveredLines = ({ goods, storeIds }) =>
-  basket.lines.filter(
-    line =>
-      !line.grams &&
-      (!line.isPinned || storeIds.includes(line.storeId ?? '')) &&
-      goods.some(({ sku }) => sku === line.sku),
+/** @param {Line} line */
+const itemName = ({ storeId, sku }) => `${storeId}:${sku}`;
+
+/**
+ * The request that finds, at the programme's store, the goods that were added from other stores.
+ * @param {Allowance} allowance
+ * @returns {string} empty if there are none
+ */
+function sameGoodsPath(allowance) {
+  const others = basket.lines.filter(
+    line => line.storeId && !line.isPinned && !allowance.storeIds.includes(line.storeId),
   );
+  return others.length && storeOf(allowance) && point()
+    ? `/v1/products?${where()}&onlyStoreId=${storeOf(allowance)}&includeKept=true${sameAsQuery(others.map(itemName))}`
+    : '';
+}
+
+/**
+ * The SKU under which the programme lists a line's goods, if it does.
+ * @param {Line} line
+ * @param {Allowance | undefined} allowance
+ * @returns {string | undefined}
+ */
+export function programmeSku(line, allowance = chosenProgramme()) {
+  if (!allowance || line.grams) return undefined;
+  const isOwn = !line.storeId || allowance.storeIds.includes(line.storeId);
+  const path = sameGoodsPath(allowance);
+  const sku = isOwn ? line.sku : path && findSizes([itemName(line)], path)[0]?.size.sku;
+  return allowance.goods.find(good => good.sku === sku)?.sku;
+}
+
+/** @param {Allowance} allowance */
+const coveredLines = allowance => basket.lines.filter(line => programmeSku(line, allowance));
 
 /** Returns the programme that covers the most cart lines. None for a machine, or a round with its own. */
 const closest = () =>
@@ -81,7 +107,8 @@ export function cartSubsidy() {
 
 /** Whether it is still unknown how the cart splits into orders. */
 export const isLoadingProgrammes = () =>
-  !scope.roundId && !cachedGet(allowancesPath()) && !loadErrorOf(allowancesPath());
+  !scope.roundId &&
+  [allowancesPath(), ...allowances().map(sameGoodsPath)].some(path => path && !cachedGet(path) && !loadErrorOf(path));
 
 /** A programme's goods are ordered first, and on their own. */
 export function programmeLines() {

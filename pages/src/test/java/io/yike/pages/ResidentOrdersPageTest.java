@@ -56,14 +56,18 @@ class ResidentOrdersPageTest extends PageTest {
     void homeShowsOneRowOfEachListAndTheShopHasTheRest() {
         new FakeShop(platform);
         var products = IntStream.range(0, 6)
-                .mapToObj(at -> FakeShop.product("牛奶 " + at, "Milk " + at, FakeShop.size("m" + at, "牛奶", "1 L", 990)))
+                .mapToObj(at -> FakeShop.product(
+                        "牛奶 " + at,
+                        "Milk " + at,
+                        FakeShop.size("m" + at, "牛奶", "1 L", 990)
+                                .replace("'unit'", "'sameAs': ['s1:m" + at + "'], 'unit'")))
                 .toList();
         var categories = IntStream.range(0, 10)
                 .mapToObj("{'id': 'c%1$s', 'name': 'Aisle %1$s'}"::formatted)
                 .toList();
         var lines = IntStream.range(0, 6).mapToObj("{'sku': 'm%s'}"::formatted).toList();
         api.stub("GET /v1/products", "{'items': %s, 'categories': %s}".formatted(products, categories));
-        api.lists("/v1/orders", "{'state': 'completed', 'lines': %s}".formatted(lines));
+        api.lists("/v1/orders", "{'state': 'completed', 'storeId': 's1', 'lines': %s}".formatted(lines));
         Page phone = browsers.open(
                 platform.uri() + "/resident/",
                 390,

@@ -201,13 +201,60 @@ class StoreShopPageTest extends PageTest {
         platform.stubs.put(
                 "POST /v1/quotes",
                 request -> json(
-                        String.valueOf(request.get("exceptStoreIds")).contains("s3")
+                        String.valueOf(request.get("lines")).contains("s1")
                                 ? quote("s2", "1001", 1300).replace("'sku'", "'name': 'Gourd', 'sku'")
                                 : quote("s3", "1001", 300).replace("'sku'", "'name': 'Noodles', 'sku'")));
 
         press(open("../order/?id=o0"), "Order there for ¥17.00");
 
         assertOrdered("s2", "1001");
+        assertThat(api.received("POST /v1/orders").findValuesAsString("seenAtStoreId"))
+                .containsExactly("s1");
+    }
+
+    @Test
+    void ordersALineUnderTheSkuAndStoreThatThePlanGives() {
+        plans(
+                "",
+                group(
+                        DAYBREAK,
+                        line(0, 300)
+                                .replace("'index'", "'sku': '77', 'seenAtStoreId': 's1', 'storeSku': '77', 'index'")));
+        Page phone = open("", DOOR);
+        press(phone, "Add to cart: Gourd");
+        press(phone, "Check out");
+        press(phone, "Place order ¥7.00");
+
+        assertOrdered("", "77");
+        assertThat(api.received("POST /v1/orders").findValuesAsString("seenAtStoreId"))
+                .containsExactly("s1");
+    }
+
+    @Test
+    void callsOnlyBoughtGoodsPopularAndOffersAnotherStoresSpecial() {
+        String special = "'specialElsewhere': {'storeId': 's2', 'sku': 'n2', 'price': %s, 'formerPrice': %s}, 'unit'"
+                .formatted(yuan(250), yuan(320));
+        shop.sells(
+                product("Noodles", "", size("noodles", "Noodles", "", 300).replace("'unit'", special))
+                        .replace("'sizes'", "'bestSeller': true, 'sizes'"),
+                product("Gourd", "", size("gourd", "Gourd", "", 1200), gourd()));
+        plans("", group(GREENS, line(0, 250)));
+        Page phone = open("", DOOR);
+        assertThat(phone.locator("h2:text('Popular nearby') + ul .opener")).hasText("Noodles");
+        assertThat(phone.locator("h2:text('More goods') + ul .opener")).hasText("Gourd");
+        screenshot(phone, "shop-same-goods");
+
+        press(phone, "Choose store Gourd");
+        assertThat(phone.locator("dialog .sizes .pick")).containsText(new String[] {"Daybreak", "Fang Greens"});
+        screenshot(phone, "shop-choose-store");
+        phone.keyboard().press("Escape");
+        press(phone, "Noodles");
+        phone.locator("dialog .stepper .add").click();
+        screenshot(phone, "shop-special-elsewhere");
+
+        var line = api.received("POST /v1/cart-plans").at("/lines/0");
+        assertThat(line.path("sku").asString() + " " + line.path("storeId").asString() + " " + line.path("pinned"))
+                .isEqualTo("n2 s2 true");
     }
 
     private void assertOrdered(String onlyStoreId, String sku) {
