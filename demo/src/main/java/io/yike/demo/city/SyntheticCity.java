@@ -15,6 +15,8 @@ import io.yike.demo.city.district.DistrictMap;
 import io.yike.demo.city.load.ChargedFees;
 import io.yike.demo.city.load.Corrections;
 import io.yike.demo.city.load.DeliveringStores;
+import io.yike.demo.city.load.IndependentShops;
+import io.yike.demo.city.load.IndependentShopsRush;
 import io.yike.demo.city.load.SideLoad;
 import io.yike.demo.city.load.VoucherRush;
 import io.yike.demo.city.load.Workloads;
@@ -393,6 +395,11 @@ public final class SyntheticCity implements DemoCity {
     }
 
     /// Opens a campaign, and returns when residents have competed for its vouchers and spent them.
+    public SideLoad startIndependentShops() {
+        var registry = Registry.in(stack.demoFolder(), district.seed());
+        return IndependentShopsRush.start(new IndependentShops(requireLoaded(workloads), registry));
+    }
+
     public VoucherRush startVouchers() {
         return requireLoaded(workloads).startVouchers();
     }

@@ -284,7 +284,7 @@ public final class ChaosRun {
             throws SQLException {
         // The side loads start before the faults, so that every run has something to check. Their rounds close
         // during the faults.
-        var sideLoads = new ArrayList<>(List.of(city.startLunches(), city.startRounds()));
+        var sideLoads = new ArrayList<>(List.of(city.startLunches(), city.startRounds(), city.startIndependentShops()));
         sideLoads.addAll(checkedLoads);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var _ = HeldEvents.hold(addresses)) {

@@ -20,6 +20,7 @@ import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.BrowserSession;
 import io.yike.demo.city.history.Backdating;
 import io.yike.demo.city.history.OrderHistory;
+import io.yike.demo.city.load.IndependentShops;
 import io.yike.demo.city.load.Workloads;
 import io.yike.demo.city.setup.OutletRegister;
 import io.yike.demo.provider.DemoAccounts;
@@ -64,7 +65,7 @@ public final class SampleData {
     private final SampleDropOffs dropOffs;
     private final SampleMarket market;
     private final SampleVisits visits;
-    private final SampleSpecialists specialists;
+    private final IndependentShops specialists;
     private final Backdating backdating;
 
     public SampleData(StackAddresses stack, Registry registry, Workloads city, VisitorRoles visitor) {
@@ -78,7 +79,7 @@ public final class SampleData {
         this.dropOffs = new SampleDropOffs(town, facilities, visitor.bins(), city.binSensors());
         this.market = new SampleMarket(city, registry);
         this.visits = new SampleVisits(city, visitor.centre(), registry);
-        this.specialists = new SampleSpecialists(city, registry);
+        this.specialists = new IndependentShops(city, registry);
         this.backdating = new Backdating(stack);
         city.people().execute(new SampleSensors(town, registry, stack.gateway()));
     }

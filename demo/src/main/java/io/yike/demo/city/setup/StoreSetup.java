@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,9 +90,20 @@ public final class StoreSetup {
 
     /// Creates only this store, with its stock and an API client for its point of sale.
     public void openShop(Shop shop) {
+        openShop(shop, _ -> stockShops(List.of(shop)));
+    }
+
+    /// Creates a store that enters its items itself.
+    ///
+    /// @param addItems takes the store's id, and is not called again once it has succeeded
+    public void openShop(Shop shop, Consumer<UUID> addItems) {
         ensureOrganisations(List.of(chain(shop.chain())));
         ensureShops(List.of(shop));
-        stockShops(List.of(shop));
+        String stocked = "stocked " + RegistryKeys.of(shop);
+        if (!registry.done(stocked)) {
+            addItems.accept(registry.getId(RegistryKeys.of(shop)));
+            registry.markDone(stocked);
+        }
         ensureClient(
                 RegistryKeys.terminalOf(shop),
                 registry.getId(shop.chain().title()),
