@@ -11,6 +11,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -44,6 +45,12 @@ public final class AssortmentBench implements Callable<Integer> {
     @Option(names = "--stores", defaultValue = "50", description = "Number of stores (default: ${DEFAULT-VALUE}).")
     private int stores;
 
+    @Option(
+            names = "--items-per-store",
+            defaultValue = "3000",
+            description = "Items of each of the 60 independent stores (default: ${DEFAULT-VALUE}).")
+    private int itemsPerStore;
+
     @Option(names = "--rounds", defaultValue = "1000", description = "Timed queries (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
@@ -55,9 +62,9 @@ public final class AssortmentBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (items < 1 || stores < 1 || rounds < 1) {
+        if (items < 1 || stores < 1 || itemsPerStore < 1 || rounds < 1) {
             throw new CommandLine.ParameterException(
-                    spec.commandLine(), "ITEMS, --stores and --rounds must be positive");
+                    spec.commandLine(), "ITEMS, --stores, --items-per-store and --rounds must be positive");
         }
         PrintWriter out = spec.commandLine().getOut();
         List<LabelledQuery> queries = SampleCatalogue.queries();
@@ -97,8 +104,33 @@ public final class AssortmentBench implements Callable<Integer> {
             products.categories();
         });
         out.printf("The first search analyses the names and took %,.0f ms.%n", first);
+        printIndependentStores(out, queries);
         out.flush();
         return ExitCode.OK;
+    }
+
+    private void printIndependentStores(PrintWriter out, List<LabelledQuery> queries) {
+        IndependentStores.Shop shop = IndependentStores.create(itemsPerStore);
+        Products products = shop.products();
+        out.printf(
+                Locale.ROOT,
+                "%n%d stores with %,d items each under their own numbers, half of them with shared barcodes%n",
+                IndependentStores.STORES,
+                itemsPerStore);
+        printTimes(out, "first page", rounds, _ -> {
+            products.popular(shop.orderCounts(), PAGE);
+            products.categories();
+            products.hasSpecials();
+        });
+        printTimes(out, "browse", rounds, _ -> {
+            products.browse(PAGE);
+            products.categories();
+        });
+        printTimes(
+                out,
+                "search",
+                rounds,
+                i -> products.search(queries.get(i % queries.size()).text(), PAGE));
     }
 
     /// Returns a search that gives the items of its first page, one per product.

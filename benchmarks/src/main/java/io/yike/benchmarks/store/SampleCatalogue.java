@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// label.
 final class SampleCatalogue {
 
-    private static final Coordinate PLACE = new Coordinate(31.2304, 121.4737);
+    static final Coordinate PLACE = new Coordinate(31.2304, 121.4737);
     private static final String BRAND_CHARACTERS = "福康源丰华美佳乐金鑫泰达顺兴旺家园田禾益润宏嘉瑞德祥春山海天味优品星光明悦恒";
     private static final List<String> BRAND_SYLLABLES =
             List.of("ba", "lor", "vin", "ta", "mo", "ris", "del", "no", "fa", "zen", "qui", "sol", "dor", "ka", "pel");
