@@ -18,7 +18,7 @@ import { texts } from './texts.js';
 const TABS = /** @type {const} */ ([
   ['orders', 'bell', ['', 'coming', 'history']],
   ['stock', 'shelf', ['stock']],
-  ['sales', 'till', ['sales', 'rounds', 'coupons', 'ratings']],
+  ['sales', 'till', ['sales', 'sold', 'rounds', 'coupons', 'ratings']],
   ['settings', 'user', ['settings', 'handling', 'hours', 'store', 'link']],
 ]);
 
@@ -31,6 +31,7 @@ const hours = lazyView(() => import('./hours.js'));
 const terms = lazyView(() => import('./terms/page.js'));
 const poster = lazyView(() => import('./poster/poster.js'));
 const sales = lazyView(() => import('./sales/sales.js'));
+const sold = lazyView(() => import('./till/sold.js'));
 const ratings = lazyView(() => import('./ratings/ratings.js'));
 const rounds = lazyView(() => import('./rounds/rounds.js'));
 const coupons = lazyView(() => import('./coupons/campaigns.js'));
@@ -66,6 +67,7 @@ const VIEWS = {
   history: () => history(module => module.historyPage(currentHash().split('/')[2] ?? '', viewTabs('history'))),
   stock: () => stock(module => module.stock()),
   sales: () => sales(module => module.salesPage()),
+  sold: () => sold(module => module.soldPage()),
   rounds: () => rounds(module => module.roundsPage(currentHash().split('/')[2] ?? '')),
   coupons: () => coupons(module => module.campaignsPage()),
   ratings: () => ratings(module => module.ratingsPage()),

@@ -9,6 +9,15 @@ import { formatTime, localDate, formatMoney } from '../../shared/i18n.js';
 import { loadStyles } from '../../shared/styles.js';
 import { readItems, storeState } from '../store-state.js';
 import {
+  differencesPart,
+  forgetTillChoices,
+  isUpdate,
+  needsTillAnswer,
+  tillChoices,
+  tillQuery,
+} from '../till/morning.js';
+import { texts as tillTexts } from '../till/texts.js';
+import {
   categoriesQuery,
   categoryQuestions,
   forgetAnswers,
@@ -71,7 +80,7 @@ let shown = null;
  * @returns {string}
  */
 const query = dryRun =>
-  `countedAt=${countedAt()}${reviewQuery(dryRun)}&${new URLSearchParams({ uncounted: 'missing', ...draft.choices })}${unitsQuery()}`;
+  `countedAt=${countedAt()}${tillQuery(dryRun)}${reviewQuery(dryRun)}&${new URLSearchParams({ uncounted: 'missing', ...draft.choices })}${unitsQuery()}`;
 
 /**
  * Runs dry runs until the result allows for the earlier and the suggested answers.
@@ -103,7 +112,7 @@ async function tryFile(upload) {
  * @param {ItemImport | null} dryRun
  * @returns {string}
  */
-const answersOf = dryRun => JSON.stringify([draft.choices, categoriesQuery(), reviewQuery(dryRun)]);
+const answersOf = dryRun => JSON.stringify([draft.choices, categoriesQuery(), reviewQuery(dryRun), tillQuery(dryRun)]);
 
 /** @type {Draft<ItemImport>} */
 const draft = new Draft(
@@ -143,6 +152,7 @@ export function openFile(chosen) {
   shown = null;
   forgetAnswers();
   forgetDoubts();
+  forgetTillChoices();
   earlierImports = readEarlierImports();
   draft.open(chosen);
 }
@@ -188,7 +198,7 @@ const changes = ({ changes: found }) =>
           </ul>`
       : nothing
   }
-  ${found?.absent ? html`<p class="soft">${texts.notInFile(found.absent)}</p>` : nothing}`;
+  ${found?.absent && !found.differences ? html`<p class="soft">${texts.notInFile(found.absent)}</p>` : nothing}`;
 
 /** @param {ItemImport} found */
 const errors = ({ id, rejected, errors: found }) =>
@@ -212,8 +222,12 @@ function depositNote({ ignoredColumns = [] }) {
 /** @param {ItemImport} dryRun */
 const importButton = dryRun =>
   html`${newCategories(dryRun).length ? html`<p class="soft">${texts.confirmsRest}</p>` : nothing}
-    <button class="go big" ?disabled=${!draft.dryRun || isRunning('import')} @click=${() => importFile(dryRun)}>
-      ${texts.takeThem(itemCount(dryRun))}
+    <button
+      class="go big"
+      ?disabled=${!draft.dryRun || isRunning('import') || needsTillAnswer(dryRun)}
+      @click=${() => importFile(dryRun)}
+    >
+      ${isUpdate(dryRun) ? tillTexts.confirmUpdate : texts.takeThem(itemCount(dryRun))}
     </button>`;
 
 /** @param {ItemImport} dryRun */
@@ -259,7 +273,7 @@ const readingPart = dryRun =>
 
 /** @param {ItemImport} dryRun */
 const resultPart = dryRun =>
-  html`${outcomePart(dryRun)}${mainErrorNote(dryRun)}${oldStockButton(dryRun)}${dryRun.accepted ? changes(dryRun) : nothing}${depositNote(dryRun)}
+  html`${outcomePart(dryRun, isUpdate(dryRun))}${mainErrorNote(dryRun)}${oldStockButton(dryRun)}${dryRun.accepted ? changes(dryRun) : nothing}${differencesPart(dryRun)}${tillChoices(dryRun, countedAt(), readAgain)}${depositNote(dryRun)}
   ${answerList(dryRun, draft)}${categoryQuestions(dryRun, readAgain)}${doubtQuestions(dryRun, draft)}
   ${dryRun.rejected ? errors(dryRun) : nothing}${otherCategories(dryRun, readAgain)}`;
 

@@ -36,9 +36,13 @@ const goodsRow = goods =>
     <b>${goods.unit === 'weight' ? pricePerWeight(goods.price) : formatMoney(goods.price)}</b>
   </li>`;
 
-/** @param {ItemImport} dryRun */
-export function outcomePart(dryRun) {
+/**
+ * @param {ItemImport} dryRun
+ * @param {boolean} isBrief whether to leave out the goods
+ */
+export function outcomePart(dryRun, isBrief) {
   const outcome = dryRun.changes?.outcome;
+  if (outcome && isBrief) return sentence(outcome, dryRun.rejected);
   return html`${outcome ? sentence(outcome, dryRun.rejected) : nothing}
   ${
     outcome?.firstGoods.length

@@ -38,4 +38,15 @@ export default {
     damaged: 'Damaged',
     corrected: 'Corrected',
   },
+  differences: (changed, added) => `Changed items: ${changed}. New items: ${added}.`,
+  nothingChanges: 'No item in the file has changed.',
+  stockOf: amount => `${amount} in stock`,
+  otherDetails: 'Other details change',
+  showMore: count => `Show ${count} more`,
+  olderFile: 'This file is older than your last update. Newer stock stays as it is, but the old prices would return.',
+  isRecount: 'This file is a count of the shelf',
+  recountMeans: 'Tick this after taking stock, or if the file is not from a till. Its figures replace the stock here.',
+  dropAbsent: count =>
+    `Take ${count === 1 ? '1 item off sale that is' : `${count} items off sale that are`} not in the file`,
+  confirmUpdate: 'Confirm the update',
 };

@@ -39,4 +39,16 @@ export default {
     damaged: 'Danificado',
     corrected: 'Corrigido',
   },
+  differences: (changed, added) => `Artigos alterados: ${changed}. Artigos novos: ${added}.`,
+  nothingChanges: 'Nenhum artigo do ficheiro mudou.',
+  stockOf: amount => `${amount} em stock`,
+  otherDetails: 'Mudam outros dados',
+  showMore: count => `Mostrar mais ${count}`,
+  olderFile:
+    'Este ficheiro é anterior à última atualização. O stock mais recente mantém-se, mas voltam os preços antigos.',
+  isRecount: 'Este ficheiro é uma contagem da prateleira',
+  recountMeans: 'Assinale após um inventário, ou se o ficheiro não vier da caixa. Os seus números substituem o stock.',
+  dropAbsent: count =>
+    `Retirar de venda ${count === 1 ? '1 artigo que não está' : `${count} artigos que não estão`} no ficheiro`,
+  confirmUpdate: 'Confirmar a atualização',
 };

@@ -36,4 +36,15 @@ export default {
     damaged: '报损',
     corrected: '更正',
   },
+  differences: (/** @type {number} */ changed, /** @type {number} */ added) =>
+    `${changed} 种商品有变动，新增 ${added} 种。`,
+  nothingChanges: '文件里的商品都没有变动。',
+  stockOf: (/** @type {string} */ amount) => `库存 ${amount}`,
+  otherDetails: '其他信息有变动',
+  showMore: (/** @type {number} */ count) => `再看 ${count} 种`,
+  olderFile: '这个文件早于上次更新。较新的库存不受影响，但价格会改回文件里的旧价。',
+  isRecount: '这个文件是实际盘点的结果',
+  recountMeans: '刚盘点过，或文件不是收银机导出的，请勾选。库存将以文件为准。',
+  dropAbsent: (/** @type {number} */ count) => `下架文件里没有的 ${count} 种商品`,
+  confirmUpdate: '确认更新',
 };

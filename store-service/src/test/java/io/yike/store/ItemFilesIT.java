@@ -11,13 +11,16 @@ import io.yike.payments.Money;
 import io.yike.store.indexing.StoreIndex;
 import io.yike.store.inventory.ImportItems;
 import io.yike.store.inventory.ImportLines;
+import io.yike.store.inventory.ImportMode;
 import io.yike.store.inventory.ImportReport;
 import io.yike.store.inventory.ImportReview;
 import io.yike.store.inventory.ItemImports;
 import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemSetting;
 import io.yike.store.inventory.domain.DescriptionUpdate;
+import io.yike.store.inventory.domain.StockSource;
 import io.yike.store.registering.Stores;
+import io.yike.store.registering.domain.Author;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -388,6 +391,7 @@ class ItemFilesIT {
                         startImport(),
                         lines,
                         new ImportReview(false, Set.of(), Map.of()),
+                        new ImportMode(Author.PERSON, StockSource.SHELF, false),
                         "hash"))
                 .isInstanceOf(ImportItems.ReadOutcome.Superseded.class);
         assertThat(price("milk")).isEqualTo(200);

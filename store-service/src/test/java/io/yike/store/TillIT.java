@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import tools.jackson.databind.JsonNode;
 
 /// What a store's till may change, and what it can read.
 @ServiceTest
@@ -118,6 +119,41 @@ class TillIT {
     }
 
     @Test
+    void aFileShowsOnlyItsChangesAndCanDropWhatItNoLongerLists() {
+        String heading = "sku,name,size,price,onHand\n";
+        String query = "?priceUnit=minor&stockSource=till&dropAbsent=true";
+        String monday = heading + "can,Can,,500,24\ntea,Tea,50 g,300,5\nsalt,Salt,,200,5\nsoap,Soap,,100,5\n";
+        String tuesday = heading + "6901234567892,Can,,500,22\ntea,Tea,50 g,300,5\nsalt,Salt,,200,many\n";
+        owner.post(path + "/imports" + query, monday, "text/csv");
+        owner.put(path + "/items/bun", Map.of("name", "Bun", "price", money(1), "uncounted", true));
+
+        JsonNode preview = owner.post(path + "/import-trials" + query, tuesday, "text/csv")
+                .json()
+                .at("/changes/differences");
+        assertThat(preview.path("first").findValuesAsString("sku")).containsExactly("can");
+        assertThat(preview.at("/first/0/after/stock").asInt()).isEqualTo(22);
+        assertThat(preview.path("droppedNames")).hasToString("[\"Soap\"]");
+        assertThat(offSale()).isEmpty();
+
+        owner.post(path + "/imports" + query, tuesday, "text/csv");
+        assertThat(offSale()).containsExactly("soap");
+        update(owner, Map.of("onSale", false));
+        owner.post(path + "/imports" + query, monday, "text/csv");
+        assertThat(offSale()).containsExactly("can");
+    }
+
+    @Test
+    void anItemIsCountedOnceTheTillsFileHasStockOfIt() {
+        String imports = path + "/imports?priceUnit=minor&stockSource=till&uncounted=missing";
+        owner.post(imports, "sku,name,price\ntea,Tea,300\nbun,Bun,200\n", "text/csv");
+
+        owner.post(imports, "sku,onHand\ntea,5\nbun,0\n", "text/csv");
+
+        assertThat(city.stockOf(store, "tea")).isEqualTo("5/0/0");
+        assertThat(city.item(store, "bun").has("uncounted")).isTrue();
+    }
+
+    @Test
     void anUpdateChangesOnlyItsFields() {
         set(Map.of("licence", "food"));
 
@@ -194,6 +230,10 @@ class TillIT {
             assertThat(changes(first)).containsExactly("counted -4");
             assertThat(changes(changesAfter(first))).containsExactly("damaged -1");
         }
+    }
+
+    private List<String> offSale() {
+        return pos.get(path + "/items?stock=off_sale").json().findValuesAsString("sku");
     }
 
     private ApiResponse changesAfter(ApiResponse page) {

@@ -1,9 +1,9 @@
 package io.yike.store;
 
-import static io.yike.store.StoreFixtures.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
@@ -224,21 +224,10 @@ class TillMonthIT {
 
     private void upload(Export export, String source) {
         diary.add(source + " " + export);
-        export.rows()
-                .lines()
-                .map(row -> row.split(",", -1))
-                .forEach(row -> pos.put(
-                        path + "/items/" + row[0],
-                        Map.of(
-                                "name",
-                                row[1],
-                                "price",
-                                money(1_050),
-                                "onHand",
-                                Integer.valueOf(row[3]),
-                                "stockSource",
-                                source,
-                                "countedAt",
-                                export.at().toString())));
+        ApiResponse imported = pos.post(
+                path + "/imports?priceUnit=major&stockSource=" + source + "&countedAt=" + export.at(),
+                "SKU,Name,Price,Stock\n" + export.rows(),
+                "text/csv");
+        assertThat(imported.json().path("accepted").asInt()).as(imported.body()).isEqualTo(goods.size());
     }
 }

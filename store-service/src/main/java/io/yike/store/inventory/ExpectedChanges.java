@@ -35,12 +35,14 @@ final class ExpectedChanges {
     private final StoreRules rules;
     private final Instant now;
     private final ListedItems listed = new ListedItems();
+    private final ListedItems rejectedCells = new ListedItems();
     private final NewCategories categories = new NewCategories();
     private final List<PriceMove> prices = new ArrayList<>();
     private final Map<String, Goods> firstGoods = new LinkedHashMap<>();
     private final Map<String, String> skuByNewBarcode = new HashMap<>();
     private final List<ImportDoubt> doubtfulNames = new ArrayList<>();
     private final List<ImportDoubt> heldLines = new ArrayList<>();
+    private final ItemDifferences differences = new ItemDifferences();
     private long added;
     private long repeated;
     private long withoutPrice;
@@ -64,6 +66,8 @@ final class ExpectedChanges {
     }
 
     void recordError(LineError error) {
+        // The line may be too broken to say which cell is the item number, but its item is not absent.
+        error.cells().forEach(cell -> rejectedCells.put(cell.strip(), Availability.UNCHANGED));
         if ("price".equals(error.field())
                 && Set.of("price_zero", "item_incomplete").contains(error.code())) {
             withoutPrice++;
@@ -96,6 +100,8 @@ final class ExpectedChanges {
             repeated++;
         } else if (before == null) {
             added++;
+        } else {
+            differences.record(before, after);
         }
         if (availability != Availability.ON_SALE) {
             firstGoods.remove(after.sku());
@@ -137,15 +143,23 @@ final class ExpectedChanges {
         return Math.abs(after.amount() - before.amount()) * 2 > before.amount();
     }
 
-    Changes summarise(Items items) {
-        long absent = 0;
+    /// Lists the SKUs on sale that the file lacks.
+    List<String> absentSkus(Items items) {
+        List<String> absent = new ArrayList<>();
         String last = "";
         List<String> batch;
         do {
             batch = items.skusOnSale(store.id(), last, BATCH_SIZE);
-            absent += batch.stream().filter(sku -> !listed.has(sku)).count();
+            batch.stream()
+                    .filter(sku -> !listed.has(sku) && !rejectedCells.has(sku))
+                    .forEach(absent::add);
             last = batch.isEmpty() ? last : batch.getLast();
         } while (batch.size() == BATCH_SIZE);
+        return absent;
+    }
+
+    Changes summarise(Items items) {
+        List<String> absent = absentSkus(items);
         // A thousand rows without a price must not hide the names that look like alcohol.
         List<ImportDoubt> doubts = Stream.concat(doubtfulNames.stream(), heldLines.stream())
                 .limit(DOUBTS_SHOWN)
@@ -153,7 +167,7 @@ final class ExpectedChanges {
                 .toList();
         return new Changes(
                 added,
-                absent,
+                absent.size(),
                 priceMoves,
                 List.copyOf(prices),
                 categories.list(rules),
@@ -166,6 +180,7 @@ final class ExpectedChanges {
                         listed.count(Availability.RESTRICTED),
                         withoutPrice,
                         repeated,
-                        List.copyOf(firstGoods.values())));
+                        List.copyOf(firstGoods.values())),
+                differences.summarise(items, store.id(), absent));
     }
 }

@@ -8,6 +8,7 @@ import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemImports.LineError;
 import io.yike.store.inventory.ItemImports.State;
 import io.yike.store.inventory.domain.Item;
+import io.yike.store.registering.domain.Author;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.restrictions.RestrictedCategories;
 import java.io.IOException;
@@ -132,7 +133,8 @@ public class ImportItems {
     /// Reads and applies all lines.
     ///
     /// @param hash the hash that was passed to [#begin]
-    public ReadOutcome read(Store store, ItemImport started, ImportLines lines, ImportReview review, String hash)
+    public ReadOutcome read(
+            Store store, ItemImport started, ImportLines lines, ImportReview review, ImportMode mode, String hash)
             throws IOException {
         ItemImport progress = started;
         ExpectedChanges changes = new ExpectedChanges(store, restricted.rulesOf(store.id()), clock.instant());
@@ -140,9 +142,10 @@ public class ImportItems {
         try {
             List<Line> batch = new ArrayList<>(settings.importBatch());
             for (@Nullable Line line = lines.next(); line != null; line = lines.next()) {
-                batch.add(line);
+                batch.add(mode.apply(line));
                 if (batch.size() == settings.importBatch()) {
-                    Optional<ItemImport> applied = applyBatch(progress, batch, lines.report(), review, changes, null);
+                    Optional<ItemImport> applied =
+                            applyBatch(progress, batch, lines.report(), review, mode.author(), changes, null);
                     if (applied.isEmpty()) {
                         return new ReadOutcome.Superseded();
                     }
@@ -150,7 +153,19 @@ public class ImportItems {
                     batch.clear();
                 }
             }
-            Optional<ItemImport> finished = applyBatch(progress, batch, lines.report(), review, changes, hash);
+            if (mode.dropsAbsent() && !started.isDryRun()) {
+                // The import finishes only afterwards, so that a retry after a crash also drops the items.
+                Optional<ItemImport> applied =
+                        applyBatch(progress, batch, lines.report(), review, mode.author(), changes, null);
+                if (applied.isEmpty()) {
+                    return new ReadOutcome.Superseded();
+                }
+                progress = applied.get();
+                batch.clear();
+                dropAbsent(progress, changes);
+            }
+            Optional<ItemImport> finished =
+                    applyBatch(progress, batch, lines.report(), review, mode.author(), changes, hash);
             ended = true;
             return finished.<ReadOutcome>map(ReadOutcome.Finished::new).orElseGet(ReadOutcome.Superseded::new);
         } finally {
@@ -158,6 +173,15 @@ public class ImportItems {
                 Instant now = clock.instant();
                 ItemImport failed = progress.ended(State.FAILED, null, now);
                 transactions.executeWithoutResult(_ -> imports.save(failed));
+            }
+        }
+    }
+
+    private void dropAbsent(ItemImport progress, ExpectedChanges changes) {
+        if (progress.lines() > progress.rejected()) {
+            for (List<String> skus : ItemDifferences.batches(changes.absentSkus(items))) {
+                transactions.executeWithoutResult(
+                        _ -> ItemDifferences.drop(items, progress.storeId(), skus, clock.instant()));
             }
         }
     }
@@ -174,6 +198,7 @@ public class ImportItems {
             List<Line> batch,
             ImportReport report,
             ImportReview review,
+            Author author,
             ExpectedChanges changes,
             @Nullable String hash) {
         Instant now = clock.instant();
@@ -181,12 +206,10 @@ public class ImportItems {
             imports.liftStatementTimeout();
             List<LineError> errors = new ArrayList<>();
             List<Line.Valid> validLines = validLines(batch, errors);
-            if (progress.isDryRun()) {
-                validLines.forEach(line -> changes.markListed(line.setting().sku()));
-            }
+            validLines.forEach(line -> changes.markListed(line.setting().sku()));
             if (review.isRequested()) {
-                Map<Long, ImportDoubt> doubts =
-                        findDoubts(progress, validLines, setItems.evaluate(progress.storeId(), updates(validLines)));
+                Map<Long, ImportDoubt> doubts = findDoubts(
+                        progress, validLines, setItems.evaluate(progress.storeId(), author, updates(validLines)));
                 doubts.values().forEach(changes::recordDoubt);
                 validLines = validLines(
                         validLines.stream()
@@ -194,7 +217,7 @@ public class ImportItems {
                                 .toList(),
                         errors);
             }
-            List<ItemDecision> decisions = decide(progress, validLines, review, changes);
+            List<ItemDecision> decisions = decide(progress, validLines, review, author, changes);
             for (int i = 0; i < decisions.size(); i++) {
                 if (decisions.get(i) instanceof ItemDecision.Rejected(ItemRefusal refusal)) {
                     errors.add(error(validLines.get(i), refusal));
@@ -228,13 +251,20 @@ public class ImportItems {
     }
 
     private List<ItemDecision> decide(
-            ItemImport progress, List<Line.Valid> lines, ImportReview review, ExpectedChanges changes) {
+            ItemImport progress, List<Line.Valid> lines, ImportReview review, Author author, ExpectedChanges changes) {
         List<ItemSetting> updates = updates(lines);
         if (!progress.isDryRun()) {
-            return setItems.setAll(progress.storeId(), updates);
+            List<ItemDecision> applied = setItems.setAll(progress.storeId(), author, updates);
+            for (ItemDecision decision : applied) {
+                // A line may name its item by a barcode.
+                if (decision instanceof ItemDecision.Applied(Item item)) {
+                    changes.markListed(item.sku());
+                }
+            }
+            return applied;
         }
         List<ItemDecision> decisions = new ArrayList<>();
-        List<SetItems.Evaluation> evaluations = setItems.evaluate(progress.storeId(), updates);
+        List<SetItems.Evaluation> evaluations = setItems.evaluate(progress.storeId(), author, updates);
         if (!review.isRequested()) {
             findDoubts(progress, lines, evaluations).values().forEach(changes::recordDoubt);
         }

@@ -46,6 +46,7 @@ public record ImportReport(
     /// @param waived the licences that no item needs; null for dry runs of earlier releases
     /// @param doubts null for dry runs of earlier releases
     /// @param outcome null for dry runs of earlier releases
+    /// @param differences null for dry runs of earlier releases
     public record Changes(
             long added,
             long absent,
@@ -54,7 +55,8 @@ public record ImportReport(
             @Nullable List<Category> categories,
             @Nullable List<Licence> waived,
             @Nullable Doubts doubts,
-            @Nullable Outcome outcome) {}
+            @Nullable Outcome outcome,
+            ItemDifferences.@Nullable Summary differences) {}
 
     /// How many of the file's items buyers could order, and how many not. Each item counts once.
     ///

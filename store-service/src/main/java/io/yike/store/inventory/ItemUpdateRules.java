@@ -97,7 +97,8 @@ record ItemUpdateRules(
         }
         return switch (setting.source()) {
             case SHELF -> figure.longValue() != Stock.PLENTY;
-            case TILL -> false;
+            // The first file may have lacked the stock column.
+            case TILL -> setting.inOwnUnit() && item.countedAt() == null && figure.signum() > 0;
             case TILL_RECOUNTED -> figure.signum() > 0;
         };
     }

@@ -5,7 +5,6 @@ import io.yike.store.inventory.Items.Movement;
 import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.inventory.domain.StockFigure;
-import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.domain.Author;
 import java.time.Clock;
 import java.time.Instant;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Applies the current caller's updates to a store's items: names, prices and stock figures.
+/// Applies a store's updates to its items: names, prices and stock figures.
 ///
 /// A count has a time, and later stock movements are added to it. If it is below the reserved quantity, the newest
 /// reservations that the store has not accepted are released. Whatever accepted orders need beyond the count is
@@ -39,7 +38,6 @@ public class SetItems {
     private final Shortages shortages;
     private final StockMovements movements;
     private final LoadUpdateRules loadRules;
-    private final StoreAccess access;
     private final Clock clock;
 
     SetItems(
@@ -48,24 +46,22 @@ public class SetItems {
             Shortages shortages,
             StockMovements movements,
             LoadUpdateRules loadRules,
-            StoreAccess access,
             Clock clock) {
         this.items = items;
         this.barcodes = barcodes;
         this.shortages = shortages;
         this.movements = movements;
         this.loadRules = loadRules;
-        this.access = access;
         this.clock = clock;
     }
 
-    public ItemDecision set(UUID storeId, ItemSetting setting) {
-        return setAll(storeId, List.of(setting)).getFirst();
+    public ItemDecision set(UUID storeId, Author author, ItemSetting setting) {
+        return setAll(storeId, author, List.of(setting)).getFirst();
     }
 
     /// Changes an existing item. Unlike [#set], it refuses the whole update if a restriction that it names must stay.
-    public ItemDecision update(UUID storeId, ItemSetting setting) {
-        Evaluation evaluation = evaluate(storeId, List.of(setting)).getFirst();
+    public ItemDecision update(UUID storeId, Author author, ItemSetting setting) {
+        Evaluation evaluation = evaluate(storeId, author, List.of(setting)).getFirst();
         if (evaluation.before() == null && !evaluation.decision().equals(refused(ItemRefusal.BARCODE_TAKEN))) {
             return refused(ItemRefusal.NO_SUCH_ITEM);
         }
@@ -73,7 +69,7 @@ public class SetItems {
                 && !setting.statement().hasRequirementsOf(item.description())) {
             return refused(ItemRefusal.RESTRICTION_PROTECTED);
         }
-        return set(storeId, setting);
+        return set(storeId, author, setting);
     }
 
     /// Applies each setting independently, and returns one decision per setting in the same order. Of several
@@ -81,7 +77,7 @@ public class SetItems {
     ///
     /// Rows that do not exist cannot be locked, so new items are inserted first, unless another transaction has
     /// just created them. Then the existing items are locked. Inserting before locking avoids deadlocks.
-    public List<ItemDecision> setAll(UUID storeId, List<ItemSetting> batch) {
+    public List<ItemDecision> setAll(UUID storeId, Author author, List<ItemSetting> batch) {
         if (batch.stream().anyMatch(MatchedSettings::hasCode)) {
             barcodes.lock(storeId);
         }
@@ -92,15 +88,15 @@ public class SetItems {
         List<ItemSetting> newSettings = settings.stream()
                 .filter(setting -> !existingSkus.contains(setting.sku()))
                 .toList();
-        List<Evaluation> newItemEvaluations = evaluate(storeId, newSettings, Map.of(), now);
+        List<Evaluation> newItemEvaluations = evaluate(storeId, author, newSettings, Map.of(), now);
         Set<String> added = items.addMissing(storeId, changed(newItemEvaluations));
         List<ItemSetting> existingItemSettings = settings.stream()
                 .filter(setting -> !added.contains(setting.sku()))
                 .toList();
         List<Evaluation> evaluations = existingItemSettings.isEmpty()
                 ? List.of()
-                : evaluate(storeId, existingItemSettings, items.lock(storeId, skus(existingItemSettings)), now);
-        save(storeId, existingItemSettings, evaluations, now);
+                : evaluate(storeId, author, existingItemSettings, items.lock(storeId, skus(existingItemSettings)), now);
+        save(storeId, author, existingItemSettings, evaluations, now);
         barcodes.save(
                 storeId,
                 Stream.concat(
@@ -153,18 +149,18 @@ public class SetItems {
 
     /// Returns the outcome that each setting would have now, without writing anything.
     @Transactional(readOnly = true)
-    public List<Evaluation> evaluate(UUID storeId, List<ItemSetting> batch) {
+    public List<Evaluation> evaluate(UUID storeId, Author author, List<ItemSetting> batch) {
         MatchedSettings matched = MatchedSettings.of(storeId, batch, items, barcodes);
         List<ItemSetting> settings = matched.settings();
         return matched.inBatchOrder(
-                evaluate(storeId, settings, items.read(storeId, skus(settings)), clock.instant()),
+                evaluate(storeId, author, settings, items.read(storeId, skus(settings)), clock.instant()),
                 new Evaluation(null, refused(ItemRefusal.BARCODE_TAKEN)));
     }
 
     private List<Evaluation> evaluate(
-            UUID storeId, List<ItemSetting> settings, Map<String, Item> existingItems, Instant now) {
+            UUID storeId, Author author, List<ItemSetting> settings, Map<String, Item> existingItems, Instant now) {
         Map<String, Item> items = new HashMap<>(existingItems);
-        ItemUpdateRules rules = loadRules.load(storeId, settings, existingItems, access.author(), now);
+        ItemUpdateRules rules = loadRules.load(storeId, settings, existingItems, author, now);
         List<Evaluation> evaluations = new ArrayList<>(settings.size());
         // Tracks the SKUs that already got a barcode in this batch. POS systems list an item once per barcode,
         // so a later line adds to the first.
@@ -182,7 +178,7 @@ public class SetItems {
         return evaluations;
     }
 
-    public ItemDecision count(UUID storeId, String sku, StockFigure figure) {
+    public ItemDecision count(UUID storeId, Author author, String sku, StockFigure figure) {
         Instant now = clock.instant();
         Map<String, Item> locked = items.lock(storeId, List.of(sku));
         Item item = locked.get(sku);
@@ -193,14 +189,14 @@ public class SetItems {
                 List.of(new ItemSetting(sku, DescriptionUpdate.NONE, null, figure.amount(), figure.at())
                         .withSource(figure.source()));
         ItemDecision decision =
-                loadRules.load(storeId, settings, locked, access.author(), now).count(item, figure);
-        save(storeId, settings, List.of(new Evaluation(item, decision)), now);
+                loadRules.load(storeId, settings, locked, author, now).count(item, figure);
+        save(storeId, author, settings, List.of(new Evaluation(item, decision)), now);
         return decision;
     }
 
     /// Saves the outcomes for existing items, with a movement for each figure that changed a stock.
-    private void save(UUID storeId, List<ItemSetting> settings, List<Evaluation> evaluations, Instant now) {
-        Author author = access.author();
+    private void save(
+            UUID storeId, Author author, List<ItemSetting> settings, List<Evaluation> evaluations, Instant now) {
         List<Movement> moved = new ArrayList<>();
         for (int i = 0; i < evaluations.size(); i++) {
             Item before = evaluations.get(i).before();

@@ -179,6 +179,7 @@ final class ImportWire {
                         .map(ImportWire::category)
                         .toList())
                 .outcome(changes.outcome() == null ? null : outcome(changes.outcome()))
+                .differences(changes.differences() == null ? null : DifferencesWire.wire(changes.differences()))
                 .doubtCount(doubts.count())
                 .heldBack(doubts.heldBack())
                 .doubts(doubts.first().stream().map(ImportWire::doubt).toList())

@@ -16,11 +16,13 @@ import io.yike.store.inventory.ImportItems;
 import io.yike.store.inventory.ImportItems.ReadOutcome;
 import io.yike.store.inventory.ImportItems.StartOutcome;
 import io.yike.store.inventory.ImportLines;
+import io.yike.store.inventory.ImportMode;
 import io.yike.store.inventory.ImportReview;
 import io.yike.store.inventory.ItemImports;
 import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemImports.LineError;
 import io.yike.store.inventory.Items;
+import io.yike.store.inventory.domain.StockSource;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.domain.Licence;
 import io.yike.store.registering.domain.Store;
@@ -151,6 +153,10 @@ class ImportsController {
                     @Nullable String addTax,
             @RequestParam(value = "uncounted", required = false) @Pattern(regexp = "missing|all") @Nullable String uncounted,
             @RequestParam(value = "ask", required = false) @Nullable Boolean ask,
+            @RequestParam(value = "stockSource", required = false)
+                    @Pattern(regexp = "shelf|till|till_recounted")
+                    @Nullable String stockSource,
+            @RequestParam(value = "dropAbsent", required = false) @Nullable Boolean dropAbsent,
             HttpServletRequest request)
             throws IOException, HttpMediaTypeNotSupportedException {
         Store store = access.editable(storeId);
@@ -183,6 +189,10 @@ class ImportsController {
                 isDryRun && Objects.requireNonNullElse(ask, "auto".equals(columns)));
         ImportReview answers = new ImportReview(
                 Boolean.TRUE.equals(review), lineNumbers(confirmedLines), licencesByLine(lineLicences));
+        var mode = new ImportMode(
+                access.author(),
+                stockSource == null ? StockSource.SHELF : constant(StockSource.class, stockSource),
+                Boolean.TRUE.equals(dropAbsent));
         String parameters = (priceUnit == null ? "" : priceUnit)
                 + (countedAt == null ? "" : countedAt.toInstant())
                 + importOptions.options().choices()
@@ -190,6 +200,7 @@ class ImportsController {
                 + Objects.requireNonNullElse(units, "")
                 + Objects.requireNonNullElse(lineLicences, "")
                 + answered
+                + mode.parameters()
                 + (answers.isRequested() ? "review" + confirmedLines : "");
         boolean isNdjson = NDJSON.equalsTypeAndSubtype(contentType);
         try (Upload upload = Upload.receive(request.getInputStream(), parameters)) {
@@ -198,7 +209,7 @@ class ImportsController {
                     return switch (importItems.begin(
                             storeId, isDryRun, currentCaller.get().keyScope(), key, upload.hash())) {
                         case StartOutcome.Started(ItemImport started) ->
-                            read(store, started, lines, answers, upload.hash());
+                            read(store, started, lines, answers, mode, upload.hash());
                         case StartOutcome.Repeated(ItemImport finished) -> finished;
                         case StartOutcome.InProgress _ -> throw inProgress();
                         case StartOutcome.KeyReused _ -> throw keyReused();
@@ -276,9 +287,10 @@ class ImportsController {
         return table;
     }
 
-    private ItemImport read(Store store, ItemImport started, ImportLines lines, ImportReview review, String hash)
+    private ItemImport read(
+            Store store, ItemImport started, ImportLines lines, ImportReview review, ImportMode mode, String hash)
             throws IOException {
-        return switch (importItems.read(store, started, lines, review, hash)) {
+        return switch (importItems.read(store, started, lines, review, mode, hash)) {
             case ReadOutcome.Finished(ItemImport finished) -> finished;
             case ReadOutcome.Superseded _ -> throw inProgress();
         };

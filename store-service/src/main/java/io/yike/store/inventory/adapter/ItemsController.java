@@ -135,8 +135,8 @@ class ItemsController implements ItemsApi {
     @Override
     public ResponseEntity<ItemJson> setItem(UUID storeId, String sku, ItemSettingJson itemSetting) {
         Store store = access.editable(storeId);
-        return ResponseEntity.ok(
-                views.wire(store, itemOrThrow(setItems.set(storeId, ItemRequests.read(sku, itemSetting)))));
+        return ResponseEntity.ok(views.wire(
+                store, itemOrThrow(setItems.set(storeId, access.author(), ItemRequests.read(sku, itemSetting)))));
     }
 
     @Override
@@ -147,8 +147,9 @@ class ItemsController implements ItemsApi {
                 idempotencyKey,
                 new ItemRequest(storeId, sku, update),
                 ItemJson.class,
-                () -> ResponseEntity.ok(
-                        views.wire(store, itemOrThrow(setItems.update(storeId, ItemRequests.read(sku, update))))));
+                () -> ResponseEntity.ok(views.wire(
+                        store,
+                        itemOrThrow(setItems.update(storeId, access.author(), ItemRequests.read(sku, update))))));
     }
 
     @Override
@@ -246,7 +247,9 @@ class ItemsController implements ItemsApi {
                 ItemJson.class,
                 () -> ResponseEntity.status(HttpStatus.CREATED)
                         .body(views.wire(
-                                store, itemOrThrow(setItems.count(storeId, barcodes.skuOf(storeId, sku), figure)))));
+                                store,
+                                itemOrThrow(setItems.count(
+                                        storeId, access.author(), barcodes.skuOf(storeId, sku), figure)))));
     }
 
     @Override
