@@ -23,7 +23,7 @@ export function tillQuestion(answered) {
             type="radio"
             name="ringsUp"
             .checked=${live(setting.value?.ringsUpOrders === answer)}
-            @change=${() => save(answer)}
+            @click=${() => save(answer)}
           /><span
             >${answer ? texts.yes : texts.no}<small class="line"
               >${answer ? texts.yesMeans : texts.noMeans}</small
