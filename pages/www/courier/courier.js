@@ -40,7 +40,7 @@ let ownParty = '';
 const moreSettings = () =>
   html`${settingsModule && trip.courier ? settingsModule.equipmentCard(trip.courier) : nothing}
     <button @click=${chooseMapApp}>${icon('way')}${commonTexts.chooseMap}</button>
-    ${settingsModule?.alertsCard(ownParty)}
+    ${settingsModule ? html`<a class="button" href="#/alerts">${icon('bell')}${settingsModule.alertTexts.setUp}</a>` : nothing}
     ${
       settingsModule
         ? settingsModule.deviceCard()

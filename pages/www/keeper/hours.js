@@ -1,5 +1,6 @@
 /// The facility's weekly and special opening hours, and this device's settings.
 import { alertsCard } from '../shared/alerts/card.js';
+import { topDown } from '../shared/top-down.js';
 import { deviceCard } from '../shared/device.js';
 import { dialogView } from '../shared/forms.js';
 import { redraw, html, nothing, showToast } from '../shared/render.js';
@@ -9,6 +10,8 @@ import { isRunning, runAction } from './actions.js';
 import { saveOrAsk } from './closure.js';
 import { facilityRulesCard } from './rules/facility.js';
 import { facilityState, saveHours } from './facility.js';
+
+const deviceSections = topDown();
 
 /** @typedef {import('../shared/hours.js').Hours} Hours */
 /** @typedef {import('../types.js').Facility} Facility */
@@ -62,7 +65,7 @@ export function hoursPage() {
   return html`<main class="split">
       ${week}
       <section class="stack">
-        ${today}${special}${facilityRulesCard()}${alertsCard(`facility:${facilityState.id}`)}${deviceCard()}
+        ${today}${special}${facilityRulesCard()}${deviceSections(() => alertsCard(`facility:${facilityState.id}`), deviceCard)}
       </section>
       ${
         draft

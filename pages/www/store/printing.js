@@ -22,6 +22,9 @@ export const printer = () => ({
 /** @param {Partial<Printer>} change */
 export const setPrinter = change => localStorage.setItem('printer', JSON.stringify({ ...printer(), ...change }));
 
+/** @type {{print?: (orderId: string) => Promise<void>}} `print` is set while the store's cloud printer works */
+export const cloud = {};
+
 export const hasCloudPrinter = () => printer().cloudStoreId === storeState.id;
 
 /** Whether the user may manage the store's alerts and its cloud printer. A vending machine needs neither. */
@@ -35,10 +38,7 @@ export const tickets = () => queueImport(() => import('./ticket/ticket.js'));
  */
 export const printTicket = offer =>
   runAction(`print ${offer.id}`, async () => {
-    const cloud = hasCloudPrinter() ? await queueImport(() => import('./cloud-printer/status.js')) : undefined;
-    await (cloud?.isWorking()
-      ? cloud.printInCloud(offer.orderId)
-      : (await tickets()).printOrder(offer, printer().width));
+    await (cloud.print ? cloud.print(offer.orderId) : (await tickets()).printOrder(offer, printer().width));
   });
 
 /**

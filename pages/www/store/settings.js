@@ -5,6 +5,7 @@ import { dialogView, runAction } from '../shared/forms.js';
 import { deviceCard } from '../shared/device.js';
 import { html, icon, nothing } from '../shared/render.js';
 import { allowSound, playRing } from '../shared/sound.js';
+import { topDown } from '../shared/top-down.js';
 import { cloudPrinterCard, testPages } from './cloud-printer/card.js';
 import { texts as cloudTexts } from './cloud-printer/texts.js';
 import { hasCloudPrinter, managesAlerts, printer, setPrinter, tickets } from './printing.js';
@@ -13,6 +14,8 @@ import { texts as ticketTexts } from './ticket/texts.js';
 import { texts } from './texts.js';
 
 const WIDTHS = /** @type {const} */ ([58, 80]);
+
+const printingSections = topDown();
 
 const printerCard = () =>
   html`<section class="card" aria-labelledby="printing">
@@ -65,12 +68,12 @@ export const settingsPage = () =>
           </button>`,
         )}
       </section>
-      <section class="stack">${alertCards()}${printerCard()}</section>
+      <section class="stack">${printingSections(alertCards, printerCard)}</section>
     </main>
     ${dialogView()}`;
 
 /** An operator's own addresses do not reach the store, so an operator gets the settings instead. */
 export const storeAlertsPage = () =>
   storeState.isStaff
-    ? html`${alertsPage('store', `store:${storeState.id}`, alertCards())}${dialogView()}`
+    ? html`${alertsPage('store', `store:${storeState.id}`, alertCards)}${dialogView()}`
     : settingsPage();

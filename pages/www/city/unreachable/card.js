@@ -3,7 +3,7 @@ import { requestJson } from '../../shared/api.js';
 import { formatPhone } from '../../shared/phone.js';
 import { nameOf } from '../../shared/names.js';
 import { polledByKey } from '../../shared/polling.js';
-import { html, nothing } from '../../shared/render.js';
+import { html, nothing, redraw } from '../../shared/render.js';
 import { recordLink } from '../lists.js';
 import { texts } from './texts.js';
 
@@ -15,15 +15,23 @@ const unreachable = polledByKey(
   120,
 );
 
+let isOpen = false;
+
+/** @param {Event & {target: HTMLDetailsElement}} event */
+function toggle({ target }) {
+  isOpen = target.open;
+  redraw();
+}
+
 /** @param {'store' | 'facility'} kind */
 export function unreachableCard(kind) {
   const { total = 0, items = [] } = unreachable(kind).value ?? {};
   if (!items.length) return nothing;
-  return html`<details class="card">
+  return html`<details class="card" ?open=${isOpen} @toggle=${toggle}>
     <summary><b class="hot">${texts[kind](total)}</b></summary>
     <p class="soft">${texts.means}</p>
     <ul class="list">
-      ${items.map(
+      ${(isOpen ? items : []).map(
         item =>
           html`<li>
             <a class="grow" href=${recordLink(kind === 'store' ? 'stores' : 'facilities', item.id)}>${nameOf(item)}</a>

@@ -1,6 +1,6 @@
 /// The card on which a user turns notifications on for this device, and turns channels off.
 import { requestJson, UnavailableError, ApiError } from '../api.js';
-import { redraw, html, icon, nothing } from '../render.js';
+import { redraw, html, icon, loading, nothing } from '../render.js';
 import { findLink, isInWeChat, startLink } from '../wechat.js';
 import { errorMessage } from '../i18n.js';
 import { channelChanges, hasAddress } from './own-addresses.js';
@@ -32,6 +32,7 @@ let preferences;
 /** @type {Preferences['available']} the channels that have templates for this app's notifications */
 let appChannels = [];
 let isRequested = false;
+let isLoading = true;
 let isBusy = false;
 let error = '';
 
@@ -49,7 +50,6 @@ async function load(app) {
     appChannels = ofApp.available;
     redraw();
     if (all.available.includes('wechat')) hasAddress.wechat = Boolean((await findLink()).openid);
-    redraw();
   } catch (failure) {
     // A refusal means that this user gets no notifications, so the card stays hidden.
     if (failure instanceof UnavailableError)
@@ -58,6 +58,8 @@ async function load(app) {
         redraw();
       }, RETRY_AFTER);
   }
+  isLoading = false;
+  redraw();
 }
 
 /** @param {() => Promise<unknown>} change */
@@ -179,6 +181,7 @@ const linkPart = () =>
  */
 export function notificationsCard(app) {
   if (!isRequested) load(app);
+  if (isLoading) loading.uses++;
   const current = preferences;
   const channels =
     CHANNELS[app]?.filter(channel => (channel === 'sms' ? appChannels : current?.available)?.includes(channel)) ?? [];

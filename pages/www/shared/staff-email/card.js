@@ -3,7 +3,7 @@ import { ApiError, UnavailableError, requestJson } from '../api.js';
 import { formField } from '../forms.js';
 import { commonTexts, errorMessage, language, UserError } from '../i18n.js';
 import { channelChanges, hasAddress } from '../notifications/own-addresses.js';
-import { html, icon, nothing, redraw } from '../render.js';
+import { html, icon, loading, nothing, redraw } from '../render.js';
 import { texts } from './texts.js';
 
 /** The delay before a failed request for the address is retried, in ms. */
@@ -17,6 +17,7 @@ let saved;
  */
 let change = null;
 let isRequested = false;
+let isLoading = true;
 let isBusy = false;
 let error = '';
 
@@ -28,6 +29,7 @@ async function load() {
   } catch (failure) {
     if (failure instanceof UnavailableError) setTimeout(load, RETRY_AFTER);
   }
+  isLoading = false;
   redraw();
 }
 
@@ -129,6 +131,7 @@ function content(asksAtOnce) {
  */
 export function staffEmailCard(asksAtOnce = false) {
   if (!isRequested) load();
+  if (isLoading) loading.uses++;
   if (!saved?.available) return nothing;
   return html`<section class="card" aria-labelledby="staff-email">
     <h2 id="staff-email">${texts.title}<small>${texts.about}</small></h2>

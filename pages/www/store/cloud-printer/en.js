@@ -28,7 +28,7 @@ export default {
     offline: 'the printer is offline',
     out_of_paper: 'out of paper',
     refused: 'the print service refused it',
-    unknown: 'the printer does not respond',
+    unknown: 'cause unknown',
   },
   notPrinted: (numbers, reason) => `Ticket ${numbers} has not printed: ${reason}`,
   lastNotPrinted: reason => `The last ticket has not printed: ${reason}`,

@@ -30,7 +30,7 @@ export default {
     offline: 'a impressora está desligada',
     out_of_paper: 'sem papel',
     refused: 'o serviço de impressão recusou',
-    unknown: 'a impressora não responde',
+    unknown: 'causa desconhecida',
   },
   notPrinted: (numbers, reason) => `O talão ${numbers} não foi impresso: ${reason}`,
   lastNotPrinted: reason => `O último talão não foi impresso: ${reason}`,

@@ -5,7 +5,7 @@ import { isRunning, runAction } from '../../shared/forms.js';
 import { channelChanges } from '../../shared/notifications/own-addresses.js';
 import { polled } from '../../shared/polling.js';
 import { html, icon, nothing, showToast } from '../../shared/render.js';
-import { setPrinter } from '../printing.js';
+import { cloud, setPrinter } from '../printing.js';
 import { storeState } from '../store-state.js';
 import { texts } from './texts.js';
 
@@ -22,6 +22,7 @@ async function read() {
   const next = await requestJson('GET', `/v1/stores/${storeState.id}/printer`);
   if (last && (last.problem !== next.problem || last.machineCode !== next.machineCode)) channelChanges.count++;
   setPrinter({ cloudStoreId: next.machineCode ? storeState.id : '' });
+  cloud.print = next.machineCode && !next.problem ? printInCloud : undefined;
   last = next;
   return next;
 }
@@ -31,14 +32,15 @@ export const cloudPrinter = polled(read, () => {
   return last?.machineCode ? POLL_SECONDS.connected : POLL_SECONDS.none;
 });
 
-/** @param {string} [orderId] without one, it prints a test page */
+/**
+ * @param {string} [orderId] without one, it prints a test page
+ * @returns {Promise<void>}
+ */
 export async function printInCloud(orderId) {
   await requestJson('POST', `/v1/stores/${storeState.id}/printer/tickets`, { body: { orderId } });
   showToast(texts.sent);
   await cloudPrinter().reload();
 }
-
-export const isWorking = () => Boolean(last?.machineCode && !last.problem);
 
 export const testButton = () =>
   html`<button ?disabled=${isRunning('test page')} @click=${() => runAction('test page', () => printInCloud())}>

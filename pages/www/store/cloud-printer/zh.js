@@ -27,7 +27,7 @@ export default {
     offline: '打印机离线',
     out_of_paper: '打印机缺纸',
     refused: '打印服务拒绝了请求',
-    unknown: '打印机没有响应',
+    unknown: '原因不明',
   },
   notPrinted: (/** @type {string} */ numbers, /** @type {string} */ reason) => `小票 ${numbers} 未打印：${reason}`,
   lastNotPrinted: (/** @type {string} */ reason) => `上一张小票未打印：${reason}`,

@@ -68,6 +68,8 @@ class ClosedShopPageIT {
                     Person operator = day.visit(invitation, 1280).createLogin("Ana", "ana");
                     Person clerk = day.openStore(operator);
                     Person courier = day.hireCourier(operator);
+                    look(courier.open("/courier/?welcome").sees("no offer reaches you"), "courier")
+                            .follow("Set up later");
                     Person resident = day.signUpResident();
                     Person devices = day.visit(simulators.uri() + "/inbox", 390);
                     addAnEmailAddress(clerk, operator);
@@ -77,7 +79,6 @@ class ClosedShopPageIT {
                     runOutOfPaper(resident, clerk, devices);
                     printACounterOrder(clerk, devices);
                     askAKeeper(day, operator);
-                    look(courier.open("/courier/?welcome").sees("no offer reaches you"), "courier");
                 } finally {
                     day.closeWindows("end-");
                 }

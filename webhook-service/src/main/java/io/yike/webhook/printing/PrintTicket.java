@@ -155,6 +155,9 @@ class PrintTicket {
             jobs.end(job, JobState.DROPPED);
         } else if (now.isBefore(job.lateAt())) {
             jobs.retry(job, JobState.WAITING, next.isBefore(job.lateAt()) ? next : job.lateAt());
+        } else if (now.isAfter(job.endsAt())) {
+            // Only the withdrawal is left, and its failure says nothing about new tickets.
+            jobs.retry(job, job.state(), next);
         } else {
             printers.recordProblem(printer, problem.get());
             if (job.state() == JobState.WAITING && job.kind().isAutomatic()) {
