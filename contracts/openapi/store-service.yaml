@@ -4107,7 +4107,7 @@ components:
       required: [seller, onlyThisStore, lines]
       properties:
         seller: {$ref: '#/components/schemas/Seller', description: 'The store, as `listSellers` returns it. A pinned pickup from beyond its reach has no `distanceMetres`; order it with the store''s `point` as the destination.'}
-        onlyThisStore: {type: boolean, description: 'Whether the order must name the store as `onlyStoreId`: the cart has several groups or a pinned line, or, without `matchGoods`, another store uses one of the SKUs for other goods.'}
+        onlyThisStore: {type: boolean, description: 'Whether the order must name the store as `onlyStoreId`: it has a pinned line. Without `matchGoods`, also if the cart has several groups, or another store uses one of the SKUs for other goods.'}
         lines: {type: array, items: {$ref: '#/components/schemas/PlannedCartLine'}, description: The lines of this order.}
     PlannedCartLine:
       type: object

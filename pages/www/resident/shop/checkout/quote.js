@@ -11,7 +11,16 @@ import { refresh } from '../../shared/cache.js';
 import { me } from '../../shared/frame.js';
 import { basket, emptyBasket, isPrepaid, openBasket, pieceCount, scope, pendingOrderKey, supplyOf } from '../basket.js';
 import { currentAddress, savedAddresses } from '../addresses.js';
-import { ensurePlan, fixedStoreId, joined, nextGroup, orderLines, orderPoint, remainingLines } from '../groups/plan.js';
+import {
+  ensurePlan,
+  fixedStoreId,
+  joined,
+  nextGroup,
+  orderLines,
+  orderPoint,
+  remainingLines,
+  storeGroups,
+} from '../groups/plan.js';
 import { quotedCost, unitCost, orderSku } from '../groups/prices.js';
 import { appliedCoupon, chooseCoupon, couponStoreField, totalOf } from './coupon-choice.js';
 import { hasMachines, skipsMachines } from './machines.js';
@@ -73,7 +82,7 @@ const orderRequest = () => ({
  */
 export const laterQuoteRequest = group => ({
   ...cartRequest(group.lines),
-  onlyStoreId: fixedStoreId(group),
+  onlyStoreId: group.storeId,
   destination: orderPoint(),
 });
 
@@ -89,7 +98,7 @@ const quoteFor = fields =>
 
 /**
  * Routing chooses the fastest store. If that one lacks goods or charges more than the cart shows, this returns a quote of
- * the cart's store instead.
+ * the cart's store instead. So it does for a cart of several orders, which has named their stores.
  * @param {Quote} quote
  */
 async function asInCart(quote) {
@@ -98,7 +107,10 @@ async function asInCart(quote) {
   const costsMore = joined(lines).some(
     line => (quotedCost(line, quote)?.amount ?? 0) > (unitCost(line)?.amount ?? Infinity),
   );
-  const named = costsMore || quote.missing?.length ? await quoteFor({ onlyStoreId: seller.storeId }) : quote;
+  const named =
+    storeGroups().length > 1 || costsMore || quote.missing?.length
+      ? await quoteFor({ onlyStoreId: seller.storeId })
+      : quote;
   // The cart's store may only take scheduled orders. Checkout then offers its slots, instead of leaving goods out.
   return named.serviceable || quote.missing?.length ? named : quote;
 }

@@ -130,7 +130,8 @@ export const laterGroups = () => storeGroups().slice(nextGroup() ? 1 : 0);
 /** Returns the store that a group's order must name. Without one, routing tries other stores if the first declines. */
 export const fixedStoreId = (group = nextGroup()) =>
   !hasOneStore() &&
-  (storeGroups().length > 1 || group?.lines.some(line => line.isPinned || supplyOf(line).onlyThisStore))
+  ((storeGroups().length > 1 && !group?.seller) ||
+    group?.lines.some(line => line.isPinned || supplyOf(line).onlyThisStore))
     ? group?.storeId
     : undefined;
 
@@ -165,13 +166,13 @@ export function joined(lines, skuOf = orderSku) {
  */
 export function remainingLines() {
   const storeSku = (/** @type {Line} */ line) => supplyOf(line).storeSku ?? line.sku;
-  const pinned = (/** @type {Group} */ { storeId, lines }) =>
+  const asPlanned = (/** @type {Group} */ { storeId, lines }) =>
     joined(lines, storeSku).map(line => {
       const { price, formerPrice } = supplyOf(line).price ? supplyOf(line) : line;
-      return { ...line, sku: storeSku(line), storeId, price, formerPrice, isPinned: true };
+      return { ...line, sku: storeSku(line), storeId, price, formerPrice };
     });
   return [
-    ...laterGroups().flatMap(group => (storeGroups().length > 1 ? pinned(group) : group.lines)),
+    ...laterGroups().flatMap(group => (storeGroups().length > 1 ? asPlanned(group) : group.lines)),
     ...unavailableLines(),
   ];
 }

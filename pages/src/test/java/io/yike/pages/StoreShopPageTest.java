@@ -49,6 +49,7 @@ class StoreShopPageTest extends PageTest {
                 "POST /v1/quotes",
                 request -> json(
                         "s2".equals(request.get("onlyStoreId"))
+                                        || String.valueOf(request.get("lines")).contains("sku=gourd")
                                 ? quote("s2", "gourd", 1300)
                                 : quote("s1", "noodles", 300)));
     }
@@ -73,11 +74,12 @@ class StoreShopPageTest extends PageTest {
         assertThat(phone.locator(".checkout .end button")).containsText("¥17.00");
         screenshot(phone, "two-stores-checkout", true);
         press(phone, "Place order 1 of 2 ¥17.00");
-        assertOrdered("s2", "gourd");
+        // Neither order names its store, so the next one can take over.
+        assertOrdered("", "gourd");
         phone.getByText("Order the other items").click();
         press(phone, "Place order ¥7.00");
         phone.waitForURL("**/order/?id=o1");
-        assertOrdered("s1", "noodles");
+        assertOrdered("", "noodles");
     }
 
     @Test

@@ -137,6 +137,17 @@ class SameGoodsIT {
     }
 
     @Test
+    void eachOrderOfADividedCartCanGoToAnotherStore() {
+        index.catchUp();
+        var lines = List.of(
+                Map.of("sku", "2", "quantity", 1, "storeId", near), Map.of("sku", "1", "quantity", 1, "storeId", far));
+        var cart = Map.of("destination", city.point(0), "fulfilment", "delivery", "matchGoods", true, "lines", lines);
+
+        assertThat(api.anonymous().post("/v1/cart-plans", cart).json().findValuesAsString("onlyThisStore"))
+                .containsExactly("false", "false");
+    }
+
+    @Test
     void theNextStoreGetsItsOwnItemAndCannotPackOtherGoodsForOneThatItLacks() {
         sells(far, "2,Light bulb,,Household");
         index.catchUp();

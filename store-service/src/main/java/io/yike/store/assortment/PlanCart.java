@@ -136,7 +136,7 @@ class PlanCart {
         List<Group> groups = new ArrayList<>();
         byStore.forEach((rank, supplies) -> {
             boolean isInReach = rank < near.size();
-            boolean onlyThisStore = byStore.size() > 1
+            boolean onlyThisStore = (!matchGoods && byStore.size() > 1)
                     || !isInReach
                     || supplies.stream()
                             .anyMatch(supply -> supply.line().pinned() || (!matchGoods && isAmbiguous(supply, near)));
