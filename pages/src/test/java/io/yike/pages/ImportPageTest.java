@@ -200,7 +200,7 @@ class ImportPageTest extends PageTest {
     void aShopConfirmsSomeOfTheRowsThatLookWrong() {
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
         respondToItemImports(query -> """
-                {"id": "1", "lines": 10, "accepted": %d, "rejected": 6, "errors": [],
+                {"id": "1", "lines": 10, "accepted": %s, "rejected": 6, "errors": [],
                  "mainError": {"code": "malformed", "lines": 6, "column": "PVP", "message": "It is no amount."},
                  "changes": {"doubtCount": 4, "heldBack": 2, "doubts": [
                   {"line": 2, "name": "Test", "reason": "price_zero"}, {"line": 3, "name": "Free bag", "reason": "price_zero"},

@@ -120,7 +120,8 @@ final class PlatformRoutes {
                     .only(GET, HEAD),
             route("cart-plans", STORES, "/v1/cart-plans"),
             // These wait for providers, or read every store. The printer's paths must precede those of store-service.
-            route("alerts", WEBHOOKS, "/v1/test-alerts", "/v1/unreachable-parties", "/v1/stores/*/printer/**").slow(),
+            route("alerts", WEBHOOKS, "/v1/test-alerts", "/v1/unreachable-parties", "/v1/stores/*/printer/**")
+                    .slow(),
             route("item-import", STORES, "/v1/stores/*/imports").upload(Limits::bulk),
             route("item-import-trial", STORES, "/v1/stores/*/import-trials").upload(Limits::bulk),
             route("store-offer-stream", STORES, "/v1/stores/*/offers/**").eventStream(),

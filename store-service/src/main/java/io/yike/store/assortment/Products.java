@@ -170,7 +170,7 @@ public final class Products {
             if (size != null && isListed(size) && isIn(slice, size)) {
                 Size shown = first.shownFor(size);
                 first.bought.add(shown.productId());
-                offer.accept(shown, (long) -sums.merge(shown.key(), orders, Integer::sum));
+                offer.accept(shown, (long) -Objects.requireNonNull(sums.merge(shown.key(), orders, Integer::sum)));
             }
         });
         scan(

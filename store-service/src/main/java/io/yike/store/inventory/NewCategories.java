@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ final class NewCategories {
 
     void add(String category, String itemName) {
         if ((itemCounts.size() < KEPT || itemCounts.containsKey(category))
-                && itemCounts.merge(category, 1, Integer::sum) <= NAMES_CHECKED) {
+                && Objects.requireNonNull(itemCounts.merge(category, 1, Integer::sum)) <= NAMES_CHECKED) {
             Licence kind = RestrictedNames.kindOf(itemName, category);
             if (kind != null) {
                 restrictedCounts

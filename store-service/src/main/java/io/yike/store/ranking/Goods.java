@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// What identifies an item beyond its store. This is the only rule for whether two stores sell the same goods:
@@ -20,18 +22,23 @@ import org.jspecify.annotations.Nullable;
 /// @param barcodes the manufacturer's, without leading zeros
 public record Goods(String sku, String name, @Nullable String size, List<String> barcodes) {
 
+    private static final Pattern NUMBER_WITH_UNIT = Pattern.compile("\\d[\\s-]?[\\p{L}&&[^xX]]");
+
     public Goods {
         barcodes = List.copyOf(barcodes);
     }
 
     public static Goods of(String sku, Label label) {
-        return of(sku, label.cachedName(), label.barcodes());
+        return of(sku, label.cachedName(), label.statedSize(), label.barcodes());
     }
 
     /// Identifies an item.
     ///
+    /// @param statedSize the item's own field, which may say more than its name. Bare numbers such as `1*24`
+    describe
+    ///     the supplier's carton, and do not count beside a size in the name
     /// @param barcodes all of the item's, also those that the store has assigned
-    public static Goods of(String sku, ItemName name, List<String> barcodes) {
+    public static Goods of(String sku, ItemName name, @Nullable String statedSize, List<String> barcodes) {
         List<String> manufacturers = new ArrayList<>();
         for (String barcode : barcodes) {
             if (isManufacturers(Codes.key(barcode))) {
@@ -43,17 +50,20 @@ public record Goods(String sku, String name, @Nullable String size, List<String>
         if (sku.length() >= 12 && key.length() > 8 && isManufacturers(key) && !manufacturers.contains(key)) {
             manufacturers.add(key);
         }
-        return new Goods(sku, name.full(), name.size(), manufacturers);
+        boolean saysMore = statedSize != null
+                && !statedSize.equals(name.size())
+                && NUMBER_WITH_UNIT.matcher(statedSize).find();
+        return new Goods(sku, name.full(), saysMore ? statedSize : name.size(), manufacturers);
     }
 
     /// Identifies an item that its store does not have, which matches only if its SKU is a barcode.
     public static Goods unknown(String sku) {
-        return of(sku, new ItemName("", null, ""), List.of());
+        return of(sku, new ItemName("", null, ""), null, List.of());
     }
 
     public boolean isSameAs(Goods other) {
         if (!Collections.disjoint(barcodes, other.barcodes)
-                && (name.equals(other.name)
+                && ((name.equals(other.name) && Objects.equals(size, other.size))
                         || PackSize.of(name, size).agreesWith(PackSize.of(other.name, other.size)))) {
             return true;
         }

@@ -85,6 +85,10 @@ public final class Label {
         return name;
     }
 
+    @Nullable String statedSize() {
+        return text(3);
+    }
+
     public @Nullable ItemName secondName() {
         String second = text(2);
         return second == null ? null : ItemName.of(second, name().size());

@@ -2,6 +2,7 @@ package io.yike.store.ranking;
 
 import java.text.Normalizer;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +30,16 @@ record PackSize(double amount, long pieces, @Nullable String words) {
 
     /// Reads the size from anywhere in the name, because stores put it at the start, in the middle or at the end.
     static PackSize of(String fullName, @Nullable String size) {
-        Matcher measure = AMOUNT.matcher(lowerCase(fullName));
+        Matcher measure = AMOUNT.matcher(lowerCase(size == null ? fullName : fullName + " ; " + size));
         double amount = 0;
         while (measure.find()) {
-            amount = amount(measure.group(1), measure.group(2));
+            amount = amount(Objects.requireNonNull(measure.group(1)), Objects.requireNonNull(measure.group(2)));
         }
         long pieces = PIECES.matcher(measure.replaceAll("#"))
                 .results()
                 .mapToLong(found -> Long.parseLong(found.group().replaceAll("\\D", "")))
+                // A name often repeats its size.
+                .distinct()
                 .reduce((one, other) -> one * other)
                 .orElse(0);
         return new PackSize(amount, pieces, size == null || isOnlyMeasure(size) ? null : Goods.folded(size));

@@ -42,6 +42,7 @@ class GoodsTest {
             Cola 6x330ml     | 可乐330ml×6罐        | true
             Cola 330mlx6     | Cola 330 ml, 6-pack  | true
             Rice 1.000 g     | 大米 2斤             | true
+            (4片装)洗碗布4片 | 洗碗布 4片           | true
             Beans 16 oz      | Beans 454 g          | true
             Pepsi Max 330 ml | Pepsi 330ml          | true
             Cola             | Cola 330 ml          | true
@@ -58,11 +59,20 @@ class GoodsTest {
 
     @Test
     void sizesInWordsMustBeEqual() {
-        List<String> code = List.of("6928804011142");
-        Goods large = Goods.of("1", ItemName.of("Gloves", "L"), code);
+        assertSame(sized("1", "Gloves", "L"), sized("2", "Rubber gloves", "l"), true);
+        assertSame(sized("1", "Gloves", "L"), sized("2", "Gloves", "XL"), false);
+    }
 
-        assertSame(large, Goods.of("2", ItemName.of("Rubber gloves", "l"), code), true);
-        assertSame(large, Goods.of("2", ItemName.of("Gloves", "XL"), code), false);
+    @Test
+    void aStatedPackCountsBesideTheNameButACartonDoesNot() {
+        Goods can = sized("1", "啤酒 500ml/听", "500ml*1听");
+
+        assertSame(can, sized("2", "啤酒 500ml/听", "500ml*6听"), false);
+        assertSame(can, sized("2", "啤酒500ml", "1*24"), true);
+    }
+
+    private static Goods sized(String sku, String name, String size) {
+        return Goods.of(sku, ItemName.of(name, size), size, List.of("6928804011142"));
     }
 
     @Test
@@ -76,7 +86,8 @@ class GoodsTest {
     }
 
     private static Goods goods(String sku, String name, @Nullable String barcode) {
-        return Goods.of(sku, ItemName.of(name, null), Stream.ofNullable(barcode).toList());
+        return Goods.of(
+                sku, ItemName.of(name, null), null, Stream.ofNullable(barcode).toList());
     }
 
     private static void assertSame(Goods one, Goods other, boolean same) {

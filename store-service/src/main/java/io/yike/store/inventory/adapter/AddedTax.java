@@ -3,6 +3,7 @@ package io.yike.store.inventory.adapter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -24,8 +25,11 @@ record AddedTax(String answer) {
 
     /// Returns the percentage in a tax's name, such as `23%` or `IVA23`; empty if it has none or several.
     static Optional<BigDecimal> rateIn(String name) {
-        List<String> rates =
-                PERCENTAGE.matcher(name).results().map(rate -> rate.group(1)).toList();
+        List<String> rates = PERCENTAGE
+                .matcher(name)
+                .results()
+                .map(rate -> Objects.requireNonNull(rate.group(1)))
+                .toList();
         if (!rates.isEmpty()) {
             return rates.size() == 1 ? Optional.of(number(rates.getFirst())) : Optional.empty();
         }

@@ -6,6 +6,7 @@ import io.yike.tables.TableRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -36,7 +37,9 @@ final class TemplateRows {
                 skipped.put(row.line(), "note");
                 Matcher range = RANGE.matcher(String.join(" ", row.cells()));
                 if (range.find()) {
-                    announced = Integer.parseInt(range.group(2)) - Integer.parseInt(range.group(1)) + 1;
+                    announced = Integer.parseInt(Objects.requireNonNull(range.group(2)))
+                            - Integer.parseInt(Objects.requireNonNull(range.group(1)))
+                            + 1;
                 }
             } else if (row.cells().stream().anyMatch(MARKED.asPredicate())
                     || (announced > 0

@@ -107,8 +107,8 @@ public record Item(
     }
 
     public Goods goods() {
-        return Goods.of(
-                sku, ItemName.of(description.name(), description.presentation().size()), description.barcodes());
+        String size = description.presentation().size();
+        return Goods.of(sku, ItemName.of(description.name(), size), size, description.barcodes());
     }
 
     /// Whether the code is its SKU or one of its barcodes, ignoring leading zeros.
