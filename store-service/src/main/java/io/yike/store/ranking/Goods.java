@@ -35,8 +35,7 @@ public record Goods(String sku, String name, @Nullable String size, List<String>
     /// Identifies an item.
     ///
     /// @param statedSize the item's own field, which may say more than its name. Bare numbers such as `1*24`
-    describe
-    ///     the supplier's carton, and do not count beside a size in the name
+    ///     describe the supplier's carton, and do not count beside a size in the name
     /// @param barcodes all of the item's, also those that the store has assigned
     public static Goods of(String sku, ItemName name, @Nullable String statedSize, List<String> barcodes) {
         List<String> manufacturers = new ArrayList<>();
