@@ -98,7 +98,12 @@ final class TillRows {
         }
         return fields.containsKey("productKey")
                 ? Set.of("productKey", "picture", "sku").containsAll(fields.keySet())
-                : hasPrices && (fields.isEmpty() || fields.keySet().equals(Set.of("category")));
+                : hasPrices && (fields.isEmpty() || fields.keySet().equals(Set.of("category")) || isRemark(fields));
+    }
+
+    private static boolean isRemark(Map<String, String> fields) {
+        String text = fields.get("sku");
+        return fields.size() == 1 && text != null && !LineFields.isCode(text);
     }
 
     /// Whether the row has a status that decides nothing. The fields have been converted.

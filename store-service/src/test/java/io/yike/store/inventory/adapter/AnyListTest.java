@@ -222,6 +222,12 @@ class AnyListTest {
     }
 
     @Test
+    void aRemarkBelowTheGoodsIsNoItem() throws IOException {
+        assertThat(read("Ref,Name,Price\n7,Jam,2.50\nPrices valid until May\n", Map.of()))
+                .containsExactly("Jam 250");
+    }
+
+    @Test
     void aStockUpdateTakesNoNameOrPriceFromItsOtherColumns() throws IOException {
         knownSkus = Set.of("a1");
 
