@@ -123,6 +123,18 @@ class AlertsPageTest extends PageTest {
                 .isVisible();
     }
 
+    @Test
+    void aCourierIsAskedTooAndCanPutItOff() {
+        platform.isForCourier = true;
+        Page page = browsers.open(platform.uri() + "/courier/?welcome", 390, "en-GB");
+
+        assertThat(page.getByText("no offer reaches you")).isVisible();
+        assertThat(page.getByText("open this page in WeChat")).isVisible();
+        page.getByText("Set up later").click();
+
+        assertThat(page.getByText("How can we reach you?")).isHidden();
+    }
+
     private void emailIs(String state) {
         platform.stubs.put(
                 "GET /v1/alert-channels",
