@@ -319,7 +319,7 @@ export const orders = () =>
           above: missedNotices(),
           below: storeState.isStaff
             ? html`<a class="button" href="#/counter">${icon('till')}${texts.counter.title}</a
-                ><a class="button" href="#/courier">${icon('bike')}${texts.counter.onlyCourier}</a>`
+                ><a class="button" href="#/courier">${icon('scooter')}${texts.counter.onlyCourier}</a>`
             : nothing,
         })}
         ${column('accepted', unfolded(inState('accepted')), packingCard)}

@@ -12,6 +12,8 @@ import { texts } from './texts.js';
 /** @typedef {import('../../types.js').ProductSize} Item */
 /** @typedef {import('../../types.js').Product} Product */
 
+/** A row names only this many sizes, because some lists have dozens. */
+const MAX_LABELS = 3;
 const FIRST_GRAMS = usesPounds() ? shownGrams() : 500;
 const STEP_GRAMS = usesPounds() ? shownGrams() / 4 : 250;
 
@@ -119,10 +121,10 @@ const countIn = ({ sizes }) => sizes.reduce((count, size) => count + countOf(siz
  * @param {Product} product
  */
 export function sizesOf({ sizes }) {
-  const labels = [...new Set(sizes.flatMap(({ size }) => size ?? []))].map(localizeSize).join(' / ');
+  const labels = [...new Set(sizes.flatMap(({ size }) => size ?? []))].map(localizeSize);
   const shown = sizes.find(each => each.availability !== 'sold_out') ?? sizes[0];
   return [
-    labels,
+    (labels.length > MAX_LABELS ? [...labels.slice(0, MAX_LABELS), '…'] : labels).join(' / '),
     shown && unitPrice(shown),
     sizes[0]?.unit === 'weight' && texts.byWeight,
     sizes.every(isAheadOnly) && texts.aheadOnly,
