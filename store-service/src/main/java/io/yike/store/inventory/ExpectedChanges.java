@@ -173,7 +173,7 @@ final class ExpectedChanges {
                 categories.list(rules),
                 rules.city().waived(),
                 new ImportReport.Doubts(doubtCount, heldBack, doubts),
-                new ImportReport.Outcome(
+                new ImportReport.SaleForecast(
                         listed.count(Availability.ON_SALE),
                         listed.count(Availability.OFF_SALE),
                         listed.count(Availability.SOLD_OUT),

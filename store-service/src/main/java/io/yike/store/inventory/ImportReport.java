@@ -55,14 +55,14 @@ public record ImportReport(
             @Nullable List<Category> categories,
             @Nullable List<Licence> waived,
             @Nullable Doubts doubts,
-            @Nullable Outcome outcome,
+            @Nullable SaleForecast outcome,
             ItemDifferences.@Nullable Summary differences) {}
 
     /// How many of the file's items buyers could order, and how many not. Each item counts once.
     ///
     /// @param withoutPrice the lines that are rejected because their price is missing or 0
     /// @param repeated the valid lines whose item an earlier line has
-    public record Outcome(
+    public record SaleForecast(
             long onSale,
             long offSale,
             long soldOut,

@@ -121,7 +121,7 @@ final class ImportWire {
                         .toList());
     }
 
-    private static ImportOutcomeJson outcome(ImportReport.Outcome outcome) {
+    private static ImportOutcomeJson outcome(ImportReport.SaleForecast outcome) {
         return new ImportOutcomeJson(
                 outcome.onSale(),
                 outcome.offSale(),
